@@ -1,9 +1,10 @@
 //! Starts agents, and runs commands against them.
 
-use std::io::{Read as _, Write as _};
+use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::os::unix::net::UnixStream;
 use std::path::PathBuf;
 use std::process::{Child, Command, Output, Stdio};
+use std::sync::mpsc::{RecvTimeoutError, channel};
 use std::time::{Duration, Instant};
 
 use serde_json::Value;
@@ -141,6 +142,21 @@ impl Agent {
         _ = stream.read_to_end(&mut answer);
         String::from_utf8_lossy(&answer).into_owned()
     }
+}
+
+/// The lines that a process writes. Waiting for one that never comes fails the test.
+pub(crate) fn lines_of(process: &mut Child) -> impl Iterator<Item = String> + use<> {
+    let (output, (tell, told)) = (process.stdout.take().expect("it is piped"), channel());
+    std::thread::spawn(move || BufReader::new(output).lines().try_for_each(|line| tell.send(line)));
+    let mut read = Vec::new();
+    std::iter::from_fn(move || match told.recv_timeout(Duration::from_secs(60)) {
+        Ok(line) => {
+            read.push(line.expect("UTF-8"));
+            read.last().cloned()
+        }
+        Err(RecvTimeoutError::Disconnected) => None,
+        Err(RecvTimeoutError::Timeout) => panic!("nothing for a minute, after {read:#?}"),
+    })
 }
 
 /// The JSON of an answer.

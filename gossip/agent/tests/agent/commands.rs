@@ -1,24 +1,23 @@
 //! What a user does in the first minutes, and what scripts rely on.
 
-use std::io::{BufRead as _, BufReader};
 use std::os::unix::net::UnixDatagram;
 use std::process::Stdio;
 
 use serde_json::Value;
 
-use crate::agents::{Agent, gossipd};
+use crate::agents::{Agent, gossipd, lines_of};
 
 #[test]
 fn three_agents_are_asked_changed_and_left() {
     let [mut n1, n2, mut n3] = Agent::three();
 
-    assert_eq!(n2.ask(&["meta", "set", "role", "a b=c,d"]), "changed\n");
-    assert_eq!(n2.ask(&["meta", "set", "role", "a b=c,d"]), "it is so already\n");
     let mut watch =
         n1.command(&["watch", "--all"]).stdout(Stdio::piped()).spawn().expect("gossipd can be started");
-    let mut lines =
-        BufReader::new(watch.stdout.take().expect("it is piped")).lines().map(|line| line.expect("UTF-8"));
+    let mut lines = lines_of(&mut watch);
+    // The voters are in reach a moment before their first promises arrive.
     assert!(lines.any(|line| line.ends_with("this node is in quorum")));
+    assert_eq!(n2.ask(&["meta", "set", "role", "a b=c,d"]), "changed\n");
+    assert_eq!(n2.ask(&["meta", "set", "role", "a b=c,d"]), "it is so already\n");
     assert!(lines.any(|line| line.ends_with(r#"n2 changes its metadata: role="a b=c,d""#)));
     n1.until(&["members", "--usable"], "n2 ");
     let found = n1.json(&["members", "--meta", "role=a b=c,d", "--usable"]);
