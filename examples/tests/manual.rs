@@ -49,6 +49,7 @@ fn setter(name: &str) -> (fn(ConfigBuilder, f64) -> ConfigBuilder, f64) {
     const MS: f64 = 1e-3;
     match name {
         "interval" => (|c, v| c.interval(time(v)), MS),
+        "watch_interval" => (|c, v| c.watch_interval(time(v)), MS),
         "threshold" => (|c, v| c.threshold(v), 0.01),
         "probe_threshold" => (|c, v| c.probe_threshold(v), 0.01),
         "probe_relays" => (|c, v| c.probe_relays(v as usize), 1.0),

@@ -12,6 +12,7 @@ use crate::core::identity::NodeId;
 use crate::core::quorum::Settings;
 use crate::error::ConfigError;
 use crate::hash;
+use crate::wire::Pace;
 
 /// The settings of a node, fixed before it starts. Make one with [`Config::builder`].
 ///
@@ -36,6 +37,7 @@ use crate::hash;
 pub struct Config {
     pub(crate) cluster: Cluster,
     pub(crate) interval: Duration,
+    pub(crate) watch_interval: Duration,
     pub(crate) threshold: f64,
     pub(crate) probe_threshold: f64,
     pub(crate) silence_max: Duration,
@@ -102,6 +104,12 @@ impl Config {
         }
     }
 
+    /// How many heartbeats in a row may be left out on a calm link. So many remain that nobody seems deaf for that.
+    pub(crate) fn heartbeats_spared(&self) -> u8 {
+        let apart = self.watch_interval.min(self.deaf_after / 10);
+        (1..=Pace::SKIPS_MAX).rfind(|spared| self.interval * u32::from(spared + 1) <= apart).unwrap_or(0)
+    }
+
     /// The names of the nodes that found this cluster's history, sorted. Empty if this node was given none.
     pub fn founders(&self) -> &[NodeId] {
         &self.founders
@@ -117,7 +125,7 @@ impl Config {
         self.cluster.name.as_str()
     }
 
-    /// The time between two heartbeats to the same neighbour.
+    /// The time between two heartbeats to the same neighbour, unless [some are left out](ConfigBuilder::watch_interval).
     pub fn interval(&self) -> Duration {
         self.interval
     }

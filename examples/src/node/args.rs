@@ -102,9 +102,12 @@ pub struct Args {
     #[arg(long, value_name = "DURATION", value_parser = parse_duration, default_value = "250ms")]
     clock_offset_max: Duration,
     /// Time between two heartbeats, for example 100ms or 1s. Shorter intervals detect crashes sooner and cost more traffic
-    /// [default: 100ms, or 800ms with --economy]
+    /// [default: 100ms; 50ms with --fast, 800ms with --economy]
     #[arg(long, value_name = "DURATION", value_parser = parse_duration)]
     interval: Option<Duration>,
+    /// Longest time between two heartbeats on which no lease depends, 1 to 4 intervals [default: 4 intervals, at most 400ms]
+    #[arg(long, value_name = "DURATION", value_parser = parse_duration)]
+    watch_interval: Option<Duration>,
     /// Suspicion level φ at which this node suspects another. At 5, one in 100,000 heartbeats of a live node comes too late. Each
     /// step up by 1 makes this ten times rarer, and detection slower
     #[arg(long, value_name = "PHI", default_value_t = 5.0)]
@@ -115,6 +118,9 @@ pub struct Args {
     /// Save bandwidth and CPU, and detect failures more slowly: fewer neighbours and fewer heartbeats
     #[arg(long)]
     economy: bool,
+    /// Notice failures in half the time, for twice the traffic. Leases still last a second
+    #[arg(long, conflicts_with = "economy")]
+    fast: bool,
     /// Metadata of this node that all members can read, for example role=db. May be repeated
     #[arg(long = "meta", value_name = "KEY=VALUE")]
     metadata: Vec<String>,
@@ -168,6 +174,8 @@ impl Args {
         let mut builder = Node::builder(&self.cluster, &self.name)
             .configure(|c| {
                 let c = if self.economy { c.economy() } else { c };
+                let c = if self.fast { c.fast() } else { c };
+                let c = if let Some(longest) = self.watch_interval { c.watch_interval(longest) } else { c };
                 let c = if let Some(interval) = self.interval { c.interval(interval) } else { c };
                 let c = if let Some(genesis) = self.abandon_history { c.abandon_history(genesis) } else { c };
                 c.threshold(self.threshold)

@@ -113,6 +113,7 @@ impl Settings {
         for setting in self.settings.iter_mut().filter(|setting| setting.value.is_none()) {
             setting.value = match &*setting.name {
                 "interval" => config["interval"].as_str().map(str::to_owned),
+                "watch-interval" => config["watch_interval"].as_str().map(str::to_owned),
                 "lease-length" => config["lease"].as_str().map(str::to_owned),
                 "socket" => absolute(socket).ok().map(|path| path.display().to_string()),
                 _ => None,

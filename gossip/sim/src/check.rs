@@ -6,9 +6,9 @@ use std::sync::Arc;
 use gossip::core::Node;
 use gossip::{Event, Identity, Incarnation, NodeId, Opinion, Record, Suspicion, Version};
 
-use super::Nanos;
 use super::host::Host;
 use super::world::World;
+use super::{MS, Nanos};
 
 /// A rule that must hold after every step.
 pub trait Check {
@@ -113,7 +113,7 @@ impl Check for HonestOpinions {
 /// S8: nobody loses trust because the observer itself was paused.
 ///
 /// Before it withdraws its trust, the observer must have been awake without a fresh heartbeat for longer than a punctual
-/// sender ever makes it wait: an interval. Pauses that are too short to be noticed take the rest of the time that it allows.
+/// sender ever makes it wait: an interval and a half, or an interval and 50 ms if that is less.
 #[derive(Debug, Clone)]
 pub struct OwnPause {
     pub silence_min: Nanos,
@@ -121,7 +121,7 @@ pub struct OwnPause {
 
 impl OwnPause {
     pub fn new(interval: Nanos) -> Self {
-        Self { silence_min: interval }
+        Self { silence_min: interval + (interval / 2).min(50 * MS) }
     }
 }
 

@@ -14,6 +14,7 @@ impl Config {
         ConfigBuilder {
             cluster: cluster.into(),
             interval: Duration::from_millis(100),
+            watch_interval: None,
             threshold: 5.0,
             probe_threshold: None,
             silence_max: None,
@@ -49,6 +50,7 @@ impl Config {
 pub struct ConfigBuilder {
     pub(super) cluster: String,
     pub(super) interval: Duration,
+    pub(super) watch_interval: Option<Duration>,
     pub(super) threshold: f64,
     pub(super) probe_threshold: Option<f64>,
     pub(super) silence_max: Option<Duration>,
@@ -80,8 +82,8 @@ impl ConfigBuilder {
     /// Sets the time between two heartbeats to the same neighbour. Default 100 ms; 10 ms to 60 s, in whole
     /// milliseconds.
     ///
-    /// A shorter interval detects failures sooner but costs more: detection time is proportional to the interval, cost
-    /// to its inverse.
+    /// A shorter interval detects failures sooner and allows shorter leases, but costs more. Where no promises depend on them,
+    /// [some heartbeats are left out](Self::watch_interval).
     ///
     /// Nodes with different intervals understand each other, because every heartbeat states its sender's interval. But
     /// the length of leases is the same for the whole cluster, and must be at least five intervals of each node: with
@@ -91,6 +93,17 @@ impl ConfigBuilder {
     /// interval.
     pub fn interval(mut self, interval: Duration) -> Self {
         self.interval = interval;
+        self
+    }
+
+    /// Sets the longest time between two heartbeats to a neighbour that only watches. Default 4 intervals, but at most 400 ms; 1 to 4
+    /// intervals. Only whole intervals count, and no more than a tenth of [`deaf_after`](Self::deaf_after).
+    ///
+    /// Neighbours get these heartbeats in turns, so a death is noticed about as soon as if none were left out. All are sent between
+    /// voters and those that they vouch for, while there are news, on links that are new or have lost one, by nodes with few
+    /// neighbours, and to nodes with another interval or of a release without this setting.
+    pub fn watch_interval(mut self, longest: Duration) -> Self {
+        self.watch_interval = Some(longest);
         self
     }
 
@@ -239,13 +252,22 @@ impl ConfigBuilder {
     /// every member in a cluster of up to 8.
     ///
     /// In a cluster of 20, a node sends about 0.9 kB/s, all headers included. Once it has heard enough heartbeats to
-    /// know its neighbours, all nodes know of a failure within three seconds.
+    /// know its neighbours, all nodes know of a failure within a second.
     ///
     /// Vouchers last ten intervals unless [`lease`](Self::lease) says otherwise, so it takes eight seconds to decide
     /// that a node is dead. If the cluster was founded with shorter vouchers, first make them longer with
     /// [`change_lease_length`](crate::Node::change_lease_length).
     pub fn economy(self) -> Self {
         self.interval(Duration::from_millis(800)).full_mesh_max(8).rings(3)
+    }
+
+    /// Selects the profile that notices failures soonest: an interval of 50 ms, for twice the default's traffic and processor time.
+    ///
+    /// Leases last one second unless [`lease`](Self::lease) says otherwise, as they do by default. So deaths are decided no sooner, and
+    /// a cluster can be changed to this profile node by node.
+    pub fn fast(mut self) -> Self {
+        self.lease.get_or_insert(Duration::from_secs(1));
+        self.interval(Duration::from_millis(50))
     }
 
     /// Names all nodes that are to be the first voters *(same on all of them)*. 1 to 9 names. Default none: this node

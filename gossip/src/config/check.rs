@@ -38,6 +38,12 @@ impl ConfigBuilder {
         Ok(Config {
             cluster: Cluster::new(&self.cluster)?,
             interval,
+            watch_interval: duration(
+                "watch_interval",
+                self.watch_interval.unwrap_or(Duration::from_millis(400).clamp(interval, 4 * interval)),
+                interval,
+                4 * interval,
+            )?,
             threshold,
             probe_threshold: number("probe_threshold", probe, 0.5, 100.0)?,
             silence_max: duration(

@@ -108,6 +108,8 @@ fn a_file_is_read_as_people_write_it_and_its_mistakes_are_named() {
         let wanted = c().interval(Duration::from_millis(ms)).build();
         assert_eq!(Ok(built(&format!(r#""interval":"{text}""#))), wanted, "{text}");
     }
+    assert_eq!(Ok(built(r#""fast":true"#)), c().fast().build());
+    assert!(serde_json::from_str::<ConfigBuilder>(r#"{"cluster":"c","fast":true,"economy":true}"#).is_err());
     assert_eq!(Ok(built(r#""economy":true"#)), c().economy().build());
     assert_eq!(Ok(built(r#""economy":true,"rings":5"#)), c().economy().rings(5).build());
     assert_eq!(Ok(built(r#""voters":["n1"]"#)), c().founders(["n1"]).build());

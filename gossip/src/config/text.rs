@@ -17,9 +17,11 @@ macro_rules! settings {
         #[serde(deny_unknown_fields)]
         struct Settings {
             cluster: String,
-            /// Comes before all others, so that they can change what it sets.
+            /// Profiles come before all others, which can change what they set.
             #[serde(default, skip_serializing)]
             economy: bool,
+            #[serde(default, skip_serializing)]
+            fast: bool,
             $(
                 $(#[$how])*
                 #[serde(default, deserialize_with = "present", skip_serializing_if = "Option::is_none")]
@@ -33,6 +35,9 @@ macro_rules! settings {
                 if self.economy {
                     builder = builder.economy();
                 }
+                if self.fast {
+                    builder = builder.fast();
+                }
                 $(if let Some(value) = self.$name {
                     builder = builder.$name($value(value));
                 })*
@@ -44,6 +49,7 @@ macro_rules! settings {
 
 settings! {
     interval: Time => Time::get,
+    watch_interval: Time => Time::get,
     threshold: f64 => same,
     probe_threshold: f64 => same,
     silence_max: Time => Time::get,
@@ -96,7 +102,11 @@ fn present<'de, D: Deserializer<'de>, T: Deserialize<'de>>(from: D) -> Result<Op
 /// ```
 impl<'de> Deserialize<'de> for ConfigBuilder {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        Settings::deserialize(from).map(Settings::builder)
+        let settings = Settings::deserialize(from)?;
+        if settings.economy && settings.fast {
+            return Err(de::Error::custom("`economy` and `fast` are both true: choose one profile"));
+        }
+        Ok(settings.builder())
     }
 }
 
@@ -107,7 +117,9 @@ impl Serialize for Config {
         let settings = Settings {
             cluster: self.cluster().to_owned(),
             economy: false,
+            fast: false,
             interval: time(self.interval),
+            watch_interval: time(self.watch_interval),
             threshold: Some(self.threshold),
             probe_threshold: Some(self.probe_threshold),
             silence_max: time(self.silence_max),

@@ -105,6 +105,11 @@ impl Hints {
         self.passing.push_back(Passing { item: Item::More(More::Hint(hint)), told: 0, since: now });
     }
 
+    /// Whether there is anything to pass on.
+    pub(super) fn is_passing(&self) -> bool {
+        !self.passing.is_empty()
+    }
+
     /// Fills the heartbeat to one of so many peers. Each message goes to all of them equally often, or is forgotten after [`LASTS`]
     /// intervals: whoever was cut off does not hear of it hours later.
     pub(super) fn fill(

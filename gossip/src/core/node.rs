@@ -37,7 +37,7 @@ use super::watch::{Said, Watch};
 use crate::config::Config;
 use crate::wire::{
     self, Ack, Count, DATAGRAM_MAX, Encoder, Head, Heartbeat, HeartbeatInterval, Item, Micros, Minor, More,
-    Survey, Tag,
+    Pace, Survey, Tag,
 };
 
 /// What a node needs to start.
@@ -249,7 +249,7 @@ impl Node {
         while let Some(timer) = self.cx.timers.expire(now) {
             match timer {
                 Timer::Tick => self.on_tick(),
-                Timer::Turn => self.watch.send_heartbeats(&mut self.cx),
+                Timer::Turn => self.send_heartbeats(),
                 Timer::Watch => {
                     self.watch.on_timeout(&mut self.cx);
                     self.publish_opinions();
@@ -285,7 +285,7 @@ impl Node {
     fn on_tick(&mut self) {
         // If this process was late, some heartbeats of the last interval have yet to go out.
         while self.watch.beat.is_behind(self.cx.config.interval) {
-            self.watch.send_heartbeats(&mut self.cx);
+            self.send_heartbeats();
         }
         let next = self.watch.beat.next(self.cx.now.into(), self.cx.config.interval);
         self.cx.timers.set(Timer::Tick, next);
@@ -294,12 +294,15 @@ impl Node {
             self.say_farewell();
             return;
         }
-        self.watch.send_heartbeats(&mut self.cx);
+        self.send_heartbeats();
         if self.course.is_tired(self.cx.now.boot) {
             // Nobody has put the departure on record in time.
             self.take_leave();
         }
         self.watch.look_round(&mut self.cx);
+        if self.watch.renews() && !self.quorum.relies_on_vouchers() {
+            self.pace();
+        }
         self.look_at_clocks();
         self.directory.members.forget_left(self.cx.now.boot, self.cx.config.left_kept);
         if self.is_voter() && !self.directory.is_full_mesh() {
@@ -317,6 +320,11 @@ impl Node {
         }
     }
 
+    fn send_heartbeats(&mut self) {
+        let urgent = self.directory.news.is_urgent() || self.hints.is_passing();
+        self.watch.send_heartbeats(&mut self.cx, urgent);
+    }
+
     /// Takes what a heartbeat says about clocks. This path must not allocate.
     fn hear_clock(&mut self, at: usize, beat: &Heartbeat, asked: Moment, items: &[Item]) {
         let time = items.iter().find_map(|item| match item {
@@ -331,7 +339,7 @@ impl Node {
 
     /// Looks at the clocks once an interval.
     fn look_at_clocks(&mut self) {
-        let surveys = self.watch.beat.surveys(self.cx.life);
+        let surveys = self.watch.beat.surveys(self.cx.life, 0);
         let view = self.quorum.view().map(|view| &**view);
         self.clocks.look(&mut self.cx, (&self.directory, &self.watch), view, surveys);
     }
@@ -402,7 +410,8 @@ impl Node {
         let at = self.watch.peers.position(life)?;
         let interval = HeartbeatInterval::clamped(self.cx.config.interval);
         let mesh = self.directory.is_full_mesh();
-        let surveys = self.watch.beat.surveys(life);
+        let pace = self.watch.peers.at(at).pacing.said();
+        let surveys = self.watch.beat.surveys(life, pace.map_or(0, Pace::skips));
         let survey = surveys.then(|| Survey {
             digest: Tag(self.directory.members.digest()),
             wall: self.clocks.shown(self.cx.now),
@@ -428,6 +437,9 @@ impl Node {
         let mut encoder =
             Encoder::new(&self.cx.config, buf, self.cx.life, life.tag(), &head).to_reader(peer.reads);
         let (to, listens) = (peer.addr, peer.listens());
+        if let Some(pace) = pace {
+            encoder.push(&Item::More(More::Pace(pace)));
+        }
         if listens {
             self.directory.tell_news(&mut encoder, self.cx.config.retransmit);
         }
@@ -495,7 +507,15 @@ impl Node {
         }
         let renews = self.directory.is_full_mesh() || self.is_voter();
         self.quorum.set_renewing(renews);
+        self.pace();
         self.publish_opinions();
+    }
+
+    /// Tells the watch with whom promises are exchanged: these links need every heartbeat.
+    fn pace(&mut self) {
+        let to_all = self.directory.is_full_mesh() && self.is_voter();
+        let voters = if self.quorum.relies_on_vouchers() { self.electorate() } else { Vec::new() };
+        self.watch.pace(&self.cx, |key| to_all || voters.contains(&key));
     }
 
     /// Reports what this node has come to think of its neighbours.

@@ -37,7 +37,7 @@ pub use hint::Hint;
 pub use limits::{Age, Bytes, Count, HeartbeatInterval, Micros, Padding, Tag};
 pub use message::{Ack, Bucket, Contact, Head, Heartbeat, Item, Stamp, Sums, Survey, Voucher};
 pub use minor::Minor;
-pub use more::{History, More, Time};
+pub use more::{History, More, Pace, Time};
 pub use pack::{UnpackError, pack, unpack};
 
 pub use crate::core::identity::{Key, Life};

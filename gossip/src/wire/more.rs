@@ -20,6 +20,8 @@ pub enum More {
     Hint(Hint),
     /// With surveys beyond a full mesh: the cluster's time.
     Time(Time),
+    /// With heartbeats whose sender wants no promises: which ones are left out.
+    Pace(Pace),
     /// Something that this release does not know. Its bytes were skipped.
     Unknown {
         /// The kind.
@@ -90,6 +92,42 @@ impl Time {
     }
 }
 
+/// Which heartbeats are left out between two neighbours. Whoever does not say this sends them all, and gets them all.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Pace {
+    skips: u8,
+    spares: u8,
+}
+
+impl Pace {
+    const KIND: u16 = 4;
+    /// The most heartbeats that are left out in a row: every fourth carries a survey.
+    pub const SKIPS_MAX: u8 = 3;
+
+    /// Both numbers are cut at [`SKIPS_MAX`](Self::SKIPS_MAX).
+    pub fn new(skips: u8, spares: u8) -> Self {
+        Self { skips: skips.min(Self::SKIPS_MAX), spares: spares.min(Self::SKIPS_MAX) }
+    }
+
+    /// How many heartbeats the sender leaves out after this one, at most.
+    pub fn skips(self) -> u8 {
+        self.skips
+    }
+
+    /// How many in a row the receiver may leave out.
+    pub fn spares(self) -> u8 {
+        self.spares
+    }
+
+    fn to_bytes(self) -> [u8; 1] {
+        [self.spares << 4 | self.skips]
+    }
+
+    fn of_bytes(bytes: &[u8]) -> Option<Self> {
+        bytes.first().map(|byte| Self::new(byte & 0x0f, byte >> 4))
+    }
+}
+
 /// Written with their length first.
 struct Bytes<'a>(&'a [u8]);
 
@@ -103,7 +141,7 @@ impl Serialize for More {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         const ZEROS: [u8; super::DATAGRAM_MAX] = [0; super::DATAGRAM_MAX];
 
-        let (history, time);
+        let (history, time, pace);
         let (kind, bytes): (u16, &[u8]) = match self {
             Self::History(said) => {
                 history = said.to_bytes();
@@ -113,6 +151,10 @@ impl Serialize for More {
             Self::Time(said) => {
                 time = said.to_bytes();
                 (Time::KIND, &time)
+            }
+            Self::Pace(said) => {
+                pace = said.to_bytes();
+                (Pace::KIND, &pace)
             }
             Self::Unknown { kind, len } => (*kind, &ZEROS[..usize::from(*len).min(ZEROS.len())]),
         };
@@ -133,6 +175,9 @@ impl<'de> Deserialize<'de> for More {
                 .ok_or_else(|| de::Error::custom("a history is too short")),
             Time::KIND => {
                 Time::of_bytes(bytes).map(Self::Time).ok_or_else(|| de::Error::custom("a time is too short"))
+            }
+            Pace::KIND => {
+                Pace::of_bytes(bytes).map(Self::Pace).ok_or_else(|| de::Error::custom("a pace is too short"))
             }
             _ => {
                 let len =

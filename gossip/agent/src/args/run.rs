@@ -52,12 +52,18 @@ pub(crate) struct Run {
     /// 10 intervals]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     lease_length: Option<Duration>,
-    /// Time between two heartbeats. Shorter ones find crashes sooner and cost more [default: 100ms, or 800ms with --economy]
+    /// Time between two heartbeats. Shorter ones find crashes sooner and cost more [default: 100ms; 50ms with --fast, 800ms with --economy]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     interval: Option<Duration>,
+    /// Longest time between two heartbeats on which no lease depends, 1 to 4 intervals [default: 4 intervals, at most 400ms]
+    #[arg(long, value_name = "DURATION", value_parser = duration)]
+    watch_interval: Option<Duration>,
     /// Save traffic and processor time, and find failures later
     #[arg(long)]
     economy: bool,
+    /// Notice failures in half the time, for twice the traffic. Leases still last a second
+    #[arg(long)]
+    fast: bool,
     /// Suspicion level φ at which this member suspects another. Each step up by 1 makes mistakes ten times rarer, and detection
     /// slower
     #[arg(long, value_name = "PHI", default_value_t = 5.0)]
@@ -118,6 +124,12 @@ enum WrongClock {
 impl Run {
     fn configure(&self, config: ConfigBuilder) -> ConfigBuilder {
         let mut config = if self.economy { config.economy() } else { config };
+        if self.fast {
+            config = config.fast();
+        }
+        if let Some(longest) = self.watch_interval {
+            config = config.watch_interval(longest);
+        }
         if let Some(interval) = self.interval {
             config = config.interval(interval);
         }
@@ -138,6 +150,10 @@ impl Run {
 
     /// Checks the values that concern the protocol.
     pub(crate) fn config(&self) -> Result<Config, Failure> {
+        // Not left to the parser, for which a variable that says "no" is given too.
+        if self.fast && self.economy {
+            return Err(Failure::Arguments("--fast and --economy are both set: choose one profile".into()));
+        }
         let config = self.configure(Config::builder(&self.cluster)).build();
         config.map_err(|error| Failure::Arguments(error.to_string()))
     }

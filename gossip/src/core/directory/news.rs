@@ -45,6 +45,11 @@ impl News {
         self.len == 0
     }
 
+    /// Whether it is worth sending heartbeats that would be left out.
+    pub(crate) fn is_urgent(&self) -> bool {
+        !self.is_empty()
+    }
+
     pub(crate) fn push(&mut self, topic: Topic) {
         if self.len >= self.max {
             // What has been told most often is missed least.

@@ -13,7 +13,7 @@ use crate::core::identity::{Identity, Life};
 use crate::core::life::End;
 use crate::core::opinion::{Opinion, Opinions};
 use crate::core::record::{Record, Status};
-use crate::core::watch::is_same_place;
+use crate::core::watch::{is_same_place, written_after};
 use crate::wire::{
     self, DATAGRAM_MAX, Frame, Head, Heartbeat, History, Item, Minor, More, Reject, Survey, Tag,
 };
@@ -101,7 +101,11 @@ impl Node {
             }
             return;
         }
-        if !self.watch.hear(&mut self.cx, at, beat) {
+        let pace = items.iter().find_map(|item| match item {
+            Item::More(More::Pace(pace)) => Some(*pace),
+            _ => None,
+        });
+        if !self.watch.hear(&mut self.cx, at, beat, pace) {
             return;
         }
         if self.watch.is_set_back(beat) {
@@ -116,7 +120,7 @@ impl Node {
                 self.hear_clock(at, beat, sent, items);
             }
             if let Some(contact) = beat.survey.as_ref().and_then(|survey| survey.contact.as_ref()) {
-                self.reader.contacts.hear(contact, beat.interval.get(), sent.boot);
+                self.reader.contacts.hear(contact, beat.interval.get(), written_after(&self.cx, beat, sent));
             }
             if let Some(voucher) = &beat.voucher {
                 self.on_voucher(at, voucher, sent);

@@ -304,21 +304,23 @@ impl Node {
         self.quorum.view().is_some_and(|view| view.electorate.vouches(&self.cx.identity.storage))
     }
 
+    /// The voters, and those that are to follow them. Before there are any, the founders.
+    pub(super) fn electorate(&self) -> Vec<Key> {
+        let Some(view) = self.quorum.view() else {
+            return self.cx.config.founders.iter().map(NodeId::key).collect();
+        };
+        let next = view.electorate.next.iter().flat_map(|next| next.iter());
+        view.electorate.voters.iter().chain(next).map(|(_, name)| name.key()).collect()
+    }
+
     /// The members that this node must observe however large the cluster is. Voters observe each other, and a node that
     /// holds or wants a lease sends them heartbeats. Before there are voters, the founders must hear each other.
     pub(super) fn needed(&self) -> Vec<Key> {
-        let keys: Vec<Key> = match self.quorum.view() {
-            None => {
-                let founders = &self.cx.config.founders;
-                let founds = founders.contains(&self.cx.identity.id);
-                founders.iter().filter(|_| founds).map(NodeId::key).collect()
-            }
-            Some(_) if !self.is_voter() && !self.quorum.wants_vouchers() => Vec::new(),
-            Some(view) => {
-                let next = view.electorate.next.iter().flat_map(|next| next.iter());
-                view.electorate.voters.iter().chain(next).map(|(_, name)| name.key()).collect()
-            }
+        let needs = match self.quorum.view() {
+            None => self.cx.config.founders.contains(&self.cx.identity.id),
+            Some(_) => self.is_voter() || self.quorum.wants_vouchers(),
         };
+        let keys = if needs { self.electorate() } else { Vec::new() };
         let others = keys.into_iter().filter(|&key| key != self.cx.key);
         others.filter(|&key| self.directory.members.of(key).is_some()).collect()
     }
@@ -392,7 +394,7 @@ impl Node {
     /// The voucher for the receiver of a heartbeat, if this node is a voter and has heard the receiver.
     pub(super) fn write_voucher(&mut self, at: usize) -> Option<Voucher> {
         let genesis = self.quorum.view()?.genesis;
-        let peer = self.watch.peers.at(at);
+        let peer = Some(self.watch.peers.at(at)).filter(|peer| peer.pacing.wants_promises())?;
         let (life, receipt, shown) = (peer.life, peer.heard_at?, peer.epoch);
         let record =
             self.directory.members.record(peer.key).filter(|record| record.identity.life() == life)?;

@@ -19,6 +19,11 @@ impl<R: Register> Quorum<R> {
         self.renews = renews;
     }
 
+    /// Whether the voters are meant to vouch for this node.
+    pub(crate) fn relies_on_vouchers(&self) -> bool {
+        self.renews || !self.leases.is_idle()
+    }
+
     /// Notes that somebody has refused this life because it is over. A life that was never in quorum has merely begun
     /// too low.
     pub fn hear_of_own_end(&mut self) {
@@ -195,7 +200,7 @@ impl<R: Register> Quorum<R> {
         }
         match self.stand.standing {
             // Nobody is meant to vouch for this node, so it means nothing that nobody does.
-            _ if !self.renews && self.leases.is_idle() => Standing::Unvoted,
+            _ if !self.relies_on_vouchers() => Standing::Unvoted,
             Standing::Unvoted => Standing::Unvoted,
             _ => Standing::Isolated,
         }

@@ -110,6 +110,11 @@ impl Watch {
             let peer = self.peers.at(at);
             let judged = peer.neighbour && peer.heard.is_some() && !peer.waits_for_pause(now);
             if judged && peer.opinion == Opinion::Trust && now >= self.pauses.quiet_until {
+                // The accuser has missed a heartbeat and asked in vain. So the peer has been silent for that long, also if it rests here.
+                let missed = now.saturating_sub(cx.config.interval + 3 * between_looks(cx.config.interval));
+                if peer.probe.is_none() {
+                    peer.rest_cut += peer.detector.cut_rest(missed.saturating_sub(peer.last_sign()));
+                }
                 peer.detector.asked_on_suspicion(now, ACCUSED * cx.config.threshold);
                 peer.look_at = now;
                 self.arm(cx);
@@ -120,9 +125,10 @@ impl Watch {
     /// As the prober: notes that a silent neighbour has answered, here or to a relay.
     pub(in crate::core) fn on_answer(&mut self, cx: &Context, nonce: Tag, life: Life) {
         let Some(peer) = self.peers.by_life(life) else { return };
-        let late = peer.late_by(cx.arrived);
+        let late = peer.late_by(cx.arrived).saturating_sub(peer.rest_cut);
         if peer.probe.as_mut().is_some_and(|probe| probe.answer(cx.now.boot, nonce)) {
             peer.detector.answered(cx.arrived);
+            peer.restore_rest();
             self.lately.note(cx.now.boot, late, cx.config.interval);
         }
     }

@@ -13,7 +13,7 @@ use crate::core::identity::Life;
 const TURNS_MAX: usize = 8;
 
 /// Which of an interval's turns is a peer's.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub(in crate::core) struct Turn(u8);
 
 #[derive(Debug, Clone)]
@@ -138,9 +138,10 @@ impl Beat {
         known.then(|| Moment { boot: boot + later, raw: raw + later })
     }
 
-    /// Whether the newest heartbeat to this peer carries a survey. Not all peers get one in the same interval.
-    pub(in crate::core) fn surveys(&self, peer: Life) -> bool {
-        self.seq.wrapping_add(peer.0).is_multiple_of(Self::SURVEY_EVERY)
+    /// Whether the newest heartbeat to this peer carries a survey, if so many are left out after it. Not all peers get one in the same
+    /// interval.
+    pub(in crate::core) fn surveys(&self, peer: Life, skips: u8) -> bool {
+        (self.seq + u64::from(skips)).wrapping_add(peer.0) % Self::SURVEY_EVERY <= skips.into()
     }
 
     /// Whether it is time for the detectors to share what they have learnt.

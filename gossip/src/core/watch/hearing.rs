@@ -9,21 +9,31 @@ use crate::core::context::Context;
 use crate::core::identity::Key;
 use crate::core::opinion::Opinion;
 use crate::core::timer::Timer;
-use crate::wire::Heartbeat;
+use crate::wire::{Heartbeat, Pace};
 
 impl Watch {
     /// Takes a heartbeat of the peer at this position. Returns false if it is not newer than all earlier ones.
-    pub(in crate::core) fn hear(&mut self, cx: &mut Context, at: usize, beat: &Heartbeat) -> bool {
+    pub(in crate::core) fn hear(
+        &mut self,
+        cx: &mut Context,
+        at: usize,
+        beat: &Heartbeat,
+        pace: Option<Pace>,
+    ) -> bool {
         let peer = self.peers.at(at);
-        let before = peer.heard.map_or(beat.seq.get(), |(seq, _)| seq + 1);
-        let sent = (beat.seq.get(), beat.sent.get());
-        let late = peer.late_by(cx.arrived);
-        if !peer.beat(sent, beat.interval.get(), cx.arrived, cx.now.into()) {
+        let steps = peer.heard.map_or(1, |(seq, _)| beat.seq.get().saturating_sub(seq));
+        if steps == 0 {
             cx.counters.heartbeats_stale += 1;
             return false;
         }
-        self.lately.note(cx.now.boot, late, cx.config.interval);
-        self.loss.heartbeat(beat.seq.get().saturating_sub(before));
+        peer.restore_rest();
+        self.lately.note(cx.now.boot, peer.late_by(cx.arrived), cx.config.interval);
+        peer.beat(beat, pace.map_or(0, Pace::skips), cx.arrived, cx.now.into());
+        let lost = peer.pacing.hear(pace, steps);
+        if lost > 0 {
+            peer.pacing.hurry(self.beat.seq());
+        }
+        self.loss.heartbeat(lost);
         cx.counters.heartbeats += 1;
         true
     }
@@ -99,4 +109,11 @@ impl Watch {
 /// in a record does not, since other hosts count their interfaces differently.
 pub(in crate::core) fn is_same_place(one: SocketAddr, other: SocketAddr) -> bool {
     (one.ip(), one.port()) == (other.ip(), other.port())
+}
+
+/// The earliest moment at which a heartbeat can have been written that acknowledges one which was `sent` then.
+pub(in crate::core) fn written_after(cx: &Context, beat: &Heartbeat, sent: Moment) -> Duration {
+    let held = Duration::from_micros(beat.ack.map_or(0, |ack| ack.held.into()));
+    // It was held by another clock, and both may be slewed by a tenth.
+    (sent.boot + held * 4 / 5).min(cx.arrived)
 }

@@ -15,6 +15,7 @@ mod hearing;
 mod lately;
 mod loss;
 mod own_pauses;
+mod pacing;
 pub(super) mod peer;
 mod probe;
 mod roll_call;
@@ -29,7 +30,7 @@ use self::allowance::Allowance;
 use self::bearers::Bearers;
 use self::beat::{Beat, Turn};
 use self::detector::{Detector, Experience};
-pub(super) use self::hearing::is_same_place;
+pub(super) use self::hearing::{is_same_place, written_after};
 use self::lately::Lately;
 use self::loss::Loss;
 use self::own_pauses::OwnPauses;
@@ -74,12 +75,22 @@ impl Watch {
         self.said.pop_front()
     }
 
-    /// Queues a heartbeat for every peer whose turn it is, and wakes this node up for the next turn.
-    pub(super) fn send_heartbeats(&mut self, cx: &mut Context) {
+    /// Queues a heartbeat for every peer whose turn it is, and wakes this node up for the next turn. If there are `urgent` news, none is
+    /// left out.
+    pub(super) fn send_heartbeats(&mut self, cx: &mut Context, urgent: bool) {
         let interval = cx.config.interval;
         if let Some(turn) = self.beat.take_turn(cx.now.into(), interval) {
-            for peer in self.peers.iter().filter(|peer| peer.turn == turn) {
-                cx.outbox.push(Outgoing::Heartbeat(peer.life, self.beat.seq()));
+            let (seq, spares) = (self.beat.seq(), cx.config.heartbeats_spared());
+            // Somebody has to expect a heartbeat in each interval, or a death would be noticed later.
+            let few = self.trusted().count() < 2 * usize::from(spares);
+            for peer in self.peers.iter_mut().filter(|peer| peer.turn == turn) {
+                if few || !peer.neighbour || peer.opinion != Opinion::Trust || peer.probe.is_some() {
+                    peer.pacing.hurry(seq);
+                }
+                let alike = spares > 0 && peer.detector.interval() == interval;
+                if peer.pacing.sends(seq, alike.then_some(spares), urgent) {
+                    cx.outbox.push(Outgoing::Heartbeat(peer.life, seq));
+                }
             }
         }
         match self.beat.next_turn(interval) {
@@ -136,6 +147,23 @@ impl Watch {
         }
     }
 
+    /// Says with whom promises are exchanged, and spreads the heartbeats to all other neighbours evenly over time.
+    pub(super) fn pace(&mut self, cx: &Context, promises: impl Fn(Key) -> bool) {
+        for peer in self.peers.iter_mut() {
+            peer.pacing.promises = promises(peer.key);
+        }
+        let mut calm: Vec<_> = self.peers.iter_mut().filter(|p| p.neighbour && !p.pacing.promises).collect();
+        calm.sort_by_key(|peer| peer.turn);
+        for (peer, round) in calm.into_iter().zip((0..=cx.config.heartbeats_spared()).cycle()) {
+            peer.pacing.round = round;
+        }
+    }
+
+    /// Whether promises are exchanged with anybody.
+    pub(super) fn renews(&self) -> bool {
+        self.peers.iter().any(|peer| peer.pacing.promises)
+    }
+
     /// Adds a peer. If there is no room, a guest is not added, and a neighbour takes the place of a guest.
     pub(super) fn add_peer(&mut self, cx: &Context, record: &Record, neighbour: bool) {
         if self.peers.len() >= Peers::MAX {
@@ -150,6 +178,7 @@ impl Watch {
         let mut peer = Peer::new(record, neighbour, detector, cx.now.boot);
         peer.met_at_beat = self.beat.seq();
         peer.turn = Turn::rarest(self.peers.iter().map(|peer| peer.turn), interval);
+        peer.pacing.hurry(self.beat.seq());
         peer.pausing(record, cx.config.pause_max, cx.now.boot);
         self.peers.add(peer);
     }

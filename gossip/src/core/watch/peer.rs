@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use super::beat::Turn;
 use super::detector::Detector;
+use super::pacing::Pacing;
 use super::probe::Probe;
 use crate::core::chain::{Epoch, LEASES_MAX};
 use crate::core::clock::Moment;
@@ -12,7 +13,7 @@ use crate::core::clocks::Heard;
 use crate::core::identity::{Incarnation, Key, Life};
 use crate::core::opinion::{Level, Opinion};
 use crate::core::record::{Record, Status};
-use crate::wire::Minor;
+use crate::wire::{Heartbeat, Minor};
 
 /// One life of a neighbour, or of a guest: a node that takes this one for a neighbour.
 #[derive(Debug, Clone)]
@@ -37,6 +38,9 @@ pub(crate) struct Peer {
     pub(crate) acked: Option<u64>,
     /// When in each interval this node sends its heartbeat to the peer.
     pub(crate) turn: Turn,
+    pub(crate) pacing: Pacing,
+    /// By how much the peer's rest was cut short, because another observer has missed it since.
+    pub(super) rest_cut: Duration,
     /// The number of this node's own newest heartbeat when the peer was added.
     pub(crate) met_at_beat: u64,
     /// How many heartbeats the peer has sent since the newest one that, as far as it knows, this node has acknowledged.
@@ -92,6 +96,8 @@ impl Peer {
             stalled: Duration::ZERO,
             acked: None,
             turn: Turn::default(),
+            pacing: Pacing::default(),
+            rest_cut: Duration::ZERO,
             met_at_beat: 0,
             ack_lag: u16::MAX,
             isolated: None,
@@ -115,27 +121,24 @@ impl Peer {
         }
     }
 
-    /// Takes a heartbeat that had `arrived` at this host and was received `now`. Returns false if it is not newer than
-    /// all earlier ones.
-    pub(crate) fn beat(
-        &mut self,
-        (seq, sent): (u64, Duration),
-        interval: Duration,
-        arrived: Duration,
-        now: Moment,
-    ) -> bool {
+    /// Takes a heartbeat that is newer than all earlier ones, had `arrived` at this host and was received `now`. After it, the peer
+    /// `skips` so many.
+    pub(crate) fn beat(&mut self, beat: &Heartbeat, skips: u8, arrived: Duration, now: Moment) {
+        let (seq, interval) = (beat.seq.get(), beat.interval.get());
         if interval != self.detector.interval() {
             self.detector = Detector::new(interval, None);
         }
         // No heartbeat counts as having arrived before the peer was met or last heard.
         let arrived = arrived.max(self.last_sign());
-        let fresh = self.detector.heartbeat(seq, sent, arrived);
-        if fresh {
-            self.heard = Some((seq, arrived));
-            self.heard_at = Some(now);
-            self.stalled = Duration::ZERO;
+        if let Some((before, at)) = self.heard {
+            // News do not wait for the end of a rest.
+            let between = u32::try_from(seq - before - 1).unwrap_or(u32::MAX);
+            self.detector.cut_rest(interval.saturating_mul(between).min(arrived - at));
         }
-        fresh
+        self.detector.heartbeat(seq, beat.sent.get(), arrived, interval * skips.into());
+        self.heard = Some((seq, arrived));
+        self.heard_at = Some(now);
+        self.stalled = Duration::ZERO;
     }
 
     /// The suspicion level. Whoever answers and is not heard is no less suspect than one that is only not heard.
@@ -222,9 +225,20 @@ impl Peer {
         self.stalled += length;
     }
 
+    /// Gives back what was cut from the peer's rest, since it has shown a sign of life.
+    pub(super) fn restore_rest(&mut self) {
+        let cut = std::mem::take(&mut self.rest_cut);
+        self.stall(cut);
+    }
+
+    /// When the last heartbeat would have arrived that the peer said it would leave out. Its silence begins then.
+    pub(super) fn rested(&self) -> Duration {
+        self.last_sign() + self.detector.rest()
+    }
+
     /// When the peer will have been silent for `length`, not counting the time that was taken out.
     pub(crate) fn silent_for(&self, length: Duration) -> Duration {
-        self.last_sign().saturating_add(self.stalled).saturating_add(length)
+        self.rested().saturating_add(self.stalled).saturating_add(length)
     }
 
     /// Since when the peer has been silent, not counting this node's own pauses and announced ones.

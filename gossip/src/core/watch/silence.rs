@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use super::Watch;
 use super::asking::{answered_in, asked_at};
+use super::own_pauses::between_looks;
 use super::peer::Peer;
 use super::probe::Probe;
 use crate::core::context::Context;
@@ -119,14 +120,14 @@ impl Watch {
         let (probe, round) = (peer.probe.as_ref(), answered_in(peer, interval));
         let earliest = match (probe.and_then(Probe::unanswered_since), probe.and_then(Probe::is_out_of_reach))
         {
-            (None, _) => peer.silent_for(SILENCE_MIN * interval / 2),
+            (None, _) => peer.silent_for(SILENCE_MIN * interval / 2 + peer.pacing.skips_max() * interval),
             // If only the way between is bad, somebody else knows.
             (Some(_), Some(false)) => again.max(now + Duration::from_nanos(1)),
             (Some(since), Some(true)) => since + ROUNDS * round,
             (Some(since), None) => (since + ROUNDS * round).max(again),
         };
-        // Whatever others say: whose heartbeat is not late has not been silent.
-        let earliest = earliest.max(asked).max(peer.sign_due() + lately);
+        // Whatever others say: whose heartbeat is not late has not been silent. A pause of this process may have been too short to be noticed.
+        let earliest = earliest.max(asked + between_looks(interval)).max(peer.sign_due() + lately);
         let due = peer
             .detector
             .deadline(threshold)
@@ -136,7 +137,7 @@ impl Watch {
         if now < due {
             return due.min(again);
         }
-        let opinion = self.judge(cx, at);
+        let Some(opinion) = self.judge(cx, at) else { return now + between_looks(interval) / 2 };
         self.form_opinion(cx, at, opinion);
         now + LOOK_AGAIN * interval
     }
@@ -149,23 +150,24 @@ impl Watch {
         }
     }
 
-    /// The opinion that follows from a silence beyond the threshold.
-    fn judge(&mut self, cx: &Context, at: usize) -> Opinion {
+    /// The opinion that follows from a silence beyond the threshold. None while it is open whether anybody else is heard.
+    fn judge(&mut self, cx: &Context, at: usize) -> Option<Opinion> {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         let lately = REACHED_LATELY * interval;
         let peer = self.peers.at(at);
         if peer.probe.as_ref().is_some_and(|probe| probe.vouches(now, lately)) {
-            return Opinion::Unsure;
+            return Some(Opinion::Unsure);
         }
-        let silent_since = peer.last_sign() + interval;
+        let silent_since = peer.rested() + interval;
         let others = |p: &&Peer| p.neighbour && p.heard.is_some();
         let heard_others = self.peers.iter().filter(others).any(|p| p.last_sign() > silent_since);
         // If all neighbours are silent at once, this node has to assume that it is cut off itself. With only one or two
         // neighbours, "all" says nothing.
         if !heard_others && self.peers.iter().filter(others).count() > 2 {
-            return Opinion::Unsure;
+            let expected = self.trusted().any(|p| now < asked_at(p, interval));
+            return (!expected).then_some(Opinion::Unsure);
         }
-        Opinion::Suspect
+        Some(Opinion::Suspect)
     }
 
     /// Changes this node's opinion of a peer, and reports it.

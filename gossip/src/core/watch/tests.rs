@@ -38,7 +38,7 @@ impl Observer {
         };
         let at = self.watch.peers.position(identity(number).life()).expect("a peer");
         self.cx.arrived = self.cx.now.boot;
-        let fresh = self.watch.hear(&mut self.cx, at, &beat);
+        let fresh = self.watch.hear(&mut self.cx, at, &beat, None);
         if fresh {
             self.watch.on_sign_of_life(&mut self.cx, at);
         }
