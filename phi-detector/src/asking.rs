@@ -23,7 +23,8 @@ use core::time::Duration;
 ///
 /// The second part is learnt like the first, from how long live peers that were late took to show a sign of life. So it
 /// knows how often questions are lost, how you repeat them, and how often a process is merely stopped, and answers
-/// nobody. As in [`PhiDetector`], a correction keeps the level calibrated as a whole, whatever was learnt.
+/// nobody. A correction lowers the sum where it is exceeded more often than promised, whatever was learnt, and by a
+/// reserve of up to 0.2 for a link that gets worse.
 ///
 /// Heartbeats can be several times rarer for the same speed. What they save is paid back only when one is late.
 ///
@@ -67,6 +68,8 @@ pub struct AskingDetector {
     answer: Option<Answer>,
     /// The first question since the newest sign of life.
     question: Option<Question>,
+    /// Only ever lowers the level. Each part has a correction of its own that raises it in calm times. If this one did too, the
+    /// same calm would count twice, and be paid for with mistakes when it ends.
     correction: Correction,
     /// Heartbeats for which the correction has yet to move.
     unsettled: u8,
@@ -132,6 +135,8 @@ impl AskingDetector {
         let known = Answers::restore(config.memories(), first_answer, answers)?;
         let mut restored = Self::of(PhiDetector::restore(config, heartbeats)?, known);
         (restored.correction, restored.calibration) = (answers.whole, answers.calibration);
+        // The saved form allows knots below their levels. The reserve above them follows with their next move.
+        restored.correction.keep_reserve(0);
         Ok(restored)
     }
 
@@ -174,6 +179,7 @@ impl AskingDetector {
             self.unsettled += 1;
             if self.unsettled == SETTLED_EVERY {
                 self.correction.settle(f32::from(self.unsettled));
+                self.correction.keep_reserve(self.calibration.heartbeats());
                 self.unsettled = 0;
             }
         }

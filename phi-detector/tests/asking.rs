@@ -177,6 +177,20 @@ fn who_asks_knows_sooner_where_heartbeats_are_lost_and_hardly_later_elsewhere() 
     }
 }
 
+#[test]
+fn calm_does_not_count_twice_and_builds_a_reserve() {
+    let mut detector = detector();
+    for seq in 0..=16_000 {
+        detector.heartbeat(seq, SECOND * seq as u32);
+    }
+    // Half a step for each promised mistake, and at most 0.2.
+    for (level, reserve) in [(1.0, 0.2), (2.0, 0.2), (3.0, 0.2), (4.0, 0.08), (5.0, 0.008)] {
+        let (mut detector, now) = (detector.clone(), SECOND * 16_000);
+        detector.asked_on_suspicion(now, level + reserve);
+        assert!((detector.phi(now) - level).abs() < 1e-6, "{level}: {}", detector.phi(now));
+    }
+}
+
 /// The reference computes the formulas of `docs/detector.md` in double precision, without any of this code.
 #[test]
 fn the_level_of_an_unanswered_question_meets_the_golden_values() {
@@ -298,6 +312,16 @@ mod saved {
         assert!(serde_json::from_str::<Learnt>(&text).is_err());
         let other = serde_json::to_string(&heartbeats).unwrap();
         assert!(serde_json::from_str::<LearntAnswers>(&other).is_err());
+    }
+
+    #[test]
+    fn a_saved_correction_that_raises_the_level_is_read_and_raises_nothing() {
+        let mut saved = serde_json::to_value(detector().learnt_answers()).unwrap();
+        saved["whole"] = serde_json::to_value([-0.25; 12]).unwrap();
+        let (heartbeats, answers) =
+            (detector().heartbeats().learnt(), serde_json::from_value(saved).unwrap());
+        let restored = AskingDetector::restore(Config::new(SECOND), 50 * MS, &heartbeats, &answers).unwrap();
+        assert_eq!(restored.learnt_answers(), detector().learnt_answers());
     }
 
     #[test]

@@ -27,6 +27,10 @@ const SPACING: f64 = 0.5;
 const UP_MAX: f32 = 6.0;
 const DOWN_MAX: f32 = 0.5;
 
+/// A [reserve](Correction::keep_reserve) grows by so many steps for each promised mistake, up to so many decades.
+const RESERVE_STEPS: f32 = 0.5;
+const RESERVE_MAX: f32 = 0.2;
+
 /// The least distance between neighbouring knots.
 const GAP_MIN: f32 = 0.1;
 
@@ -135,6 +139,18 @@ impl Correction {
         }
         // The order holds: lower knots decay faster than higher ones, and their floors are at least as far apart as the
         // knots must be.
+    }
+
+    /// Lifts every knot to at least its level plus the reserve that is due after so many heartbeats in all.
+    ///
+    /// Feedback alone raises a knot only by mistakes beyond those promised. A reserve is part of that climb made in advance. It
+    /// grows with the mistakes promised so far, so high levels, where it costs the most time, have next to none for long.
+    pub(crate) fn keep_reserve(&mut self, heartbeats: u64) {
+        for (offset, decay) in self.offsets.iter_mut().zip(DECAYS) {
+            *offset = offset.max((RESERVE_STEPS * heartbeats as f32 * decay).min(RESERVE_MAX));
+        }
+        // The order holds, since these floors are at least as far apart as the knots must be.
+        const { assert!(RESERVE_MAX + GAP_MIN <= SPACING as f32) };
     }
 
     /// Pushes the knot `first`, and those above it, up until each is far enough from the one below. Stops at the first
@@ -251,6 +267,36 @@ mod tests {
                 let rise = (highest.max(level(index)) - level(index) + f64::from(DOWN_MAX)) / f64::from(STEPS[index]);
                 let bound = levels.len() as f64 * libm::pow(10.0, -level(index)) + rise + 1.0;
                 prop_assert!(count <= bound, "level {}: {count} > {bound}", level(index));
+            }
+        }
+
+        /// The tighter guarantee with a reserve, from any move of the knots on. Answers raise knots, and count as no heartbeat.
+        #[test]
+        fn with_a_reserve_a_calm_past_buys_no_mistakes(
+            calm in prop_oneof![Just(0), 0..1_000_000_u64],
+            signs in prop::collection::vec((0.0..6.0_f64, any::<bool>()), 1..1_000),
+        ) {
+            let (mut correction, mut counts, mut highest, mut n) = (Correction::none(), [0.0; KNOTS], 0.0_f64, 0);
+            correction.settle(calm as f32);
+            correction.keep_reserve(calm);
+            for (phi, heartbeat) in signs {
+                prop_assert!(correction.apply(phi) <= phi + 1e-9);
+                for (index, count) in counts.iter_mut().enumerate() {
+                    *count += f64::from(u8::from(correction.apply(phi) > level(index) + 1e-9));
+                }
+                highest = highest.max(phi);
+                correction.exceed(phi);
+                n += u64::from(heartbeat);
+                if heartbeat && n % 16 == 0 {
+                    correction.settle(16.0);
+                    correction.keep_reserve(calm + n);
+                }
+            }
+            for (index, &count) in counts.iter().enumerate() {
+                let (step, share) = (f64::from(STEPS[index]), libm::pow(10.0, -level(index)));
+                let reserve = (0.5 * step * calm as f64 * share).min(0.2);
+                let bound = n as f64 * share + (highest - level(index) - reserve).max(0.0) / step + 1.0;
+                prop_assert!(count <= bound + 1e-3, "level {}: {count} > {bound}", level(index));
             }
         }
 
