@@ -13,8 +13,8 @@ use golden::encode;
 use gossip::core::quorum::VouchFor;
 use gossip::wire::{
     Ack, Age, Bucket, Contact, Count, Doubt, Doubts, Encoder, Frame, Head, Heartbeat, HeartbeatInterval,
-    Item, Key, Level, Life, Micros, Minor, More, Opinions, Padding, Reject, Stamp, Standing, Sums, Survey,
-    Tag, Time, Voucher, decode, pack, reseal, unpack,
+    Item, Key, Level, Life, Micros, Minor, More, Opinions, Pace, Padding, Reject, Stamp, Standing, Sums,
+    Survey, Tag, Time, Voucher, decode, pack, reseal, unpack,
 };
 use gossip::{
     BootId, Config, DATAGRAM_MAX, Epoch, Identity, Incarnation, Metadata, NodeId, Opinion, Pause, Record,
@@ -405,6 +405,16 @@ fn a_time_is_read_as_it_was_written() {
         let shorter = [&[3, 12][..], &bytes[2..14]].concat();
         assert!(unpack::<More>(&shorter).is_err());
     }
+}
+
+/// Nobody can put off its own suspicion by more than three intervals.
+#[test]
+fn a_pace_is_one_byte_within_limits() {
+    let pace = |skips, spares| Some(More::Pace(Pace::new(skips, spares)));
+    assert_eq!(pack(&More::Pace(Pace::new(1, 3))), [4, 1, 0x31]);
+    assert_eq!(unpack(&[4, 2, 0x31, 7]).ok(), pace(1, 3));
+    assert!(matches!(unpack(&[4, 1, 0xff]), Ok(More::Pace(most)) if (most.skips(), most.spares()) == (3, 3)));
+    assert!(unpack::<More>(&[4, 0]).is_err());
 }
 
 #[test]

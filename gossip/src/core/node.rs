@@ -254,6 +254,7 @@ impl Node {
                     self.watch.on_timeout(&mut self.cx);
                     self.publish_opinions();
                 }
+                Timer::Warn => self.watch.warn(&mut self.cx),
                 Timer::Call => {
                     let absent = self.absent_voters();
                     self.seeds.call(&mut self.cx, &self.directory, &self.watch, &absent);
@@ -308,6 +309,9 @@ impl Node {
         if self.is_voter() && !self.directory.is_full_mesh() {
             self.watch.call_the_roll(&mut self.cx, &self.directory.members);
         }
+        if !self.directory.is_full_mesh() && !self.is_voter() && self.watch.is_orphaned() {
+            self.quorum.follow_voters(self.watch.beat.seq());
+        }
         self.quorum.vouch_for_self(self.cx.now.into());
         self.run_quorum();
         if let Some(view) = self.quorum.view().cloned() {
@@ -321,7 +325,7 @@ impl Node {
     }
 
     fn send_heartbeats(&mut self) {
-        let urgent = self.directory.news.is_urgent() || self.hints.is_passing();
+        let urgent = self.directory.news.is_urgent(self.watch.peers.len()) || self.hints.is_passing();
         self.watch.send_heartbeats(&mut self.cx, urgent);
     }
 
@@ -441,7 +445,7 @@ impl Node {
             encoder.push(&Item::More(More::Pace(pace)));
         }
         if listens {
-            self.directory.tell_news(&mut encoder, self.cx.config.retransmit);
+            self.directory.tell_news(&mut encoder, self.cx.config.retransmit, self.watch.peers.len());
         }
         if surveys
             && !mesh

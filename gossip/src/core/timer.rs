@@ -17,10 +17,13 @@ pub(crate) enum Timer {
     Quorum = 4,
     /// When to send heartbeats to the next peers of this interval.
     Turn = 5,
+    /// When to pass on accusations.
+    Warn = 6,
 }
 
 impl Timer {
-    const ALL: [Self; 6] = [Self::Tick, Self::Watch, Self::Call, Self::Resume, Self::Quorum, Self::Turn];
+    const ALL: [Self; 7] =
+        [Self::Tick, Self::Watch, Self::Call, Self::Resume, Self::Quorum, Self::Turn, Self::Warn];
 }
 
 /// One slot per timer.

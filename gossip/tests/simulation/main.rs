@@ -32,6 +32,7 @@ mod mercy;
 mod moves;
 mod names;
 mod noticing;
+mod pace;
 mod readings;
 mod scale;
 mod sealed;

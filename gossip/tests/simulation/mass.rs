@@ -6,8 +6,9 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use gossip::NodeId;
 use gossip::core::quorum::GONE_MAX;
-use gossip::{Incarnation, NodeId};
+use gossip_sim::host::Host;
 use gossip_sim::mutant_quorum;
 use gossip_sim::rng::Rng;
 use gossip_sim::run::{Mutation, env};
@@ -27,17 +28,8 @@ fn buried_within(longest: Nanos, mut world: World, killed: &BTreeSet<usize>) -> 
     loop {
         let view = world.view(observer).expect("a history");
         let after = world.now - began;
-        // A node that has lost all its neighbours may miss too many views to know how its life stands, and begin another one. That
-        // the former one is over harms nobody.
-        let gone = view.gone.iter().map(|(id, gone)| (id, gone.incarnation));
-        let accused = gone.chain(view.suspended.iter().map(|(id, suspension)| (id, suspension.incarnation)));
-        let harmed = |(id, life): &(&NodeId, Incarnation)| {
-            world
-                .host_called(id)
-                .and_then(|host| host.node.as_ref())
-                .is_some_and(|node| !node.is_stopped() && node.identity().incarnation <= *life)
-        };
-        if let Some((id, _)) = accused.into_iter().find(harmed) {
+        let runs = |id: &&NodeId| world.host_called(id).is_some_and(Host::is_up);
+        if let Some(id) = view.gone.keys().chain(view.suspended.keys()).find(runs) {
             return Err(format!(
                 "{id} is alive, and suspended or dead for others after {after} ns: {}",
                 grounds(&world, id)
@@ -100,8 +92,19 @@ fn however_many_die_together_they_are_on_record_within_five_seconds() {
         let killed = random_hosts(nodes, count, &mut rng);
         let took = buried_within(longest(count), acquainted(nodes, seed, &mut |_, _| ()), &killed);
         println!("{count} of {nodes}: {:.2?} s", took.as_ref().map(|took| *took as f64 / 1e9));
-        assert!(took.is_ok_and(|took| took <= 5 * SECOND), "{count} of {nodes}, seed {seed}");
+        // A decision names eight, so beyond five hundred the time grows with their number.
+        assert!(
+            took.is_ok_and(|took| took <= count.max(500) as u64 * SECOND / 100),
+            "{count} of {nodes}, seed {seed}"
+        );
     }
+}
+
+fn observers(world: &World, host: usize) -> BTreeSet<usize> {
+    let said =
+        world.hosts[0].node.as_ref().expect("it runs").suspicion(&world.hosts[host].id, Duration::ZERO);
+    let at = |id: &NodeId| world.hosts.iter().position(|host| host.id == *id).expect("a host");
+    said.iter().map(|said| at(&said.observer)).collect()
 }
 
 /// Some nodes survive all who observe them. Nobody takes them for dead, however many others have to be looked at first.
@@ -114,14 +117,7 @@ fn who_survives_all_its_observers_is_left_alone() {
         let (mut orphans, mut killed) = (BTreeSet::new(), BTreeSet::new());
         while killed.len() < 140 {
             let orphan = 5 + rng.index(295);
-            let said = world.hosts[0]
-                .node
-                .as_ref()
-                .expect("it runs")
-                .suspicion(&world.hosts[orphan].id, Duration::ZERO);
-            let observers =
-                said.iter().map(|said| world.hosts.iter().position(|host| host.id == said.observer));
-            let observers: BTreeSet<usize> = observers.map(|at| at.expect("a host")).collect();
+            let observers = observers(&world, orphan);
             if !killed.contains(&orphan) && observers.iter().all(|at| *at >= 5 && !orphans.contains(at)) {
                 orphans.insert(orphan);
                 killed.extend(observers);
@@ -130,6 +126,20 @@ fn who_survives_all_its_observers_is_left_alone() {
         let took = buried_within(12 * SECOND, world, &killed);
         assert!(took.is_ok(), "seed {seed}: {} of {orphans:?}", took.unwrap_err());
     }
+}
+
+/// Otherwise it could not know, once thousands have died, whether its own life has ended meanwhile.
+#[test]
+fn who_hears_no_neighbour_learns_of_views_from_the_voters() {
+    let mut world = acquainted(100, 1, &mut |_, _| ());
+    world.run_for(50 * world.config.interval());
+    let far_from_voters = |host: &usize| observers(&world, *host).iter().all(|observer| *observer >= 5);
+    let orphan = (5..100).find(far_from_voters).expect("most are");
+    observers(&world, orphan).into_iter().for_each(|host| world.crash(host));
+    // Before they are dead, it gets no other neighbours.
+    world.run_for(8 * world.config.interval());
+    let view = world.view(orphan).expect("a history");
+    assert!(view.gone.is_empty() && !view.suspended.is_empty(), "{view:?}");
 }
 
 /// With a heartbeat every 800 ms and leases of eight seconds. To simulate thousands of nodes is far less work than in the default profile.

@@ -20,8 +20,30 @@ const WINDOW: Nanos = SECOND;
 struct Storm {
     /// When the last survivor knew of the last death.
     all_know: Nanos,
-    /// By how much a node sent more than usual in some second, for the worst of them.
-    traffic: f64,
+    /// When all deaths were on record.
+    decided: Nanos,
+    /// The busiest second of each survivor, the voters first.
+    peaks: Vec<Peak>,
+}
+
+#[derive(Debug, Clone, Copy, Default)]
+struct Peak {
+    bytes: f64,
+    /// As a multiple of what that node usually sends.
+    times: f64,
+}
+
+impl std::fmt::Display for Peak {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{:.0} kB ({:.0} times the usual)", self.bytes / 1e3, self.times)
+    }
+}
+
+/// The median and the highest.
+fn range(peaks: &[Peak]) -> (Peak, Peak) {
+    let mut peaks = peaks.to_vec();
+    peaks.sort_by(|a, b| a.times.total_cmp(&b.times));
+    (peaks[peaks.len() / 2], peaks[peaks.len() - 1])
 }
 
 /// What each host has sent so far, with IP and UDP headers.
@@ -62,10 +84,10 @@ fn kill(nodes: usize, count: usize, seed: u64) -> Storm {
     }
     let (killed, all) = (world.now, (1_u64 << count) - 1);
     let mut known: Vec<u64> = world.hosts.iter().map(|host| if host.is_up() { 0 } else { all }).collect();
-    let (mut ignorant, mut traffic) = (known.iter().filter(|known| **known != all).count(), 0.0_f64);
-    let mut all_know = None;
+    let mut ignorant = known.iter().filter(|known| **known != all).count();
+    let mut peaks = vec![Peak::default(); ignorant];
+    let (mut all_know, mut decided) = (None, None);
     let mut last = sent(&world);
-    // It goes on for as long again, since questions do.
     for second in 1..60 {
         while let Some(step) = world.step(killed + second * WINDOW) {
             let Step::Host(host, events) = step else { continue };
@@ -74,30 +96,43 @@ fn kill(nodes: usize, count: usize, seed: u64) -> Storm {
                 known[host] |= 1 << number;
                 ignorant -= usize::from(before != all && known[host] == all);
             }
+            if host == 0 && world.view(0).is_some_and(|view| view.gone.len() == count) {
+                decided.get_or_insert(world.now - killed);
+            }
             if ignorant == 0 {
                 all_know.get_or_insert(world.now - killed);
             }
         }
         let now = sent(&world);
         let up = (0..nodes).filter(|&host| world.hosts[host].is_up());
-        traffic = up.map(|host| (now[host] - last[host]) / usual[host]).fold(traffic, f64::max);
+        for (peak, host) in peaks.iter_mut().zip(up) {
+            let bytes = peak.bytes.max(now[host] - last[host]);
+            *peak = Peak { bytes, times: bytes / usual[host] };
+        }
         last = now;
-        if let Some(all_know) = all_know.filter(|at| killed + second * WINDOW > killed + 2 * at) {
-            return Storm { all_know, traffic };
+        // Then the observers take back their opinions, and meet new neighbours.
+        if let Some((all_know, decided)) =
+            all_know.zip(decided).filter(|(_, at)| second * WINDOW > at + WINDOW)
+        {
+            return Storm { all_know, decided, peaks };
         }
     }
-    panic!("after a minute, {ignorant} nodes do not know of all {count} deaths");
+    panic!(
+        "after a minute, {ignorant} nodes do not know of all {count} deaths; decided after {decided:?} ns"
+    );
 }
 
 #[test]
-fn when_a_switch_fails_all_know_who_is_gone_within_a_second() {
+fn when_a_switch_fails_all_know_who_is_gone_within_half_a_second() {
     let nodes = env("SIM_STORM", 300) as usize;
-    let (one, rack) = (kill(nodes, 1, 1), kill(nodes, RACK, 1));
-    for (count, storm) in [(1, &one), (RACK, &rack)] {
-        let (seconds, traffic) = (storm.all_know as f64 / 1e9, storm.traffic);
+    for count in [1, RACK] {
+        let Storm { all_know, decided, peaks } = kill(nodes, count, 1);
+        let ((_, voter), (median, other)) = (range(&peaks[..5]), range(&peaks[5..]));
+        let [known_s, decided_s] = [all_know, decided].map(|time| time as f64 / 1e9);
         println!(
-            "{count} of {nodes} die: all know after {seconds:.2} s; in a second, a node sends up to {traffic:.0} times as much as usual"
+            "{count} of {nodes} die: all know after {known_s:.3} s, and it is decided after {decided_s:.2} s"
         );
+        println!("  in its busiest second a node sends {median}, at most {other}; a voter {voter}");
+        assert!(all_know < SECOND / 2 && decided < 2 * SECOND);
     }
-    assert!(rack.all_know < SECOND, "{rack:?}, {one:?}");
 }

@@ -25,6 +25,8 @@ enum Kind {
     Ours,
     /// Our node in its economy profile, to compare with peers that use little bandwidth.
     Economy,
+    /// Our node in its profile for the fastest detection.
+    Fast,
     /// Our node with a heartbeat every so many milliseconds.
     Every(u16),
     /// A peer's agent with one of its profiles.
@@ -33,8 +35,8 @@ enum Kind {
     Stretched(&'static Peer, &'static str, u8),
 }
 
-/// The settings of our node, besides its economy profile, that are compared by what they cost.
-const INTERVALS_MS: [u16; 4] = [50, 100, 200, 400];
+/// The settings of our node, between its fast and its economy profile, that are compared by what they cost.
+const INTERVALS_MS: [u16; 3] = [100, 200, 400];
 /// The same for peers that can be tuned, as quarters of their tuned times.
 const QUARTERS: [u8; 5] = [2, 3, 4, 8, 16];
 
@@ -60,7 +62,8 @@ impl System {
             Kind::Ours => {
                 let every =
                     |ms| Self { label: format!("gossip, {ms} ms"), kind: Kind::Every(ms), ..self.clone() };
-                INTERVALS_MS.into_iter().map(every).chain([self.in_economy()]).collect()
+                let fast = Self { label: "gossip, fast".into(), kind: Kind::Fast, ..self.clone() };
+                [fast].into_iter().chain(INTERVALS_MS.map(every)).chain([self.in_economy()]).collect()
             }
             Kind::Peer(peer, "tuned") if peer.can_be_tuned() => {
                 let stretched = |quarters: u8| Self {
@@ -87,6 +90,7 @@ impl System {
         let builder = gossip::Config::builder("adversity");
         let config = match self.kind {
             Kind::Economy => builder.economy(),
+            Kind::Fast => builder.fast(),
             Kind::Every(ms) => builder.interval(Duration::from_millis(ms.into())),
             Kind::Ours | Kind::Peer(..) | Kind::Stretched(..) => builder,
         };
@@ -107,7 +111,7 @@ impl System {
     pub(crate) fn peer(&self) -> Option<&'static Peer> {
         match self.kind {
             Kind::Peer(peer, _) | Kind::Stretched(peer, ..) => Some(peer),
-            Kind::Ours | Kind::Economy | Kind::Every(_) => None,
+            Kind::Ours | Kind::Economy | Kind::Fast | Kind::Every(_) => None,
         }
     }
 
@@ -157,6 +161,7 @@ impl System {
                 push(&["--data", &data.to_string_lossy(), "--opinions"]);
                 match kind {
                     Kind::Economy => push(&["--economy"]),
+                    Kind::Fast => push(&["--fast"]),
                     Kind::Every(ms) => push(&["--interval", &format!("{ms}ms")]),
                     _ => push(&["--interval", "100ms"]),
                 }

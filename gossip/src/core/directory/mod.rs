@@ -103,11 +103,11 @@ impl Directory {
     }
 
     /// Fills a heartbeat with news. Each piece is told so often that it reaches everybody.
-    pub(super) fn tell_news(&mut self, encoder: &mut Encoder<'_>, retransmit: u32) {
+    pub(super) fn tell_news(&mut self, encoder: &mut Encoder<'_>, retransmit: u32, peers: usize) {
         if !self.news.is_empty() {
             let rounds = (self.members.len() + 1).next_power_of_two().trailing_zeros();
             let limit = (retransmit * rounds.max(1)) as usize;
-            self.news.fill(encoder, &self.members, limit);
+            self.news.fill(encoder, &self.members, limit, peers);
         }
     }
 

@@ -10,6 +10,9 @@ use super::members::Members;
 use crate::core::identity::{Incarnation, Key, Version};
 use crate::wire::{Encoder, Item};
 
+/// About so many opinions fit into one heartbeat.
+const FLOOD: usize = 32;
+
 /// One thing that changed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Topic {
@@ -45,9 +48,16 @@ impl News {
         self.len == 0
     }
 
-    /// Whether it is worth sending heartbeats that would be left out.
-    pub(crate) fn is_urgent(&self) -> bool {
-        !self.is_empty()
+    /// Whether it is worth sending heartbeats that would be left out, because some of so many peers have yet to be told something. A
+    /// flood of opinions is not: the first accusations have gone ahead.
+    pub(crate) fn is_urgent(&self, peers: usize) -> bool {
+        let mut fresh = self.told.iter().take(peers).flatten().take(FLOOD);
+        fresh.any(|topic| topic.kind == Kind::Record || !self.is_flood())
+    }
+
+    /// Whether there is more to tell than a heartbeat has room for.
+    pub(crate) fn is_flood(&self) -> bool {
+        self.len > FLOOD
     }
 
     pub(crate) fn push(&mut self, topic: Topic) {
@@ -68,8 +78,10 @@ impl News {
         self.len += 1;
     }
 
-    /// Fills a datagram with news. Each topic is told at most `limit` times in all, and never twice in one datagram.
-    pub(crate) fn fill(&mut self, to: &mut Encoder<'_>, members: &Members, limit: usize) {
+    /// Fills a datagram with news. Each topic is told at most `limit` times in all, and never twice in one datagram. In a flood,
+    /// opinions are told only as often as there are `peers`.
+    pub(crate) fn fill(&mut self, to: &mut Encoder<'_>, members: &Members, limit: usize, peers: usize) {
+        let of_opinions = if self.is_flood() { limit.min(peers) } else { limit };
         let mut waiting = self.told.first().map_or(0, VecDeque::len);
         for times in 0..self.told.len() {
             // A topic that is told now moves to the end of the next queue, behind those that were already waiting
@@ -77,7 +89,8 @@ impl News {
             let waiting_next = self.told.get(times + 1).map_or(0, VecDeque::len);
             for _ in 0..waiting {
                 let Some(&topic) = self.told[times].front() else { break };
-                match current(topic, members) {
+                let limit = if topic.kind == Kind::Opinions { of_opinions } else { limit };
+                match current(topic, members).filter(|_| times < limit) {
                     Some(item) if !to.push(&item) => return,
                     item => {
                         self.told[times].pop_front();

@@ -31,17 +31,17 @@ impl Sync {
     }
 
     /// Handles the digest of a peer's table, which has differed since `since`. Begins to compare if that has been so for
-    /// too long. A node that does not know the cluster yet is not patient.
+    /// too long. A node that does not know the cluster yet is not patient. A `flood` of news takes longer to arrive.
     pub(in crate::core) fn on_difference(
         &mut self,
         cx: &mut Context,
         members: &Members,
         (to, tag): (SocketAddr, Tag),
         since: Duration,
-        ready: bool,
+        (ready, flood): (bool, bool),
     ) {
         let (now, interval) = (cx.now.boot, cx.config.interval);
-        let patient = ready && now < since + PATIENCE * interval;
+        let patient = ready && now < since + interval * if flood { PATIENCE_IN_FLOOD } else { PATIENCE };
         if patient || now < self.next {
             return;
         }
@@ -60,6 +60,7 @@ const PARTS_MAX: usize = 4;
 const ANSWERS_MAX: usize = 8;
 /// Intervals for which a difference is left to news.
 const PATIENCE: u32 = 3;
+const PATIENCE_IN_FLOOD: u32 = 100;
 
 /// Sends what the peer needs to find the differences: the versions of everything if that is little, else digests.
 fn compare(cx: &mut Context, members: &Members, (to, tag): (SocketAddr, Tag), bucket: Option<Bucket>) {

@@ -122,7 +122,7 @@ fn two_tables_agree_after_a_few_comparisons() {
     for _ in 0..20 {
         let to = (addr(2), Tag::default());
         one.0.now.boot += Duration::from_secs(60);
-        one.1.sync.on_difference(&mut one.0, &one.1.members, to, Duration::ZERO, true);
+        one.1.sync.on_difference(&mut one.0, &one.1.members, to, Duration::ZERO, (true, false));
         // The two answer each other until nothing is left to say.
         loop {
             let said = exchange(&mut one, &mut other) + exchange(&mut other, &mut one);

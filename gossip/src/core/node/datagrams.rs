@@ -171,7 +171,8 @@ impl Node {
         }
         let since = *peer.differs.get_or_insert(self.cx.now.boot);
         let (to, members) = ((peer.addr, peer.life.tag()), &self.directory.members);
-        self.directory.sync.on_difference(&mut self.cx, members, to, since, self.seeds.ready);
+        let state = (self.seeds.ready, self.directory.news.is_flood());
+        self.directory.sync.on_difference(&mut self.cx, members, to, since, state);
     }
 
     /// Makes a known member a guest if it is no longer a peer and sends from its known address. Either too many of its

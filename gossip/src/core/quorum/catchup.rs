@@ -30,6 +30,17 @@ impl<R: Register> Quorum<R> {
         }
     }
 
+    /// Asks the voters in turn for new views, as a node that has no neighbours to tell it. When thousands die, it would soon have missed
+    /// so many that it could not know whether its own life has ended in one of them.
+    pub(crate) fn follow_voters(&mut self, turn: u64) {
+        let Some(voters) = self.view().map(|view| &view.electorate.voters) else { return };
+        let voter = voters.keys().nth(turn as usize % voters.len().max(1)).copied();
+        if let Some(voter) = voter {
+            self.catchup.not_before = Duration::ZERO;
+            self.fetch(Recipient::Voter(voter));
+        }
+    }
+
     /// Asks for missing views, unless this node has only just asked.
     pub(super) fn fetch(&mut self, from: Recipient) {
         let now = self.now.boot;

@@ -6,16 +6,16 @@ const ASKED: usize = 2;
 /// It may ask as many at once as would be for so many intervals. So single silences are always looked into, however far apart
 /// heartbeats are.
 const AT_ONCE: usize = 8;
-/// How many accusations are passed on at once in one interval. Others wait for heartbeats.
-const WARNINGS: u32 = 2;
+/// How often it may pass on accusations in quick succession. After that, it may once in an interval.
+const WARNINGS: usize = 24;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Allowance {
     /// How many questions about silent nodes were asked lately, and passed on.
     asked: usize,
     relayed: usize,
-    /// How many accusations were passed on at once in this interval.
-    warnings: u32,
+    /// How often accusations were passed on lately.
+    warnings: usize,
 }
 
 /// Who is asked.
@@ -32,7 +32,7 @@ impl Allowance {
     pub(super) fn renew(&mut self, heartbeats: usize) {
         self.asked = self.asked.saturating_sub(ASKED * heartbeats);
         self.relayed = self.relayed.saturating_sub(ASKED * heartbeats);
-        self.warnings = 0;
+        self.warnings = self.warnings.saturating_sub(1);
     }
 
     /// Whether another question may be asked now, by a node that sends so many heartbeats in an interval. Counts it if so.
@@ -48,9 +48,7 @@ impl Allowance {
 
     /// Whether another accusation may be passed on at once. Counts it if so.
     pub(super) fn may_warn(&mut self) -> bool {
-        let may = self.warnings < WARNINGS;
-        self.warnings += u32::from(may);
-        may
+        add_one(&mut self.warnings, WARNINGS)
     }
 }
 

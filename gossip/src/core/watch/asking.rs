@@ -19,6 +19,10 @@ use crate::wire::{Head, Tag};
 /// In intervals: the time between two rounds of questions about a neighbour that is already doubted.
 const ASK_AGAIN: u32 = 4;
 
+/// Nobody is suspected before so many rounds of questions could be answered. However punctual a node has been, its first delay
+/// does not mean that it is dead.
+pub(super) const ROUNDS: u32 = 2;
+
 /// What the suspicion of another observer is worth, as a share of the threshold.
 const ACCUSED: f64 = 0.5;
 
@@ -110,11 +114,11 @@ impl Watch {
             let peer = self.peers.at(at);
             let judged = peer.neighbour && peer.heard.is_some() && !peer.waits_for_pause(now);
             if judged && peer.opinion == Opinion::Trust && now >= self.pauses.quiet_until {
-                // The accuser has missed a heartbeat and asked in vain. So the peer has been silent for that long, also if it rests here.
-                let missed = now.saturating_sub(cx.config.interval + 3 * between_looks(cx.config.interval));
-                if peer.probe.is_none() {
-                    peer.rest_cut += peer.detector.cut_rest(missed.saturating_sub(peer.last_sign()));
-                }
+                // The accuser has missed a heartbeat, asked in vain, and told others. So the peer has been silent for that long, also if it
+                // rests here.
+                let missed =
+                    now.saturating_sub(cx.config.interval + (ROUNDS + 2) * between_looks(cx.config.interval));
+                peer.rest_cut += peer.detector.cut_rest(missed.saturating_sub(peer.last_sign()));
                 peer.detector.asked_on_suspicion(now, ACCUSED * cx.config.threshold);
                 peer.look_at = now;
                 self.arm(cx);

@@ -9,8 +9,8 @@ use super::own_pauses::between_looks;
 use crate::core::clock::Moment;
 use crate::core::identity::Life;
 
-/// The most turns in one interval.
-const TURNS_MAX: usize = 8;
+/// The most turns in one interval. Each wakes the process, which is most of what an idle node costs.
+const TURNS_MAX: usize = 4;
 
 /// Which of an interval's turns is a peer's.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
@@ -168,7 +168,7 @@ impl Beat {
     }
 }
 
-/// In how many turns the heartbeats of an interval are sent. Idle nodes wake up as often anyway.
+/// In how many turns the heartbeats of an interval are sent.
 fn turns(interval: Duration) -> usize {
     ((interval.as_nanos() / between_looks(interval).as_nanos().max(1)) as usize).clamp(1, TURNS_MAX)
 }
@@ -179,7 +179,7 @@ impl Turn {
         let mut counts = [0_u32; TURNS_MAX];
         taken.for_each(|turn| counts[usize::from(turn.0)] += 1);
         let turns = turns(interval);
-        // The first, the middle one, the quarters, the eighths.
+        // The first, the middle one, the quarters.
         let spread = (0..TURNS_MAX).map(|n| (n as u8).reverse_bits() >> (8 - TURNS_MAX.trailing_zeros()));
         let there = spread.filter(|&turn| usize::from(turn) < turns);
         Self(there.min_by_key(|&turn| counts[usize::from(turn)]).unwrap_or_default())
@@ -215,19 +215,19 @@ mod tests {
             assert_eq!(sent.raw, sent.boot + INTERVAL);
         }
         beat.next(moment(2 * INTERVAL), INTERVAL);
-        let last = Turn(7);
+        let last = Turn(3);
         assert!(beat.sent_at(1, last, INTERVAL).is_some() && beat.sent_at(2, last, INTERVAL).is_none());
     }
 
     #[test]
     fn peers_spread_over_the_interval() {
         let mut taken = Vec::new();
-        for _ in 0..12 {
+        for _ in 0..6 {
             taken.push(Turn::rarest(taken.iter().copied(), INTERVAL));
         }
-        assert_eq!(taken.iter().map(|turn| turn.0).collect::<Vec<_>>(), [0, 4, 2, 6, 1, 5, 3, 7, 0, 4, 2, 6]);
+        assert_eq!(taken.iter().map(|turn| turn.0).collect::<Vec<_>>(), [0, 2, 1, 3, 0, 2]);
         // Where intervals are short, there are two turns.
         let short = Duration::from_millis(10);
-        assert_eq!(Turn::rarest([Turn(0), Turn(4)].into_iter(), short), Turn(1));
+        assert_eq!(Turn::rarest([Turn(0), Turn(2)].into_iter(), short), Turn(1));
     }
 }

@@ -26,7 +26,7 @@ impl Watch {
             cx.counters.heartbeats_stale += 1;
             return false;
         }
-        peer.restore_rest();
+        peer.end_rest(steps, cx.arrived);
         self.lately.note(cx.now.boot, peer.late_by(cx.arrived), cx.config.interval);
         peer.beat(beat, pace.map_or(0, Pace::skips), cx.arrived, cx.now.into());
         let lost = peer.pacing.hear(pace, steps);

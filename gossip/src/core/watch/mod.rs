@@ -20,6 +20,7 @@ pub(super) mod peer;
 mod probe;
 mod roll_call;
 mod silence;
+mod warnings;
 
 use std::collections::VecDeque;
 use std::net::SocketAddr;
@@ -37,13 +38,14 @@ use self::own_pauses::OwnPauses;
 pub use self::own_pauses::between_looks;
 use self::peer::{Peer, Peers};
 use self::roll_call::RollCall;
+use self::warnings::Warnings;
 use super::context::Context;
 use super::identity::{Incarnation, Key, Life, Version};
 use super::opinion::{Doubt, Doubts, Opinion, Opinions};
 use super::outbox::Outgoing;
 use super::record::Record;
 use super::timer::Timer;
-use crate::wire::{Head, Item, Tag};
+use crate::wire::Tag;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Watch {
@@ -55,6 +57,7 @@ pub(super) struct Watch {
     allowance: Allowance,
     bearers: Bearers,
     roll_call: RollCall,
+    warnings: Warnings,
     /// A version that another node believes this node's opinions have reached. The next set goes beyond it.
     floor: Option<Version>,
     said: VecDeque<Said>,
@@ -84,7 +87,7 @@ impl Watch {
             // Somebody has to expect a heartbeat in each interval, or a death would be noticed later.
             let few = self.trusted().count() < 2 * usize::from(spares);
             for peer in self.peers.iter_mut().filter(|peer| peer.turn == turn) {
-                if few || !peer.neighbour || peer.opinion != Opinion::Trust || peer.probe.is_some() {
+                if few || peer.opinion != Opinion::Trust || peer.probe.is_some() {
                     peer.pacing.hurry(seq);
                 }
                 let alike = spares > 0 && peer.detector.interval() == interval;
@@ -214,6 +217,12 @@ impl Watch {
         self.peers.iter().filter(|peer| peer.neighbour && peer.opinion == Opinion::Trust)
     }
 
+    /// Whether this node has lost nearly all its neighbours, so that news may not reach it.
+    pub(super) fn is_orphaned(&self) -> bool {
+        let lost = |peer: &&Peer| peer.neighbour && peer.published && peer.opinion != Opinion::Trust;
+        self.trusted().count() < 2 && self.peers.iter().filter(lost).count() >= 2
+    }
+
     /// Whether a member is a neighbour that is not trusted.
     pub(super) fn doubts(&self, key: Key) -> bool {
         self.neighbour(key).is_some_and(|peer| peer.opinion != Opinion::Trust)
@@ -257,19 +266,6 @@ impl Watch {
         let version = known.map(|known| known.version).max(floor).map_or(Version::FIRST, Version::next);
         let incarnation = cx.identity.incarnation;
         Some(Arc::new(Opinions { observer: cx.key, incarnation, version, doubts }))
-    }
-
-    /// Sends opinions to all trusted neighbours at once, but for their observer, because they are the first to accuse
-    /// somebody. Everybody else passes them on likewise, so all know within a few steps.
-    pub(super) fn accuse(&mut self, cx: &mut Context, opinions: &Arc<Opinions>) {
-        if !self.allowance.may_warn() {
-            return;
-        }
-        let item = [Item::Opinions(opinions.clone())];
-        let told = |peer: &&Peer| peer.neighbour && peer.listens() && peer.key != opinions.observer;
-        for peer in self.peers.iter().filter(told) {
-            cx.send(peer.addr, peer.life.tag(), &Head::Delta, &item);
-        }
     }
 }
 

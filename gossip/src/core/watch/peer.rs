@@ -130,11 +130,6 @@ impl Peer {
         }
         // No heartbeat counts as having arrived before the peer was met or last heard.
         let arrived = arrived.max(self.last_sign());
-        if let Some((before, at)) = self.heard {
-            // News do not wait for the end of a rest.
-            let between = u32::try_from(seq - before - 1).unwrap_or(u32::MAX);
-            self.detector.cut_rest(interval.saturating_mul(between).min(arrived - at));
-        }
         self.detector.heartbeat(seq, beat.sent.get(), arrived, interval * skips.into());
         self.heard = Some((seq, arrived));
         self.heard_at = Some(now);
@@ -223,6 +218,14 @@ impl Peer {
     pub(crate) fn stall(&mut self, length: Duration) {
         self.detector.stalled(length);
         self.stalled += length;
+    }
+
+    /// Ends the peer's rest with a heartbeat whose number is so many `steps` higher. News do not wait until a rest is over.
+    pub(super) fn end_rest(&mut self, steps: u64, arrived: Duration) {
+        let left_out = self.detector.interval().saturating_mul(u32::try_from(steps - 1).unwrap_or(u32::MAX));
+        self.detector.cut_rest(left_out.min(arrived.saturating_sub(self.last_sign())));
+        self.rest_cut = self.rest_cut.min(left_out - self.detector.rest());
+        self.restore_rest();
     }
 
     /// Gives back what was cut from the peer's rest, since it has shown a sign of life.

@@ -8,7 +8,7 @@
 use std::time::Duration;
 
 use super::Watch;
-use super::asking::{answered_in, asked_at};
+use super::asking::{ROUNDS, answered_in, asked_at};
 use super::own_pauses::between_looks;
 use super::peer::Peer;
 use super::probe::Probe;
@@ -20,9 +20,6 @@ use crate::core::timer::Timer;
 const FIRST_SIGN: u32 = 10;
 /// The level from which a neighbour counts as late, and is asked. One heartbeat in ten comes later.
 const LATE: f64 = 1.0;
-/// Nobody is suspected before so many rounds of questions could be answered. However punctual a node has been, its first delay
-/// does not mean that it is dead.
-const ROUNDS: u32 = 2;
 /// In half intervals: whoever answers or was not asked is not doubted before a second heartbeat is overdue by half an interval.
 const SILENCE_MIN: u32 = 5;
 /// For how many intervals an answer is good: twice the time until a doubted neighbour is asked again, and some more.

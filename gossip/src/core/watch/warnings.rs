@@ -1,0 +1,53 @@
+//! Passing on accusations without waiting for heartbeats.
+//!
+//! Whoever learns that a member is accused for the first time tells all its neighbours, so all know within a few steps. When many die
+//! together, accusations that come close together travel together.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use super::Watch;
+use super::own_pauses::between_looks;
+use crate::core::context::Context;
+use crate::core::identity::Key;
+use crate::core::opinion::Opinions;
+use crate::core::timer::Timer;
+use crate::wire::{Head, Item};
+
+/// How many accusations can wait. Others travel with heartbeats, as do those that one datagram has no room for.
+const WAITING_MAX: usize = 32;
+
+#[derive(Debug, Clone, Default)]
+pub(super) struct Warnings {
+    waiting: Vec<Arc<Opinions>>,
+    not_before: Duration,
+}
+
+impl Watch {
+    /// Tells all trusted neighbours of opinions that are the first to accuse somebody.
+    pub(in crate::core) fn accuse(&mut self, cx: &mut Context, opinions: &Arc<Opinions>) {
+        let waiting = &mut self.warnings.waiting;
+        waiting.retain(|older| older.observer != opinions.observer);
+        if waiting.len() < WAITING_MAX {
+            waiting.push(opinions.clone());
+        }
+        // A node that has stopped has no timers, and gets none.
+        if cx.timers.next().is_some() {
+            cx.timers.set(Timer::Warn, self.warnings.not_before.max(cx.now.boot));
+        }
+    }
+
+    /// Sends the accusations that wait.
+    pub(in crate::core) fn warn(&mut self, cx: &mut Context) {
+        let waiting = std::mem::take(&mut self.warnings.waiting);
+        if !self.allowance.may_warn() {
+            return;
+        }
+        self.warnings.not_before = cx.now.boot + between_looks(cx.config.interval) / 4;
+        let new_to = |key: Key| waiting.iter().filter(move |opinions| opinions.observer != key);
+        for peer in self.trusted() {
+            let items: Vec<Item> = new_to(peer.key).cloned().map(Item::Opinions).collect();
+            cx.send_all(peer.addr, peer.life.tag(), &Head::Delta, &items, 1);
+        }
+    }
+}

@@ -1,0 +1,117 @@
+//! Heartbeats on which no promise depends are left out. That saves traffic, and must cost neither leases nor lives.
+//!
+//! `SIM_PACE=n` tries so many victims.
+
+use std::time::Duration;
+
+use gossip::core::Node;
+use gossip::{Event, NodeId, Standing};
+use gossip_sim::network::Rule;
+use gossip_sim::run::env;
+use gossip_sim::world::{Step, World, config};
+use gossip_sim::{MS, Nanos, SECOND};
+
+const HOSTS: usize = 20;
+const INTERVAL: Duration = Duration::from_millis(100);
+
+/// Twenty nodes that have settled. The first five vote.
+fn cluster(watch_interval: Duration) -> World {
+    let config = config(100).watch_interval(watch_interval).voters((0..5).map(|n| format!("n{n}")));
+    let mut world = World::new(config.build().expect("valid"), HOSTS, 1);
+    world.rests = true;
+    world.give_disks();
+    world.start_all();
+    world.run_for(150 * INTERVAL);
+    world
+}
+
+fn node(world: &mut World, host: usize) -> &mut Node {
+    world.hosts[host].node.as_mut().expect("it runs")
+}
+
+/// How many datagrams a host sends in the next four seconds.
+fn sent(world: &mut World, host: usize) -> u64 {
+    let before = world.hosts[host].sent;
+    world.run_for(40 * INTERVAL);
+    world.hosts[host].sent - before
+}
+
+/// The same cluster at other moments, each with another host that does not vote.
+fn victims(world: &World) -> impl Iterator<Item = (World, usize)> {
+    (0..env("SIM_PACE", 15)).map(|trial| {
+        let mut world = world.clone();
+        world.run_for(Duration::from_millis(trial * 37 % 400));
+        (world, 5 + trial as usize % (HOSTS - 5))
+    })
+}
+
+#[test]
+fn who_only_watches_sends_a_quarter_of_its_heartbeats_and_all_on_bad_links() {
+    let (mut world, all) = (cluster(4 * INTERVAL), sent(&mut cluster(INTERVAL), 10));
+    assert!(sent(&mut world, 10) <= all * 28 / 100);
+    world.network.rules.push((0, Rule::Loss(0.2)));
+    world.run_for(30 * INTERVAL);
+    assert!(sent(&mut world, 10) >= all * 9 / 10);
+    world.network.rules.clear();
+    world.run_for(40 * INTERVAL);
+    assert!(sent(&mut world, 10) <= all * 28 / 100);
+}
+
+#[test]
+fn promises_are_renewed_every_interval_for_as_long_as_a_lease_is_wanted() {
+    let (mut world, lease) = (cluster(4 * INTERVAL), NodeId::new("leader").expect("a name"));
+    let now = world.hosts[10].now(world.now);
+    node(&mut world, 10).acquire(now, &lease).expect("it runs");
+    world.drain(10);
+    world.run_for(40 * INTERVAL);
+    for _ in 0..100 {
+        world.run_for(INTERVAL / 10);
+        for host in [0, 10] {
+            let now = world.hosts[host].now(world.now).boot;
+            assert!(node(&mut world, host).quorum().lease_until().boot > now + 7 * INTERVAL, "n{host}");
+        }
+    }
+    let (holding, now) = (sent(&mut world, 10), world.hosts[10].now(world.now));
+    node(&mut world, 10).release(now, &lease).expect("it runs");
+    world.drain(10);
+    let until = world.now + 3 * SECOND;
+    while let Some(step) = world.step(until) {
+        let isolated = |event: &Event| matches!(event, Event::Standing { standing: Standing::Isolated, .. });
+        assert!(!matches!(step, Step::Host(_, events) if events.iter().any(isolated)));
+    }
+    assert!(sent(&mut world, 10) < holding * 2 / 3);
+}
+
+#[test]
+fn deaths_are_decided_about_as_soon_as_with_all_heartbeats() {
+    let decided = |(mut world, victim): (World, usize)| {
+        let killed = world.now;
+        world.crash(victim);
+        while world.view(0).is_some_and(|view| view.gone.is_empty()) {
+            world.step(killed + 5 * SECOND).expect("a verdict");
+        }
+        world.now - killed
+    };
+    let [all, few] = [INTERVAL, 4 * INTERVAL].map(|apart| {
+        let mut times: Vec<Nanos> = victims(&cluster(apart)).map(decided).collect();
+        times.sort_unstable();
+        let (median, worst) = (times[times.len() / 2], times[times.len() - 1]);
+        println!("watched every {apart:?}: dead after {} ms, {} at worst", median / MS, worst / MS);
+        (median, worst)
+    });
+    // Somebody expects a heartbeat in each interval, but not in each half of one.
+    assert!(few.0 <= all.0 + 25 * MS && few.1 <= all.1 + 100 * MS);
+}
+
+/// D7
+#[test]
+fn heartbeats_that_were_left_out_are_no_silence() {
+    for (mut world, victim) in victims(&cluster(4 * INTERVAL)) {
+        world.pause(victim);
+        world.run_for(Duration::from_millis(820));
+        world.unpause(victim);
+        world.run_for(20 * INTERVAL);
+        let view = world.view(0).expect("a history");
+        assert!(view.gone.is_empty() && view.suspended.is_empty(), "{view:?}");
+    }
+}
