@@ -36,8 +36,8 @@ use super::timer::Timer;
 use super::watch::{Said, Watch};
 use crate::config::Config;
 use crate::wire::{
-    self, Ack, Count, DATAGRAM_MAX, Encoder, Head, Heartbeat, HeartbeatInterval, Item, Micros, Minor, More,
-    Pace, Survey, Tag,
+    self, Count, DATAGRAM_MAX, Encoder, Head, Heartbeat, HeartbeatInterval, Item, Micros, Minor, More, Pace,
+    Survey, Tag,
 };
 
 /// What a node needs to start.
@@ -423,13 +423,12 @@ impl Node {
         });
         let voucher = self.write_voucher(at);
         let peer = self.watch.peers.at(at);
-        let held = |at| u32::try_from(now.saturating_sub(at).as_micros()).unwrap_or(u32::MAX);
         let ack_lag = peer.acked.map(|acked| seq.saturating_sub(acked));
         let heartbeat = Heartbeat {
             seq: Count::clamped(seq),
             sent: Micros::of(now),
             interval,
-            ack: peer.heard.map(|(seq, at)| Ack { seq: Count::clamped(seq), held: held(at) }),
+            ack: peer.ack(self.cx.now.into()),
             ack_lag: ack_lag.and_then(|lag| u16::try_from(lag).ok()).unwrap_or(u16::MAX),
             standing: self.quorum.standing(),
             epoch: self.quorum.view().map(|view| view.epoch),

@@ -36,8 +36,19 @@ impl Measured {
 impl Heard {
     /// So many heartbeats count together. The delay of one may have been shorter than that of the next.
     const KEPT: usize = 4;
+    /// In intervals: how far apart they may be.
+    const KEPT_FOR: i64 = 8;
     /// Running clocks are sent in six bytes, and begin anew after nine years.
     const WRAPS: i64 = 1 << 48;
+
+    /// Forgets what was measured too long before a heartbeat that was `written` by a neighbour with this interval. If that one tells the
+    /// time, its clocks have run well for ten intervals. Before, they may have been slewed.
+    pub(super) fn expire(&mut self, written: Written, interval: Duration) {
+        let oldest = written.latest - Self::KEPT_FOR * micros(interval);
+        for measured in &mut self.running {
+            measured.take_if(|measured| measured.at < oldest);
+        }
+    }
 
     /// Takes a heartbeat: what the neighbour's running clock showed when it was `written`.
     pub(super) fn beat(&mut self, sent: Duration, written: Written, drift: f64) {
@@ -112,6 +123,18 @@ mod tests {
         heard.beat(at(asked + 51 + 2_000), written, DRIFT);
         let wall = (asked + 51 + 1_000_000).saturating_add_signed(wall);
         heard.survey(Some(at(wall)), written, DRIFT)
+    }
+
+    #[test]
+    fn what_was_measured_before_a_clock_was_slewed_is_forgotten() {
+        let mut heard = Heard::default();
+        exchange(&mut heard, 0, 0);
+        // The clock has gained 20 ms since. The answer is so slow that this contradicts nothing.
+        let written = Written::between(at(2_000), at(0), at(2_100), DRIFT).expect("it is possible");
+        heard.expire(written, at(100));
+        heard.beat(at(2_001 + 2_020), written, DRIFT);
+        let ahead = heard.running(2_100_000, DRIFT).expect("it was heard");
+        assert!((ahead.at_least..=ahead.at_most).contains(&2_020_000), "{ahead:?}");
     }
 
     #[test]

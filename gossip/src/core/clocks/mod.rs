@@ -139,6 +139,7 @@ impl Clocks {
             peer.clock.forget();
             return;
         };
+        peer.clock.expire(written, beat.interval.get());
         peer.clock.beat(beat.sent.get(), written, drift);
         if let Some(time) = time {
             self.hear_time(cx, written, time, beat.interval.get());

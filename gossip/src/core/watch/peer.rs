@@ -13,7 +13,7 @@ use crate::core::clocks::Heard;
 use crate::core::identity::{Incarnation, Key, Life};
 use crate::core::opinion::{Level, Opinion};
 use crate::core::record::{Record, Status};
-use crate::wire::{Heartbeat, Minor};
+use crate::wire::{Ack, Count, Heartbeat, Minor};
 
 /// One life of a neighbour, or of a guest: a node that takes this one for a neighbour.
 #[derive(Debug, Clone)]
@@ -134,6 +134,15 @@ impl Peer {
         self.heard = Some((seq, arrived));
         self.heard_at = Some(now);
         self.stalled = Duration::ZERO;
+    }
+
+    /// Acknowledges the peer's newest heartbeat. The peer relies on it having been held for this long at least, so the time since it was
+    /// received counts by the slower clock: the other may have been slewed.
+    pub(crate) fn ack(&self, now: Moment) -> Option<Ack> {
+        let ((seq, arrived), received) = self.heard.zip(self.heard_at)?;
+        let since = now.boot.saturating_sub(received.boot).min(now.raw.saturating_sub(received.raw));
+        let held = received.boot.saturating_sub(arrived) + since;
+        Some(Ack { seq: Count::clamped(seq), held: u32::try_from(held.as_micros()).unwrap_or(u32::MAX) })
     }
 
     /// The suspicion level. Whoever answers and is not heard is no less suspect than one that is only not heard.
