@@ -178,7 +178,8 @@ impl ConfigBuilder {
 
     /// Sets how often a node passes on a piece of news, as a multiple of ⌈log₂(members + 1)⌉. Default 4; 1 to 16.
     ///
-    /// Nodes that miss the news all the same get it later, by comparing digests.
+    /// Nodes that miss the news all the same get it later, by comparing digests. While more opinions wait than a
+    /// heartbeat has room for, each is passed on only as often as the node has neighbours.
     pub fn retransmit(mut self, factor: u32) -> Self {
         self.retransmit = factor;
         self

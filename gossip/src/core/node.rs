@@ -301,7 +301,7 @@ impl Node {
             self.take_leave();
         }
         self.watch.look_round(&mut self.cx);
-        if self.watch.renews() && !self.quorum.relies_on_vouchers() {
+        if self.watch.has_renewed_for_long() && !self.quorum.relies_on_vouchers() {
             self.pace();
         }
         self.look_at_clocks();
@@ -310,7 +310,7 @@ impl Node {
             self.watch.call_the_roll(&mut self.cx, &self.directory.members);
         }
         if !self.directory.is_full_mesh() && !self.is_voter() && self.watch.is_orphaned() {
-            self.quorum.follow_voters(self.watch.beat.seq());
+            self.quorum.follow_voters(self.watch.beat.seq().wrapping_add(self.cx.life.0));
         }
         self.quorum.vouch_for_self(self.cx.now.into());
         self.run_quorum();
@@ -519,6 +519,7 @@ impl Node {
         let to_all = self.directory.is_full_mesh() && self.is_voter();
         let voters = if self.quorum.relies_on_vouchers() { self.electorate() } else { Vec::new() };
         self.watch.pace(&self.cx, |key| to_all || voters.contains(&key));
+        self.quorum.waive_vouchers();
     }
 
     /// Reports what this node has come to think of its neighbours.

@@ -96,7 +96,9 @@ impl Witness for Sight<'_> {
     }
 
     fn heard_since(&self, voter: &StorageId, name: &NodeId) -> Option<Duration> {
-        let heard = |peer: &&Peer| peer.opinion == Opinion::Trust || peer.shown > 0;
+        let heard = |peer: &&Peer| {
+            (peer.opinion == Opinion::Trust || peer.shown > 0) && !peer.is_away(self.cx.now.boot)
+        };
         self.voter(voter, name).filter(heard).and_then(|peer| peer.returned)
     }
 

@@ -97,11 +97,11 @@ pub struct Heartbeat {
     pub seq: Count,
     /// When it was sent, on the sender's `boot` clock.
     pub sent: Micros,
-    /// How long after this heartbeat the next one is due.
+    /// How long after this heartbeat the next one is due, unless it is [left out](super::Pace).
     pub interval: HeartbeatInterval,
     /// Acknowledges the newest heartbeat that the sender has from the receiver.
     pub ack: Option<Ack>,
-    /// How many heartbeats the sender has sent since the newest one that, as far as it knows, the receiver has
+    /// How many intervals ago the sender sent the newest heartbeat that, as far as it knows, the receiver has
     /// acknowledged. 65,535 stands for that many or more, and for "none yet".
     pub ack_lag: u16,
     /// Whether the sender counts itself as in quorum.
@@ -137,7 +137,7 @@ pub struct Voucher {
     pub length: VouchFor,
 }
 
-/// Facts that change slowly, sent with every fourth heartbeat.
+/// Facts that change slowly, sent once in four intervals.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Survey {
     /// A digest of all that the sender knows about the members.

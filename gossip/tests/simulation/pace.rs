@@ -5,7 +5,7 @@
 use std::time::Duration;
 
 use gossip::core::Node;
-use gossip::{Event, NodeId, Standing};
+use gossip::{Event, LeaseState, NodeId, Standing};
 use gossip_sim::network::Rule;
 use gossip_sim::run::env;
 use gossip_sim::world::{Step, World, config};
@@ -74,12 +74,41 @@ fn promises_are_renewed_every_interval_for_as_long_as_a_lease_is_wanted() {
     let (holding, now) = (sent(&mut world, 10), world.hosts[10].now(world.now));
     node(&mut world, 10).release(now, &lease).expect("it runs");
     world.drain(10);
-    let until = world.now + 3 * SECOND;
+    let until = world.now + 12 * SECOND;
     while let Some(step) = world.step(until) {
         let isolated = |event: &Event| matches!(event, Event::Standing { standing: Standing::Isolated, .. });
         assert!(!matches!(step, Step::Host(_, events) if events.iter().any(isolated)));
     }
     assert!(sent(&mut world, 10) < holding * 2 / 3);
+}
+
+/// At some time after a lease was given back, the promises are no longer renewed.
+#[test]
+fn a_lease_that_is_wanted_again_does_not_rest_on_old_promises() {
+    let (mut world, lease) = (cluster(4 * INTERVAL), NodeId::new("leader").expect("a name"));
+    let acquire = |world: &mut World| {
+        let (now, until) = (world.hosts[10].now(world.now), world.now + SECOND);
+        node(world, 10).acquire(now, &lease).expect("it runs");
+        let mut events = world.drain(10);
+        while let Some(step) = world.step(until) {
+            if let Step::Host(10, more) = step {
+                events.extend(more);
+            }
+        }
+        events.retain(|event| matches!(event, Event::Lease { .. }));
+        assert!(matches!(events[..], [Event::Lease { state: LeaseState::Granted, .. }]), "{events:?}");
+    };
+    acquire(&mut world);
+    let now = world.hosts[10].now(world.now);
+    node(&mut world, 10).release(now, &lease).expect("it runs");
+    world.drain(10);
+    world.run_for(85 * INTERVAL);
+    assert_eq!(node(&mut world, 10).quorum().standing(), Standing::InQuorum);
+    for _ in 0..60 {
+        world.run_for(INTERVAL / 3);
+        acquire(&mut world.clone());
+    }
+    assert_eq!(node(&mut world, 10).quorum().standing(), Standing::Unvoted);
 }
 
 #[test]

@@ -33,6 +33,8 @@ pub(crate) enum Kind {
 pub(crate) struct News {
     told: Vec<VecDeque<Topic>>,
     len: usize,
+    /// How many of them are records.
+    records: usize,
     max: usize,
     /// How many topics were dropped because there was too much news at once. Other nodes learn them when they compare
     /// digests.
@@ -41,7 +43,7 @@ pub(crate) struct News {
 
 impl News {
     pub(crate) fn new(max: usize) -> Self {
-        Self { told: Vec::new(), len: 0, max, dropped: 0 }
+        Self { told: Vec::new(), len: 0, records: 0, max, dropped: 0 }
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -51,20 +53,21 @@ impl News {
     /// Whether it is worth sending heartbeats that would be left out, because some of so many peers have yet to be told something. A
     /// flood of opinions is not: the first accusations have gone ahead.
     pub(crate) fn is_urgent(&self, peers: usize) -> bool {
-        let mut fresh = self.told.iter().take(peers).flatten().take(FLOOD);
-        fresh.any(|topic| topic.kind == Kind::Record || !self.is_flood())
+        let fresh = self.told.iter().take(peers).any(|topics| !topics.is_empty());
+        fresh && (self.records > 0 || !self.is_flood())
     }
 
-    /// Whether there is more to tell than a heartbeat has room for.
+    /// Whether there are more opinions to tell than a heartbeat has room for.
     pub(crate) fn is_flood(&self) -> bool {
-        self.len > FLOOD
+        self.len - self.records > FLOOD
     }
 
     pub(crate) fn push(&mut self, topic: Topic) {
         if self.len >= self.max {
             // What has been told most often is missed least.
-            let oldest = self.told.iter_mut().rev().find_map(VecDeque::pop_front);
-            self.len -= usize::from(oldest.is_some());
+            if let Some(times) = self.told.iter().rposition(|topics| !topics.is_empty()) {
+                self.remove_first(times);
+            }
             self.dropped += 1;
         }
         self.insert(0, topic);
@@ -76,6 +79,14 @@ impl News {
         }
         self.told[times].push_back(topic);
         self.len += 1;
+        self.records += usize::from(topic.kind == Kind::Record);
+    }
+
+    fn remove_first(&mut self, times: usize) {
+        if let Some(topic) = self.told[times].pop_front() {
+            self.len -= 1;
+            self.records -= usize::from(topic.kind == Kind::Record);
+        }
     }
 
     /// Fills a datagram with news. Each topic is told at most `limit` times in all, and never twice in one datagram. In a flood,
@@ -93,8 +104,7 @@ impl News {
                 match current(topic, members).filter(|_| times < limit) {
                     Some(item) if !to.push(&item) => return,
                     item => {
-                        self.told[times].pop_front();
-                        self.len -= 1;
+                        self.remove_first(times);
                         if item.is_some() && times + 1 < limit {
                             self.insert(times + 1, topic);
                         }

@@ -54,7 +54,7 @@ impl Member {
 pub struct Link {
     /// The smoothed round-trip time, without the time for which acknowledgements were held back.
     pub rtt: Option<Duration>,
-    /// How many heartbeats the neighbour has sent since the newest one that, as far as it knows, this node has
+    /// How many intervals ago the neighbour sent the newest heartbeat that, as far as it knows, this node has
     /// acknowledged. 65,535 stands for that many or more, and for none at all. A large number means that the neighbour
     /// is heard but does not hear this node.
     pub ack_lag: u16,

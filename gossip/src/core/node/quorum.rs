@@ -73,7 +73,9 @@ impl Node {
             Message::Fetch { .. } | Message::Register { .. } => !frame.reads.can_be_sent(level),
             _ => false,
         };
-        if in_vain {
+        // Voters are asked by all who have lost their neighbours, and have deaths to decide meanwhile.
+        let fetches = matches!(envelope.message, Message::Fetch { .. }) && !voter;
+        if in_vain || (fetches && !self.watch.may_serve(frame.from)) {
             return;
         }
         let sender = match (&envelope.message, known) {
@@ -409,6 +411,9 @@ impl Node {
     pub(super) fn on_voucher(&mut self, at: usize, voucher: &Voucher, sent: Moment) {
         let Some(genesis) = self.quorum.view().map(|view| view.genesis) else { return };
         let peer = self.watch.peers.at(at);
+        if !peer.pacing.promises && !self.quorum.relies_on_vouchers() {
+            return;
+        }
         let (key, life) = (peer.key, peer.life);
         if voucher.bond != bond(genesis, life, self.cx.life) {
             self.cx.counters.senseless += 1;

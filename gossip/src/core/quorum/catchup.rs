@@ -36,8 +36,10 @@ impl<R: Register> Quorum<R> {
         let Some(voters) = self.view().map(|view| &view.electorate.voters) else { return };
         let voter = voters.keys().nth(turn as usize % voters.len().max(1)).copied();
         if let Some(voter) = voter {
-            self.catchup.not_before = Duration::ZERO;
+            // Nobody knows whether there is anything new, so this must not keep back a question to somebody who has shown that.
+            let not_before = std::mem::take(&mut self.catchup.not_before);
             self.fetch(Recipient::Voter(voter));
+            self.catchup.not_before = not_before;
         }
     }
 

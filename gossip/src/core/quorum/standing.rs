@@ -24,6 +24,16 @@ impl<R: Register> Quorum<R> {
         self.renews || !self.leases.is_idle()
     }
 
+    /// Forgets all vouchers, unless this node relies on them. They are not renewed, so a lease that was granted on the strength of them
+    /// could run out at once.
+    pub(crate) fn waive_vouchers(&mut self) {
+        if let Some(view) = self.view().filter(|_| !self.relies_on_vouchers()).cloned() {
+            self.vouched = Default::default();
+            self.vouched.adopt(&view);
+            self.take_stock();
+        }
+    }
+
     /// Notes that somebody has refused this life because it is over. A life that was never in quorum has merely begun
     /// too low.
     pub fn hear_of_own_end(&mut self) {

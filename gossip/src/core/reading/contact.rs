@@ -1,10 +1,10 @@
 //! How recently each voter is known to have been alive (E3): from its own answers and, beyond a full mesh, from what
 //! neighbours report.
 //!
-//! Each moment kept here is a lower bound, by this node's clock alone. A voter that acknowledges a heartbeat of this
+//! Each moment kept here is a lower bound, on this node's clock. A voter that acknowledges a heartbeat of this
 //! node was alive after that heartbeat was sent. A neighbour that acknowledges a heartbeat, and reports that a voter
-//! was alive at most some time ago, wrote that after this node had sent the heartbeat. So the voter was alive after
-//! that moment minus the reported age. Such a bound only ages while it is passed on, so a dead voter does not live on
+//! was alive at most some time ago, wrote that after this node had sent the heartbeat, and it had held that for a while.
+//! So the voter was alive after that moment minus the reported age. Such a bound only ages while it is passed on, so a dead voter does not live on
 //! in rumours that go round.
 
 use std::time::Duration;
@@ -60,14 +60,14 @@ impl Contacts {
         }
     }
 
-    /// Takes a neighbour's report that came with the acknowledgement of a heartbeat which this node sent at `sent`. A
+    /// Takes a neighbour's report that was `written` then or later. A
     /// report about another electorate is ignored, because its voters are in another order.
-    pub(in crate::core) fn hear(&mut self, contact: &Contact, interval: Duration, sent: Duration) {
+    pub(in crate::core) fn hear(&mut self, contact: &Contact, interval: Duration, written: Duration) {
         if self.electorate != Some(contact.electorate) {
             return;
         }
         for (voter, age) in contact.ages.iter().enumerate().take(self.voters) {
-            if let Some(alive_at) = age.get(interval).and_then(|age| sent.checked_sub(age)) {
+            if let Some(alive_at) = age.get(interval).and_then(|age| written.checked_sub(age)) {
                 self.prove(voter, alive_at);
             }
         }

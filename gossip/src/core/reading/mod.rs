@@ -161,7 +161,10 @@ impl Reader {
                 self.contacts.prove(at, alive_at);
             }
         }
-        let lately = cx.deaf_after.min(LATELY * cx.config.interval);
+        // The news travel at the pace of others.
+        let slowest =
+            watch.trusted().map(|peer| peer.detector.interval()).fold(cx.config.interval, Duration::max);
+        let lately = cx.deaf_after.min(LATELY * slowest);
         self.contacts.since(now.saturating_sub(lately))
     }
 

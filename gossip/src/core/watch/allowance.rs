@@ -1,13 +1,14 @@
 //! How much a node may say about silent nodes, so that many deaths at once, such as a failed switch, do not set off a storm.
 
-/// For each heartbeat that it sends, a node may ask so many questions, and pass on as many of others. So its traffic is never
-/// more than a few times the usual one for long.
+/// For each peer and interval, a node may ask so many questions, and pass on as many of others.
 const ASKED: usize = 2;
 /// It may ask as many at once as would be for so many intervals. So single silences are always looked into, however far apart
 /// heartbeats are.
 const AT_ONCE: usize = 8;
 /// How often it may pass on accusations in quick succession. After that, it may once in an interval.
 const WARNINGS: usize = 24;
+/// How often in an interval it sends views to members that are not its peers.
+const SERVED: usize = 128;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Allowance {
@@ -16,6 +17,7 @@ pub(super) struct Allowance {
     relayed: usize,
     /// How often accusations were passed on lately.
     warnings: usize,
+    served: usize,
 }
 
 /// Who is asked.
@@ -33,6 +35,7 @@ impl Allowance {
         self.asked = self.asked.saturating_sub(ASKED * heartbeats);
         self.relayed = self.relayed.saturating_sub(ASKED * heartbeats);
         self.warnings = self.warnings.saturating_sub(1);
+        self.served = 0;
     }
 
     /// Whether another question may be asked now, by a node that sends so many heartbeats in an interval. Counts it if so.
@@ -44,6 +47,11 @@ impl Allowance {
     /// Whether a question of another node may be passed on now. Counts it if so.
     pub(super) fn may_relay(&mut self, heartbeats: usize) -> bool {
         add_one(&mut self.relayed, AT_ONCE * ASKED * heartbeats)
+    }
+
+    /// Whether another member that is no peer may be sent views. Counts it if so.
+    pub(super) fn may_serve(&mut self) -> bool {
+        add_one(&mut self.served, SERVED)
     }
 
     /// Whether another accusation may be passed on at once. Counts it if so.

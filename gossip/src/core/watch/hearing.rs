@@ -27,6 +27,9 @@ impl Watch {
             return false;
         }
         peer.end_rest(steps, cx.arrived);
+        if peer.is_away(cx.arrived) {
+            peer.returned = Some(cx.now.boot);
+        }
         self.lately.note(cx.now.boot, peer.late_by(cx.arrived), cx.config.interval);
         peer.beat(beat, pace.map_or(0, Pace::skips), cx.arrived, cx.now.into());
         let lost = peer.pacing.hear(pace, steps);

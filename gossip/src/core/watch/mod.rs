@@ -58,6 +58,8 @@ pub(super) struct Watch {
     bearers: Bearers,
     roll_call: RollCall,
     warnings: Warnings,
+    /// The interval in which it was last said with whom promises are exchanged.
+    paced: u64,
     /// A version that another node believes this node's opinions have reached. The next set goes beyond it.
     floor: Option<Version>,
     said: VecDeque<Said>,
@@ -117,7 +119,7 @@ impl Watch {
     /// Removes guests that have stopped sending, so that they are no longer answered.
     fn dismiss_guests(&mut self, cx: &Context) {
         let patience = 10 * cx.config.interval;
-        let gone = |p: &Peer| !p.neighbour && cx.now.boot.saturating_sub(p.last_sign()) > patience;
+        let gone = |p: &Peer| !p.neighbour && cx.now.boot.saturating_sub(p.rested()) > patience;
         while let Some(key) = self.peers.iter().find(|p| gone(p)).map(|p| p.key) {
             self.peers.remove(key);
         }
@@ -152,6 +154,7 @@ impl Watch {
 
     /// Says with whom promises are exchanged, and spreads the heartbeats to all other neighbours evenly over time.
     pub(super) fn pace(&mut self, cx: &Context, promises: impl Fn(Key) -> bool) {
+        self.paced = self.beat.seq();
         for peer in self.peers.iter_mut() {
             peer.pacing.promises = promises(peer.key);
         }
@@ -162,9 +165,12 @@ impl Watch {
         }
     }
 
-    /// Whether promises are exchanged with anybody.
-    pub(super) fn renews(&self) -> bool {
-        self.peers.iter().any(|peer| peer.pacing.promises)
+    /// Whether promises are exchanged with anybody, and that was asked for long ago. Who has just had a lease may want it again.
+    pub(super) fn has_renewed_for_long(&self) -> bool {
+        /// In intervals.
+        const LONG: u64 = 100;
+
+        self.beat.seq() >= self.paced + LONG && self.peers.iter().any(|peer| peer.pacing.promises)
     }
 
     /// Adds a peer. If there is no room, a guest is not added, and a neighbour takes the place of a guest.
@@ -221,6 +227,11 @@ impl Watch {
     pub(super) fn is_orphaned(&self) -> bool {
         let lost = |peer: &&Peer| peer.neighbour && peer.published && peer.opinion != Opinion::Trust;
         self.trusted().count() < 2 && self.peers.iter().filter(lost).count() >= 2
+    }
+
+    /// Whether a life may be sent the views that it asks for. Peers always are, others within limits.
+    pub(super) fn may_serve(&mut self, life: Life) -> bool {
+        self.peers.position(life).is_some() || self.allowance.may_serve()
     }
 
     /// Whether a member is a neighbour that is not trusted.

@@ -13,7 +13,7 @@ const BRISK: u64 = 20;
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Pacing {
     /// Whether this node relies on the peer's promises, or gives them to all.
-    pub(super) promises: bool,
+    pub(crate) promises: bool,
     /// Which of the heartbeats a calm link carries.
     pub(super) round: u8,
     /// What the peer's newest heartbeat said. None if it wants them all, with promises.

@@ -43,7 +43,7 @@ pub(crate) struct Peer {
     pub(super) rest_cut: Duration,
     /// The number of this node's own newest heartbeat when the peer was added.
     pub(crate) met_at_beat: u64,
-    /// How many heartbeats the peer has sent since the newest one that, as far as it knows, this node has acknowledged.
+    /// How many intervals ago the peer sent the newest heartbeat that, as far as it knows, this node has acknowledged.
     pub(crate) ack_lag: u16,
     /// Since when the peer has said that no majority vouches for it.
     pub(crate) isolated: Option<Duration>,
@@ -55,7 +55,7 @@ pub(crate) struct Peer {
     pub(crate) met: Duration,
     pub(crate) opinion: Opinion,
     pub(crate) level: Level,
-    /// When the peer was first heard, or when it was heard again after it had been doubted.
+    /// When the peer was first heard, or when it was heard again after it had been doubted or away.
     pub(crate) returned: Option<Duration>,
     /// Whether this node publishes its opinion of the peer, if that is not trust.
     pub(crate) published: bool,
@@ -81,6 +81,8 @@ impl Peer {
     const RESTORATIONS_MAX: u32 = 6;
     /// Suspicions that are further apart than this many intervals have nothing to do with each other.
     const LAPSES_APART: u32 = 600;
+    /// In intervals: a silence after which a voter counts as coming back (D6).
+    const AWAY: u32 = 10;
 
     pub(crate) fn new(record: &Record, neighbour: bool, detector: Detector, now: Duration) -> Self {
         Self {
@@ -204,6 +206,11 @@ impl Peer {
         deaf_after * (1 << restored.saturating_sub(1))
     }
 
+    /// Whether the peer has been silent for long. It may still be trusted: detectors learn to expect outages that come again.
+    pub(crate) fn is_away(&self, now: Duration) -> bool {
+        now >= self.silent_for(Self::AWAY * self.detector.interval())
+    }
+
     /// Whether it is worth telling the peer news.
     pub(crate) fn listens(&self) -> bool {
         self.opinion == Opinion::Trust
@@ -264,7 +271,7 @@ impl Peer {
         self.heard.map_or(self.met, |(_, at)| at)
     }
 
-    /// When the next sign of life is due: an interval after the last heartbeat or, if that is later, the last answer.
+    /// When the next sign of life is due: an interval after the last heartbeat and its rest or, if that is later, the last answer.
     pub(crate) fn sign_due(&self) -> Duration {
         let answered = self.probe.as_ref().and_then(Probe::answered).unwrap_or_default();
         self.silent_for(Duration::ZERO).max(answered) + self.detector.interval()

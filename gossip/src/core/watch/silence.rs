@@ -155,7 +155,7 @@ impl Watch {
         if peer.probe.as_ref().is_some_and(|probe| probe.vouches(now, lately)) {
             return Some(Opinion::Unsure);
         }
-        let silent_since = peer.rested() + interval;
+        let silent_since = peer.silent_for(interval);
         let others = |p: &&Peer| p.neighbour && p.heard.is_some();
         let heard_others = self.peers.iter().filter(others).any(|p| p.last_sign() > silent_since);
         // If all neighbours are silent at once, this node has to assume that it is cut off itself. With only one or two
