@@ -51,7 +51,7 @@ fn heartbeats_allocate_nothing() {
     assert!(nodes.iter().all(|node| node.members().count() == usize::from(NODES)));
     let mut handled = 0;
     // Calls to seeds and to unreachable members would count. No member is unreachable, and the seeds are healthy.
-    let allocated = measure(|| handled = run(&mut nodes, Duration::from_secs(60)));
+    let allocated = measure(|| handled = run(&mut nodes, Duration::from_secs(150)));
     assert!(handled > 16_000, "{handled}");
     assert_eq!(allocated.count_total, 0, "in {handled} datagrams: {allocated:?}");
 }
@@ -83,10 +83,10 @@ fn vouchers_allocate_nothing() {
         };
         run(&mut nodes, Duration::from_secs(60));
         let (before, mut handled) = (held(&nodes), 0);
-        let allocated = measure(|| handled = run(&mut nodes, Duration::from_secs(90)));
+        let allocated = measure(|| handled = run(&mut nodes, Duration::from_secs(120)));
         assert!(handled > 16_000, "{handled}");
         for ((token, until), (token_before, until_before)) in held(&nodes).into_iter().zip(before) {
-            assert!(token == token_before && until >= until_before + Duration::from_secs(29));
+            assert!(token == token_before && until >= until_before + Duration::from_secs(59));
         }
         assert_eq!(allocated.count_total, 0, "in {handled} datagrams: {allocated:?}");
     }

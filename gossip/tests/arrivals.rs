@@ -45,7 +45,11 @@ impl Network {
     }
 
     fn with_interval(reading: Reading, interval: Duration) -> Self {
-        let config = Config::builder("quiet").interval(interval).build().expect("valid");
+        Self::with(reading, Config::builder("quiet").interval(interval))
+    }
+
+    fn with(reading: Reading, config: gossip::ConfigBuilder) -> Self {
+        let config = config.build().expect("valid");
         let nodes = (0..NODES).map(|index| quiet::node(index, config.clone())).collect();
         Self { nodes, flying: Vec::new(), reading, sent: 0 }
     }
@@ -163,7 +167,7 @@ fn a_late_reader_thinks_what_a_prompt_one_does() {
 /// all silences.
 #[test]
 fn a_time_of_arrival_within_a_pause_is_not_believed() {
-    let mut network = Network::new(Reading::AtOnce);
+    let mut network = Network::with(Reading::AtOnce, Config::builder("quiet").watch_interval(INTERVAL));
     network.run();
     let slept = Duration::from_secs(5);
     let woken = END + slept;

@@ -4,7 +4,7 @@ use crate::core::context::tests::{addr, context, identity, record};
 use crate::core::identity::Version;
 use crate::core::opinion::Level;
 use crate::core::standing::Standing;
-use crate::wire::{self, Count, Heartbeat, HeartbeatInterval, Micros};
+use crate::wire::{self, Count, Head, Heartbeat, HeartbeatInterval, Micros};
 
 const INTERVAL: Duration = Duration::from_millis(100);
 
