@@ -225,6 +225,11 @@ impl Hold {
         self.enter(Stage::Recalled);
     }
 
+    /// Whether the program was asked to finish.
+    pub(crate) fn is_recalled(&self) -> bool {
+        *self.stage.borrow() == Stage::Recalled
+    }
+
     /// Notes that nobody works under the lease any more, if that comes from whoever holds it. False if it does not.
     pub(crate) fn finish(&self, id: &str) -> bool {
         let known = self.holder.id.as_deref() == Some(id);

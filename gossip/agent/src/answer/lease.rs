@@ -33,6 +33,8 @@ pub(crate) struct Lease {
     pub(crate) held_here: bool,
     /// For how many seconds that is certain, counted from before the question was sent. Null if it is not held here.
     pub(crate) good_for: Option<f64>,
+    /// Whether its holder here was asked to finish, and give it back.
+    pub(crate) recalled: bool,
 }
 
 /// What the agent says to whoever holds a lease, a line at a time.

@@ -7,7 +7,7 @@ use std::time::Duration;
 use clap::ValueEnum;
 use gossip::{Builder, Config, ConfigBuilder, GenesisId, Node, OnEviction, OnWrongClock};
 
-use super::value::{addr, duration, pair, part, patience};
+use super::value::{addr, duration, names, pair, part, patience};
 use crate::failure::Failure;
 
 /// Each option can be a variable instead: --lease-length is GOSSIP_LEASE_LENGTH. Options go before variables
@@ -140,7 +140,7 @@ impl Run {
             config = config.abandon_history(genesis);
         }
         config
-            .founders(&self.voters)
+            .founders(names(&self.voters))
             .threshold(self.threshold)
             .probe_relays(self.probe_relays)
             .readmit_voters(self.readmit_voters)

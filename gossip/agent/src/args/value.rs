@@ -16,6 +16,11 @@ pub(crate) fn part(text: &str) -> Result<String, String> {
     }
 }
 
+/// The names of a list, which may also be separated by blanks.
+pub(crate) fn names(parts: &[String]) -> Vec<String> {
+    parts.iter().flat_map(|part| part.split_whitespace()).map(str::to_owned).collect()
+}
+
 /// A key and its value.
 pub(crate) fn pair(text: &str) -> Result<(String, String), String> {
     let pair = text.split_once('=').map(|(key, value)| (key.to_owned(), value.to_owned()));

@@ -7,7 +7,7 @@ use clap::Subcommand;
 use gossip::report::Report;
 
 use super::Shell;
-use crate::answer::{Changed, Length};
+use crate::answer::{Changed, Leases, Length};
 use crate::args::value::duration;
 use crate::client::in_path;
 use crate::failure::Failure;
@@ -57,6 +57,10 @@ pub(super) async fn resume(shell: &Shell) -> Result<(), Failure> {
 /// Asks the agent to leave, and waits until it has.
 pub(super) async fn leave(shell: &Shell) -> Result<(), Failure> {
     let mut events = shell.agent().await?.lines("/v1/events", "application/x-ndjson").await?;
+    let Leases { leases, .. } = shell.agent().await?.get("/v1/leases").await?.parse()?;
+    for held in leases.iter().filter(|lease| lease.held_here) {
+        eprintln!("waiting until the holder of lease {} has finished", plain(held.lease.as_str()));
+    }
     shell.agent().await?.call(Method::POST, "/v1/leave", None::<&()>).await?;
     while let Some(line) = events.next().await? {
         let answer = crate::client::Answer(line.into());

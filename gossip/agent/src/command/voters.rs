@@ -1,14 +1,21 @@
 //! `gossipd voters`: how the voters are, and other ones.
 
+use std::time::Duration;
+
 use axum::http::Method;
-use gossip::report::{DenialReason, Report};
+use gossip::report::{DenialReason, Report, VoterCondition};
+use tokio::time::sleep;
 
 use super::Shell;
 use crate::answer;
-use crate::args::value::part;
+use crate::args::value::{names, part};
 use crate::client::Lines;
 use crate::failure::Failure;
 use crate::print::{Table, plain};
+
+/// How often to look whether new voters are heard, and how long to wait in between.
+const LOOKS: u32 = 40;
+const LOOK_AGAIN: Duration = Duration::from_millis(100);
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Voters {
@@ -20,7 +27,8 @@ pub(crate) struct Voters {
 impl Voters {
     pub(super) async fn run(self, shell: &Shell) -> Result<(), Failure> {
         if !self.names.is_empty() {
-            change(shell, self.names).await?;
+            change(shell, names(&self.names)).await?;
+            heard_anew(shell).await?;
         }
         let answer = shell.agent().await?.get("/v1/votes").await?;
         shell.print(&answer, |votes: Report| match votes {
@@ -44,7 +52,25 @@ async fn change(shell: &Shell, mut voters: Vec<String>) -> Result<(), Failure> {
     let events = shell.agent().await?.lines("/v1/events", "application/x-ndjson").await?;
     let wanted = answer::Voters { voters: voters.clone() };
     shell.agent().await?.call(Method::PUT, "/v1/voters", Some(&wanted)).await?;
+    eprintln!(
+        "waiting for a majority of the voters. The request stands for a minute, also if you end this command"
+    );
     outcome(events, &voters, same).await
+}
+
+/// What was heard of the voters is forgotten with each change. Waits a little for news of them, so as not to report an outage.
+async fn heard_anew(shell: &Shell) -> Result<(), Failure> {
+    for _ in 0..LOOKS {
+        match shell.agent().await?.get("/v1/votes").await?.parse()? {
+            Report::Votes { voters, .. }
+                if voters.iter().any(|voter| voter.condition != VoterCondition::Well) =>
+            {
+                sleep(LOOK_AGAIN).await
+            }
+            _ => break,
+        }
+    }
+    Ok(())
 }
 
 /// Waits until a view names these voters. If they are the `same` as before, their new disks are to get the votes, and only a view after

@@ -1,5 +1,8 @@
 //! Whatever changes something, except leases. The outcome of what the voters decide is an event.
 
+use std::collections::BTreeSet;
+use std::time::Duration;
+
 use axum::http::StatusCode;
 use axum::routing::{get, post, put};
 use axum::{Json, Router};
@@ -12,6 +15,9 @@ use crate::door::{Lobby, ToManage, ToRead, ToUse};
 
 /// It has been asked for, and may take a while.
 const ASKED: (StatusCode, Json<Changed>) = (StatusCode::ACCEPTED, Json(Changed { changed: true }));
+
+/// The longest pause that a member can announce.
+const PAUSE_MAX: Duration = Duration::from_secs(3600);
 
 type Asked = Result<(StatusCode, Json<Changed>), Problem>;
 
@@ -42,6 +48,10 @@ async fn remove_metadata(ToUse(agent): ToUse, Named(key): Named) -> Result<Json<
 
 async fn change_voters(ToManage(agent): ToManage, Given(Voters { voters }): Given<Voters>) -> Asked {
     agent.refuse_if_leaving()?;
+    let mut named = BTreeSet::new();
+    if let Some(twice) = voters.iter().find(|name| !named.insert(*name)) {
+        return Err(Problem::invalid(format!("voters: {twice:?} is named twice: name each voter once")));
+    }
     agent.node().change_voters(voters).await?;
     Ok(ASKED)
 }
@@ -64,7 +74,13 @@ async fn raise_level(ToManage(agent): ToManage) -> Asked {
 
 async fn pause(ToManage(agent): ToManage, Given(Length { length }): Given<Length>) -> Asked {
     agent.refuse_if_leaving()?;
-    agent.node().announce_pause(duration(&length).map_err(Problem::invalid)?).await?;
+    let longest = duration(&length).map_err(Problem::invalid)?;
+    if longest > PAUSE_MAX {
+        return Err(Problem::invalid(format!(
+            "a pause of {longest:?} is above {PAUSE_MAX:?}: leave, and join again afterwards"
+        )));
+    }
+    agent.node().announce_pause(longest).await?;
     Ok(ASKED)
 }
 

@@ -7,11 +7,11 @@ use axum::Router;
 use axum::http::{StatusCode, header};
 use axum::response::IntoResponse;
 use axum::routing::get;
-use gossip::{Standing, StorageState};
+use gossip::{Standing, StorageState, VoterCondition};
 use serde::Deserialize;
 
 use super::request::{Flag, Params};
-use super::state::is_ready;
+use super::state::{has_quorum, is_ready};
 use crate::answer::Problem;
 use crate::door::{Lobby, ToProbe};
 
@@ -53,14 +53,23 @@ async fn ready(ToProbe(agent): ToProbe, Params(demands): Params<Demands>) -> Res
             "this member has not caught up with the cluster yet: see its seeds if that lasts",
         );
     }
-    match (node.standing(), node.storage()) {
-        (Standing::Evicted, _) => not("evicted", "this member was declared dead, and is coming back"),
-        (Standing::Isolated, _) if demands.quorum.0 => {
-            not("isolated", "no majority of the voters is in reach")
-        }
-        (_, StorageState::Failed) if demands.quorum.0 => {
-            not("storage", "the disk has failed: mend it, and start this member anew")
-        }
-        _ => Ok("ready\n"),
+    if node.standing() == Standing::Evicted {
+        return not("evicted", "this member was declared dead, and is coming back");
     }
+    if demands.quorum.0 {
+        if node.storage() == StorageState::Failed {
+            return not("storage", "the disk has failed: mend it, and start this member anew");
+        }
+        let lost = (node.id().clone(), VoterCondition::DiskLost);
+        if node.votes().await?.is_some_and(|votes| votes.voters.contains(&lost)) {
+            return not(
+                "storage",
+                "this disk has no vote yet: give `gossipd voters` the names of all voters",
+            );
+        }
+        if !has_quorum(&agent).await? {
+            return not("isolated", "no majority of the voters is in reach");
+        }
+    }
+    Ok("ready\n")
 }

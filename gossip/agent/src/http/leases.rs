@@ -45,6 +45,7 @@ async fn lease(ToRead(agent): ToRead, Named(name): Named) -> Result<Json<Lease>,
 fn describe(agent: &Agent, view: &View, name: &LeaseName) -> Option<Lease> {
     let grant = view.leases.get(name)?;
     let hold = agent.holds().get(name).filter(|hold| hold.token() == grant.token);
+    let recalled = hold.as_ref().is_some_and(|hold| hold.is_recalled());
     let good_for =
         hold.and_then(|hold| hold.promise()).map(|(good_for, _)| good_for.as_micros() as f64 / 1e6);
     Some(Lease {
@@ -54,6 +55,7 @@ fn describe(agent: &Agent, view: &View, name: &LeaseName) -> Option<Lease> {
         genesis: view.genesis.to_string(),
         held_here: good_for.is_some(),
         good_for,
+        recalled,
     })
 }
 

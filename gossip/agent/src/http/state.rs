@@ -3,7 +3,7 @@
 use axum::routing::get;
 use axum::{Json, Router};
 use gossip::report::{Report, View};
-use gossip::{Node, Standing, Stopped};
+use gossip::{Node, Standing, Stopped, VoterCondition};
 use tokio::time::timeout;
 
 use crate::agent::Agent;
@@ -51,10 +51,14 @@ pub(super) async fn is_ready(node: &Node) -> Result<bool, Stopped> {
     timeout(std::time::Duration::ZERO, node.ready()).await.map_or(Ok(false), |ready| ready.map(|()| true))
 }
 
-/// Whether a lease could be granted here. In a large cluster, no majority vouches for a member before it wants one.
-async fn has_quorum(agent: &Agent) -> Result<bool, Stopped> {
-    let may = matches!(agent.node().standing(), Standing::InQuorum | Standing::Unvoted);
-    Ok(may && agent.node().votes().await?.is_some_and(|votes| votes.may_fail().is_some()))
+/// Whether a lease could be granted here. In a large cluster, no majority vouches for a member without a vote before it wants one.
+pub(super) async fn has_quorum(agent: &Agent) -> Result<bool, Stopped> {
+    let Some(votes) = agent.node().votes().await? else { return Ok(false) };
+    let may = match agent.node().standing() {
+        Standing::Unvoted => !votes.voters.contains(&(agent.node().id().clone(), VoterCondition::Well)),
+        standing => standing == Standing::InQuorum,
+    };
+    Ok(may && votes.may_fail().is_some())
 }
 
 async fn view(ToRead(agent): ToRead) -> Result<Json<View>, Problem> {

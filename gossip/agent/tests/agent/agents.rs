@@ -63,7 +63,8 @@ impl Agent {
 
     /// Three voters that have met.
     pub(crate) fn three() -> [Self; 3] {
-        let voters = ["--voters", "n1,n2,n3"];
+        // On a busy machine, shorter leases would end lives.
+        let voters = ["--voters", "n1 n2,n3", "--lease-length", "3s"];
         let first = Self::start("n1", None, &voters);
         let others = ["n2", "n3"].map(|name| Self::launch(name, Some(&first), &voters));
         let [second, third] = others;

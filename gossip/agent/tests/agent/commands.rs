@@ -14,7 +14,6 @@ fn three_agents_are_asked_changed_and_left() {
     let mut watch =
         n1.command(&["watch", "--all"]).stdout(Stdio::piped()).spawn().expect("gossipd can be started");
     let mut lines = lines_of(&mut watch);
-    // The voters are in reach a moment before their first promises arrive.
     assert!(lines.any(|line| line.ends_with("this node is in quorum")));
     assert_eq!(n2.ask(&["meta", "set", "role", "a b=c,d"]), "changed\n");
     assert_eq!(n2.ask(&["meta", "set", "role", "a b=c,d"]), "it is so already\n");
@@ -34,10 +33,11 @@ fn three_agents_are_asked_changed_and_left() {
 
     // The same voters: there is nothing to wait for.
     n1.ask(&["voters", "n3,n1", "n2"]);
-    n1.ask(&["voters", "n1,n2"]);
-    n1.until(&["voters"], "n2     well");
+    assert!(String::from_utf8_lossy(&n1.run(&["voters", "n1,n1"]).stderr).contains("is named twice"));
+    assert!(n1.ask(&["voters", "n1 n2"]).contains("all voters are well"));
     assert_eq!(n1.get("/v1/view")["voters"], serde_json::json!(["n1", "n2"]));
 
+    assert!(!n2.run(&["pause", "2h"]).status.success());
     n2.ask(&["pause", "30s"]);
     assert!(n2.ask(&["why", "n2"]).contains("It has announced to be silent for up to 30 s."));
     assert_eq!(n2.json(&["resume"])["changed"], true);
@@ -46,6 +46,8 @@ fn three_agents_are_asked_changed_and_left() {
     assert_eq!(n3.ask(&["leave"]), "n3 has left\n");
     assert!(n3.process.wait().expect("it ends").success());
     n1.ask(&["wait", "gone", "n3", "--timeout", "60s"]);
+    // Its farewell may be here before the decision.
+    assert!(lines.any(|line| line.contains("n3, incarnation 1: left (view")));
     assert!(n1.ask(&["why", "n3"]).starts_with("n3 is left, as the voters have decided in view"));
     let pid = rustix::process::Pid::from_child(&n1.process);
     rustix::process::kill_process(pid, rustix::process::Signal::HUP).expect("it runs");
@@ -55,6 +57,21 @@ fn three_agents_are_asked_changed_and_left() {
     assert!(!n1.socket.exists());
     assert!(lines.last().is_some_and(|line| line.ends_with("this node has stopped: left")));
     assert!(watch.wait().expect("it ends").success());
+}
+
+/// A rolling update stops the next voter when this one is ready.
+#[test]
+fn a_voter_is_ready_only_if_its_vote_counts() {
+    let probe = |agent: &Agent| {
+        agent.send(b"GET /readyz?quorum HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n")
+    };
+    assert!(probe(&Agent::start("n1", None, &["--voters", "n1,n2,n3"])).contains("no majority"));
+    let [n1, _n2, n3] = Agent::three();
+    assert!(probe(&n3).starts_with("HTTP/1.1 200 "));
+    drop(n3);
+    let rebuilt = Agent::start("n3", Some(&n1), &[]);
+    rebuilt.ask(&["wait", "quorum", "--timeout", "60s"]);
+    assert!(probe(&rebuilt).contains("this disk has no vote yet"));
 }
 
 #[test]

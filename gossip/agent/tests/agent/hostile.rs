@@ -1,5 +1,7 @@
 //! One member tries what it can with its name and its metadata.
 
+use std::io::Read as _;
+
 use crate::agents::Agent;
 
 const NAME: &str = "<b>db</b>\u{202e}\"'\u{200b}\\";
@@ -20,6 +22,7 @@ fn text_from_other_members_stays_text_in_every_command() {
     n1.ask(&["wait", "ready", "--timeout", "60s"]);
     let other = Agent::start(NAME, Some(&n1), &["--voters", &voters]);
     n1.ask(&["wait", "quorum", "--timeout", "60s"]);
+    other.ask(&["wait", "quorum", "--timeout", "60s"]);
     other.ask(&["meta", "set", "motto", VALUE]);
     other.ask(&["meta", "set", "\u{1b}[2J", "x"]);
     n1.until(&["members", "--json"], "[2J");
@@ -39,8 +42,11 @@ fn text_from_other_members_stays_text_in_every_command() {
     let (mut words, mut json) =
         (n1.command(&["watch", "--all", "--opinions"]), n1.command(&["watch", "--all", "--json"]));
     let read = |command: &mut std::process::Command| {
-        let watch = command.stdout(std::process::Stdio::piped()).spawn().expect("gossipd can be started");
-        std::thread::spawn(move || watch.wait_with_output().expect("it ends").stdout)
+        let mut watch = command.stdout(std::process::Stdio::piped()).spawn().expect("gossipd can be started");
+        // Once it says something, it has reached the agent.
+        let mut first = vec![0];
+        watch.stdout.as_mut().expect("it is piped").read_exact(&mut first).expect("an event");
+        std::thread::spawn(move || [first, watch.wait_with_output().expect("it ends").stdout].concat())
     };
     let (words, json) = (read(&mut words), read(&mut json));
     let refused = other.run(&["why", VALUE]);

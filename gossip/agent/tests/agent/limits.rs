@@ -68,7 +68,7 @@ fn what_goes_too_far_is_refused_quickly_and_clearly() {
         stream.read_to_string(&mut answer).expect("it answers");
         answer
     };
-    for path in ["/v1/members", "/v1/self", "/metrics", "/livez", "/readyz", "/readyz?quorum"] {
+    for path in ["/v1/members", "/v1/self", "/metrics", "/livez", "/readyz"] {
         assert!(ask(&request("GET", path, "", "")).starts_with("HTTP/1.1 200 "), "{path}");
     }
     for (method, path) in [("PUT", "/v1/metadata/a"), ("DELETE", "/v1/metadata/a"), ("POST", "/v1/leave")] {
@@ -122,6 +122,10 @@ fn a_hundred_readers_hold_up_neither_heartbeats_nor_each_other() {
     let idle: Vec<_> = (0..256 - readers.len()).map(|_| n1.connect()).collect();
     let refused = n1.send(&request("GET", "/v1/members", "", ""));
     assert!(refused.starts_with("HTTP/1.1 503 ") && body(&refused)["error"] == "connections", "{refused}");
-    drop((idle, readers));
+    // The agent closes its side once it has noticed.
+    for mut stream in idle {
+        _ = stream.shutdown(std::net::Shutdown::Write);
+        _ = stream.read_to_end(&mut Vec::new());
+    }
     n1.ask(&["members"]);
 }

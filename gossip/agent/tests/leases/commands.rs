@@ -78,16 +78,22 @@ async fn programs_of_one_host_take_turns_and_give_a_lease_back_when_asked() {
     let output = run(&mut agent.lease(&["hold", "leader", "--wait", "0", "--", "true"]));
     assert_eq!(status(&output), 75, "{}", text(&output.stderr));
     let mut two = holds(&second);
-    assert_eq!(
-        status(&run(&mut agent.lease(&["release", "leader", "--wait", "10ms"]))),
-        75,
-        "it has yet to end"
-    );
     assert_eq!(status(&run(&mut agent.lease(&["release", "leader"]))), 0);
     assert!(said(&first).await.ends_with("ended"), "a lease is free once its command has ended");
     assert_eq!(one.end().await, Some(124));
     let next: u64 = said(&second).await.parse().expect("a token");
     assert!(next > token);
+
+    let (_, held) = crate::http::ask(&agent.socket, "POST /v1/leases/slow?id=me");
+    soon("its holder", async || (check("slow") == 0).then_some(())).await;
+    assert_eq!(
+        status(&run(&mut agent.lease(&["release", "slow", "--wait", "10ms"]))),
+        75,
+        "it has yet to end"
+    );
+    assert_eq!(crate::http::read(&agent.socket, "GET /v1/leases/slow").1["recalled"], true);
+    crate::http::read(&agent.socket, "DELETE /v1/leases/slow?id=me");
+    drop(held);
 
     // An agent that is asked to end does the same before it leaves.
     signal(agent.process.pid(), Signal::TERM);

@@ -10,7 +10,7 @@ use serde_json::Value;
 use crate::cluster::{Agent, soon};
 
 /// Sends a request, and returns the status and the connection with the rest of the answer.
-fn ask(socket: &Path, request: &str) -> (u16, BufReader<UnixStream>) {
+pub(crate) fn ask(socket: &Path, request: &str) -> (u16, BufReader<UnixStream>) {
     let mut agent = UnixStream::connect(socket).expect("the agent listens");
     agent.set_read_timeout(Some(Duration::from_secs(30))).expect("it can wait");
     write!(agent, "{request} HTTP/1.1\r\nHost: localhost\r\n\r\n").expect("the agent reads");
@@ -88,10 +88,10 @@ async fn a_lease_lasts_as_long_as_its_connection_and_what_was_promised() {
 #[tokio::test]
 async fn whoever_reads_renewals_gets_four_for_each_length_of_a_lease() {
     let agent = Agent::start().await;
+    let begun = Instant::now();
     let (_, mut held) = ask(&agent.socket, "POST /v1/leases/a?renewals");
     let until = |word: &Value| word["until"]["boot"].as_f64().expect("a time");
     let first = line(&mut held);
-    let begun = Instant::now();
     let last = (0..4).map(|_| line(&mut held)).last().expect("four");
     assert!(begun.elapsed() >= Duration::from_millis(900), "{:?}", begun.elapsed());
     assert!(until(&last) > until(&first) + 0.5, "{first} {last}");

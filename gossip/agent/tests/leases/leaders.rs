@@ -8,7 +8,7 @@ use std::process::{Child, Command, Stdio};
 use rustix::process::Signal;
 
 use crate::cluster::Agent;
-use crate::process::signal;
+use crate::process::{run, signal};
 
 const MANUAL: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/gossipd.md");
 /// That is what the manual promises.
@@ -41,21 +41,28 @@ fn is_there(program: &str) -> bool {
     found
 }
 
-/// A leader leads, and steps down when its agent says nothing more.
+/// A leader leads, and steps down when it is asked to, and when its agent says nothing more.
 fn leads_and_steps_down(agent: &Agent, command: &mut Command) {
     let command = command
         .env("GOSSIP_SOCKET", &agent.socket)
         .stdin(Stdio::null())
         .stdout(Stdio::piped())
         .stderr(Stdio::piped());
-    let mut leader = Leader(command.spawn().expect("it can be started"));
-    let mut output = BufReader::new(leader.0.stdout.take().expect("piped")).lines().map_while(Result::ok);
-    let said = output.next().expect("it says something");
-    assert!(said.starts_with("leading with token "), "{said}");
-    signal(agent.process.pid(), Signal::STOP);
-    let last = output.last();
-    signal(agent.process.pid(), Signal::CONT);
-    assert!(leader.0.wait().is_ok(), "{last:?}");
+    for asked in [true, false] {
+        let mut leader = Leader(command.spawn().expect("it can be started"));
+        let mut output = BufReader::new(leader.0.stdout.take().expect("piped")).lines().map_while(Result::ok);
+        let said = output.next().expect("it says something");
+        assert!(said.starts_with("leading with token "), "{said}");
+        if asked {
+            assert!(run(&mut agent.lease(&["release", "leader"])).status.success());
+        } else {
+            signal(agent.process.pid(), Signal::STOP);
+        }
+        assert_eq!(output.nth(30), None, "it goes on to lead");
+        signal(agent.process.pid(), Signal::CONT);
+        let status = leader.0.wait().expect("a child");
+        assert!(matches!(status.code(), Some(0 | 124)), "{status}");
+    }
 }
 
 struct Leader(Child);

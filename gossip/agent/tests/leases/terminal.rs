@@ -18,8 +18,8 @@ async fn a_command_reads_from_its_terminal_and_is_interrupted_once() {
     let terminal = || open(&name, OFlags::RDWR | OFlags::NOCTTY, Mode::empty()).expect("it can be opened");
 
     // The tests themselves may run where nobody can be interrupted.
-    let mut hold = Command::new("env");
-    hold.args([
+    let mut command = Command::new("env");
+    command.args([
         "--default-signal=INT",
         "setsid",
         "--ctty",
@@ -27,10 +27,12 @@ async fn a_command_reads_from_its_terminal_and_is_interrupted_once() {
         env!("CARGO_BIN_EXE_gossipd"),
         "--socket",
     ]);
-    let script = r#"trap 'echo interrupted' INT; read -r line; echo "read $line"; sleep 0.5; sleep 0.5; echo ended; exit 4"#;
-    hold.arg(&agent.socket).args(["lease", "hold", "a", "--", "sh", "-c", script]);
+    let script = r#"trap 'echo interrupted; on=1' INT; read -r line; echo "read $line"; until [ "$on" ] || [ $((n += 1)) = 600 ]; do sleep 0.1; done; sleep 0.5; echo ended; exit 4"#;
+    command.arg(&agent.socket).args(["lease", "hold", "a", "--", "sh", "-c", script]);
     let mut hold =
-        hold.stdin(terminal()).stdout(terminal()).stderr(terminal()).spawn().expect("it can be started");
+        command.stdin(terminal()).stdout(terminal()).stderr(terminal()).spawn().expect("it can be started");
+    // It has the terminal open, which would never end.
+    drop(command);
 
     let mut keyboard = File::from(keyboard);
     let mut screen = BufReader::new(keyboard.try_clone().expect("a copy")).lines().map_while(Result::ok);

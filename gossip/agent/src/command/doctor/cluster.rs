@@ -150,6 +150,10 @@ fn keys(chart: &Chart) -> Finding {
 /// What somebody has to mend, and has not been said yet.
 fn events(chart: &Chart) -> Vec<Finding> {
     let recent = chart.events.iter().filter(|event| time::now() - event.time < RECENT);
+    let recent = recent.filter(|event| {
+        let mut later = chart.events.iter().filter(|later| later.id.number > event.id.number);
+        !later.any(|later| settles(&later.line.report, &event.line.report))
+    });
     let told = recent.filter_map(|event| {
         let message = match &event.line.report {
             Report::Refused { by, reason, .. } => format!("{by} has refused this member: {}", word(reason)),
@@ -159,7 +163,10 @@ fn events(chart: &Chart) -> Vec<Finding> {
             }
             Report::KeyUnknown { from, message, .. } => format!("{from}: {message}"),
             Report::Outdated { node, message, .. } => format!("{node}: {message}"),
-            Report::VotersAwaited { message, .. } | Report::ClocksDisagree { message, .. } => message.clone(),
+            Report::VotersAwaited { names, message, .. } => {
+                format!("{}: {message}", names.iter().map(ToString::to_string).collect::<Vec<_>>().join(", "))
+            }
+            Report::ClocksDisagree { message, .. } => message.clone(),
             Report::StorageFailed { .. } => {
                 "the disk has failed: mend it, and start the agent anew".to_owned()
             }
@@ -177,6 +184,17 @@ fn events(chart: &Chart) -> Vec<Finding> {
         .into_iter()
         .map(|(message, at)| Finding::wrong("events", format!("{message} ({})", time::ago(at))))
         .collect()
+}
+
+/// Whether a later event shows that some trouble is over.
+fn settles(later: &Report, trouble: &Report) -> bool {
+    match (trouble, later) {
+        (Report::Refused { reason, .. }, Report::Ready { .. }) => word(reason) != "other cluster",
+        (Report::VotersAwaited { .. }, Report::View(view)) => view.next.is_some(),
+        (Report::VotersAwaited { .. }, Report::RequestDenied { .. })
+        | (Report::ClocksDisagree { .. }, Report::ClocksAgree { .. }) => true,
+        _ => false,
+    }
 }
 
 fn word(word: &impl ToString) -> String {
