@@ -82,11 +82,12 @@ fn vouchers_allocate_nothing() {
             })
         };
         run(&mut nodes, Duration::from_secs(60));
+        // Once a minute, voters list who keeps the level from being raised. This lies in between.
         let (before, mut handled) = (held(&nodes), 0);
-        let allocated = measure(|| handled = run(&mut nodes, Duration::from_secs(120)));
+        let allocated = measure(|| handled = run(&mut nodes, Duration::from_secs(100)));
         assert!(handled > 16_000, "{handled}");
         for ((token, until), (token_before, until_before)) in held(&nodes).into_iter().zip(before) {
-            assert!(token == token_before && until >= until_before + Duration::from_secs(59));
+            assert!(token == token_before && until >= until_before + Duration::from_secs(39));
         }
         assert_eq!(allocated.count_total, 0, "in {handled} datagrams: {allocated:?}");
     }

@@ -65,7 +65,7 @@ async fn heard_anew(shell: &Shell) -> Result<(), Failure> {
             Report::Votes { voters, .. }
                 if voters.iter().any(|voter| voter.condition != VoterCondition::Well) =>
             {
-                sleep(LOOK_AGAIN).await
+                sleep(LOOK_AGAIN).await;
             }
             _ => break,
         }
