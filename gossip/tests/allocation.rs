@@ -64,7 +64,8 @@ fn vouchers_allocate_nothing() {
         let voters = (0..VOTERS).map(|index| format!("n{index}"));
         // With this many rings, every node is a neighbour of the seed, so the seed need not be called.
         let config = Config::builder("quiet").voters(voters).full_mesh_max(full_mesh_max).rings(16);
-        let config = config.build().expect("valid");
+        // Until the level is raised, voters list now and then who is behind. That has nothing to do with heartbeats.
+        let config = config.raise_after(Duration::MAX).build().expect("valid");
         let mut nodes: Vec<_> = (0..NODES).map(|index| quiet::node(index, config.clone())).collect();
         run(&mut nodes, Duration::from_secs(20));
         // One lease belongs to a voter, the other to a node that does not vote.
@@ -82,12 +83,11 @@ fn vouchers_allocate_nothing() {
             })
         };
         run(&mut nodes, Duration::from_secs(60));
-        // Once a minute, voters list who keeps the level from being raised. This lies in between.
         let (before, mut handled) = (held(&nodes), 0);
-        let allocated = measure(|| handled = run(&mut nodes, Duration::from_secs(100)));
+        let allocated = measure(|| handled = run(&mut nodes, Duration::from_secs(120)));
         assert!(handled > 16_000, "{handled}");
         for ((token, until), (token_before, until_before)) in held(&nodes).into_iter().zip(before) {
-            assert!(token == token_before && until >= until_before + Duration::from_secs(39));
+            assert!(token == token_before && until >= until_before + Duration::from_secs(59));
         }
         assert_eq!(allocated.count_total, 0, "in {handled} datagrams: {allocated:?}");
     }
