@@ -68,11 +68,6 @@ fn runs() -> Runs {
     read(folders.map(|entry| entry.unwrap().path().join("figures.csv")).filter(|path| path.exists()))
 }
 
-/// The same tests with an earlier build of ours, on a machine with less to do.
-fn quieter() -> Runs {
-    read(std::iter::once(results().join("compare/quieter.csv.gz")))
-}
-
 fn run<'a>(runs: &'a Runs, scenario: &str, system: &str) -> Option<&'a Run> {
     runs.get(&(scenario.to_owned(), system.to_owned()))
 }
@@ -148,7 +143,7 @@ fn suspicions() -> String {
         let counts = played.map(|run| run.map_or("not played".into(), count));
         table += &line([&[label.to_owned()], &counts[..], &[load(played.into_iter().flatten())]].concat());
     }
-    table + &sum("**all**", &runs) + &sum("all, on a quieter machine", &quieter())
+    table + &sum("**all**", &runs)
 }
 
 fn sum(label: &str, runs: &Runs) -> String {
@@ -167,27 +162,17 @@ fn load<'a>(runs: impl Iterator<Item = &'a Run>) -> String {
 }
 
 fn idle() -> String {
-    let (runs, quieter) = (runs(), quieter());
-    let names = [
-        "nothing happens",
-        "kB/s",
-        "datagrams/s",
-        "processor",
-        "… on a quieter machine",
-        "memory",
-        "kB/s of fifty nodes",
-    ];
+    let runs = runs();
+    let names = ["nothing happens", "kB/s", "datagrams/s", "processor", "memory", "kB/s of fifty nodes"];
     let mut table = head(&names);
     for system in TUNED.into_iter().chain(DEFAULTS) {
         let twenty = &run(&runs, "idle-20", system).unwrap().figures;
-        let quiet = &run(&quieter, "idle-20", system).unwrap().figures;
         let fifty = run(&runs, "idle-50", system).map(|run| run.figures.sum("wire mean") / 1e3);
         table += &line([
             system.to_owned(),
             format!("{:.2}", twenty.sum("wire mean") / 1e3),
             format!("{:.0}", twenty.sum("wire datagrams mean")),
             format!("{:.2} %", twenty.sum("processor mean")),
-            format!("{:.2} %", quiet.sum("processor mean")),
             format!("{:.1} MB", twenty.sum("memory mean") / 1e3),
             fifty.map_or(String::new(), |rate| format!("{rate:.2}")),
         ]);

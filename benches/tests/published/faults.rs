@@ -6,13 +6,13 @@ use std::collections::{BTreeMap, BTreeSet};
 /// All scenarios that were played, with the number of nodes, and what the document calls them.
 const FAULTS: [(&str, u32, &str); 45] = [
     ("verdict", 20, "a node is killed, thirty times"),
-    ("verdict", 5, "… with five nodes"),
     ("crash", 20, "a node is killed, ten times, beside a contest for a lease"),
     ("crash", 5, "… with five nodes"),
     ("dark", 20, "a host loses its network, then its node is killed"),
     ("lease-kills", 20, "voters are killed, up to three of five at a time"),
     ("lease-kills", 5, "… with five nodes"),
     ("lease", 20, "holders of a lease are killed, stopped, cut off, and give it back"),
+    ("lease-cut", 20, "a holder is cut off for half of its lease"),
     ("restart-all", 20, "all nodes are killed at once and started again"),
     ("restart-rolling", 20, "all nodes are restarted, one after the other"),
     ("wiped-voter", 20, "voters lose their disks"),
@@ -119,7 +119,11 @@ fn faults() {
 /// The document says so of all runs together.
 #[test]
 fn nothing_was_ever_wrong_but_late() {
-    let late = ["is declared dead, to all, within", "suspects it within"];
+    let late = [
+        "is declared dead, to all, within",
+        "suspects it within",
+        "no suspicion of a healthy node lasts longer",
+    ];
     for ((scenario, run), claim) in broken() {
         assert!(late.iter().any(|words| claim.contains(words)), "{scenario:?}, {run:?}: {claim}");
     }

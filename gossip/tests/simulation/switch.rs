@@ -134,5 +134,6 @@ fn when_a_switch_fails_all_know_who_is_gone_within_half_a_second() {
         );
         println!("  in its busiest second a node sends {median}, at most {other}; a voter {voter}");
         assert!(all_know < SECOND / 2 && decided < 2 * SECOND);
+        assert!(other.bytes < 100e3, "{other}");
     }
 }
