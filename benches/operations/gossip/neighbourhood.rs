@@ -38,11 +38,10 @@ impl Neighbourhood {
             let datagrams = settled.heartbeats();
             settled.handle(&datagrams);
         }
-        // Make sure that the right thing is measured: the node trusts its neighbours and sends them heartbeats. Some timers are
-        // for calls to seeds and not for heartbeats.
+        // Make sure that the right thing is measured: the node trusts its neighbours and sends them heartbeats.
         let trusted = settled.node.members().filter(|m| m.opinion == Some(Opinion::Trust)).count();
         assert!(
-            trusted == settled.neighbours.len() && sent >= 900 * trusted,
+            trusted == settled.neighbours.len() && sent >= 1_000 * trusted,
             "{trusted} trusted, {sent} sent"
         );
         settled
@@ -70,21 +69,22 @@ impl Neighbourhood {
         Self { node, config, own: own.identity.life(), neighbours, now, seq: 0, own_seq: 0, buf }
     }
 
-    /// Runs the node's next timer and writes what it sends. Returns the number of datagrams.
+    /// Runs the node's timers until each neighbour has had its turn, and writes what it sends. Returns the number of datagrams.
     pub(crate) fn tick(&mut self) -> usize {
-        // A node that has not been stopped always has a timer.
-        self.now = self.node.poll_timeout().unwrap_or(self.now);
-        self.node.handle_timeout(Now::from(self.now));
-        let sent = self.drain();
-        // Some timers are for other things than heartbeats.
-        self.own_seq += u64::from(sent >= self.neighbours.len());
+        let mut sent = 0;
+        while let Some(due) = self.node.poll_timeout().filter(|_| sent < self.neighbours.len()) {
+            self.now = self.now.max(due);
+            self.node.handle_timeout(Now::from(self.now));
+            sent += self.drain();
+        }
+        self.own_seq += 1;
         sent
     }
 
-    /// Returns the heartbeats that all neighbours send half an interval later.
+    /// Returns the heartbeats that all neighbours send a quarter of an interval later.
     pub(crate) fn heartbeats(&mut self) -> Vec<Datagram> {
         self.seq += 1;
-        self.now += INTERVAL / 2;
+        self.now += INTERVAL / 4;
         let head = Head::Heartbeat(heartbeat((self.seq, self.own_seq), self.now));
         let to = self.own.tag();
         self.neighbours.iter().map(|&(addr, life)| (addr, encoded(&self.config, life, to, &head))).collect()
@@ -112,7 +112,7 @@ pub(crate) fn heartbeat((seq, acked): (u64, u64), sent: Duration) -> Heartbeat {
         seq: Count::clamped(seq),
         sent: Micros::of(sent),
         interval: HeartbeatInterval::clamped(INTERVAL),
-        ack: Some(Ack { seq: Count::clamped(acked), held: 50_000 }),
+        ack: Some(Ack { seq: Count::clamped(acked), held: 20_000 }),
         ack_lag: 1,
         standing: Standing::Unvoted,
         epoch: None,

@@ -6,7 +6,9 @@ use std::time::{Duration, Instant};
 
 use anyhow::Context as _;
 use clap::Parser;
-use gossip::wire::{Count, Encoder, Head, Heartbeat, HeartbeatInterval, Item, Micros, Standing, Tag};
+use gossip::wire::{
+    Count, Encoder, Head, Heartbeat, HeartbeatInterval, History, Item, Micros, Minor, More, Standing, Tag,
+};
 use gossip::{
     BootId, Config, DATAGRAM_MAX, Identity, Incarnation, Metadata, Node, NodeId, Record, Status, StorageId,
     Version,
@@ -160,12 +162,14 @@ impl Sender {
             boot: BootId([1; 16]),
         };
         let mut buf = [0; DATAGRAM_MAX];
-        let mut encoder = Encoder::new(&self.config, &mut buf, identity.life(), self.tag, head);
+        let mut encoder =
+            Encoder::new(&self.config, &mut buf, identity.life(), self.tag, head).to_reader(Minor::OURS);
         if introduce {
             let (addr, metadata) = (self.socket.local_addr()?, Metadata::default());
             let record =
                 Record { identity, version: Version::FIRST, addr, status: Status::Running, metadata };
             encoder.push(&Item::Record(record.into()));
+            encoder.push(&Item::More(More::History(History { genesis: None, unknown: false })));
         }
         let len = encoder.finish();
         Ok((buf, len))
