@@ -149,7 +149,11 @@ async fn signals_reach_the_command_unless_they_were_ignored_from_the_start() {
     let agent = Agent::start().await;
     let file = agent.dir.path().join("file");
     let script = r#"trap 'echo reload >> "$0"' HUP; trap 'echo bye >> "$0"; exit 5' TERM; echo up > "$0"; while :; do sleep 0.05; done"#;
-    let mut hold = Process::start(agent.lease(&["hold", "a", "--", "sh", "-c", script]).arg(&file));
+    // The tests themselves may run under nohup.
+    let mut listening = Command::new("env");
+    listening.args(["--default-signal=HUP", env!("CARGO_BIN_EXE_gossipd"), "--socket"]).arg(&agent.socket);
+    let mut hold =
+        Process::start(listening.args(["lease", "hold", "a", "--", "sh", "-c", script]).arg(&file));
     said(&file).await;
     signal(hold.pid(), Signal::HUP);
     soon("the signal", async || said(&file).await.ends_with("reload").then_some(())).await;
