@@ -15,10 +15,8 @@ use clap::Parser;
 
 /// The distance between the first ports of two clusters.
 const PORTS: u16 = 100;
-/// How long nodes may take to find each other before the measurement begins.
-const SETTLE: Duration = Duration::from_secs(5);
-/// The unit of CPU times in /proc (USER_HZ), the same on all architectures that Linux runs on today.
-const TICKS_A_SECOND: f64 = 100.0;
+/// How many intervals nodes may take to find each other and to become calm, before the measurement begins.
+const SETTLE: u32 = 50;
 
 /// Measures what an idle node costs: runs a cluster of each given program and one of bare loops at the same time, and compares
 /// their CPU times
@@ -47,9 +45,21 @@ struct Arguments {
     /// neighbours of a node, nine on average among twenty nodes. The default means all others
     #[arg(long, default_value_t = 100)]
     partners: u16,
+    /// Number of nodes in each cluster that vote
+    #[arg(long, default_value_t = 0, value_parser = clap::value_parser!(u16).range(0..10))]
+    voters: u16,
+    /// Run the nodes in the economy profile. The bare loops stay as they are
+    #[arg(long)]
+    economy: bool,
     /// Run as a bare loop on this port, among --nodes others from --port on
     #[arg(long, hide = true)]
     bare: Option<u16>,
+}
+
+impl Arguments {
+    fn interval_ms(&self) -> u64 {
+        if self.economy { 800 } else { 100 }
+    }
 }
 
 fn main() -> anyhow::Result<()> {
@@ -57,6 +67,8 @@ fn main() -> anyhow::Result<()> {
     if let Some(port) = arguments.bare {
         return bare(port, &arguments);
     }
+    let Arguments { voters, nodes, .. } = arguments;
+    anyhow::ensure!(voters <= nodes, "--voters {voters} is more than --nodes {nodes}");
     let own = std::env::current_exe().context("this program's own path")?;
     let programs = arguments.programs.iter().map(|path| (path.clone(), false)).chain([(own, true)]);
     let mut contenders: Vec<Contender> = programs.map(Contender::new).collect();
@@ -84,7 +96,7 @@ fn measure(arguments: &Arguments, contenders: &mut [Contender], round: usize) ->
         let port = arguments.port + PORTS * at as u16;
         clusters.push((at, Cluster::start(&contenders[at], port, arguments)?));
     }
-    thread::sleep(SETTLE);
+    thread::sleep(SETTLE * Duration::from_millis(arguments.interval_ms()));
     let began = Instant::now();
     let before = clusters.iter().map(|(_, c)| c.usage()).collect::<anyhow::Result<Vec<_>>>()?;
     thread::sleep(Duration::from_secs(arguments.seconds));
@@ -121,12 +133,14 @@ impl Contender {
     }
 }
 
-/// The processes of a cluster. Dropping it ends them.
-struct Cluster(Vec<Child>);
+/// The processes of a cluster, and the folder for its voters' state. Dropping it ends them.
+struct Cluster(Vec<Child>, tempfile::TempDir);
 
 impl Cluster {
     fn start(contender: &Contender, first: u16, arguments: &Arguments) -> anyhow::Result<Self> {
-        let mut cluster = Self(Vec::new());
+        let mut cluster = Self(Vec::new(), tempfile::tempdir().context("cannot make a temporary folder")?);
+        let voters: Vec<String> = (0..arguments.voters).map(|number| format!("n{number}")).collect();
+        let interval = format!("{}ms", arguments.interval_ms());
         for number in 0..arguments.nodes {
             let addr = |port| SocketAddr::from((Ipv4Addr::LOCALHOST, port)).to_string();
             let (own, seed) = (first + number, addr(first));
@@ -137,7 +151,11 @@ impl Cluster {
                 command.args(["--partners", &arguments.partners.to_string()]);
             } else {
                 command.args(["--cluster", &format!("idle-{first}"), "--name", &format!("n{number}")]);
-                command.args(["--bind", &addr(own), "--interval", "100ms", "--exit-with-parent"]);
+                command.args(["--bind", &addr(own), "--interval", &interval, "--exit-with-parent"]);
+                command.args(arguments.economy.then_some("--economy"));
+                if let Some(name) = voters.get(usize::from(number)) {
+                    command.args(["--voters", &voters.join(","), "--data"]).arg(cluster.1.path().join(name));
+                }
                 command.args(["--seed", &seed].iter().take(if number == 0 { 0 } else { 2 }));
             }
             let child = command.stdin(Stdio::piped()).stdout(Stdio::null()).spawn();
@@ -164,7 +182,7 @@ impl Drop for Cluster {
     }
 }
 
-/// CPU seconds, and how often processes slept and were woken up.
+/// CPU seconds, and how often threads got a processor.
 #[derive(Debug, Clone, Copy, Default)]
 struct Usage {
     cpu: f64,
@@ -173,18 +191,16 @@ struct Usage {
 
 impl Usage {
     fn of(pid: u32) -> anyhow::Result<Self> {
-        let read = |file: &str| {
-            let path = format!("/proc/{pid}/{file}");
-            fs::read_to_string(&path).with_context(|| format!("cannot read {path}: has the process ended?"))
-        };
-        // proc(5): utime and stime are fields 14 and 15; the second is a name in parentheses.
-        let stat = read("stat")?;
-        let fields = stat.rsplit(')').next().unwrap_or_default().split_whitespace();
-        let ticks: f64 = fields.skip(11).take(2).filter_map(|field| field.parse::<f64>().ok()).sum();
-        let status = read("status")?;
-        let wakeups = status.lines().find_map(|line| line.strip_prefix("voluntary_ctxt_switches:"));
-        let wakeups = wakeups.and_then(|count| count.trim().parse().ok()).context("no count of wake-ups")?;
-        Ok(Self { cpu: ticks / TICKS_A_SECOND, wakeups })
+        let unreadable = || format!("cannot read /proc/{pid}/task/*/schedstat: has the process ended?");
+        let mut sum = Self::default();
+        for thread in fs::read_dir(format!("/proc/{pid}/task")).with_context(unreadable)? {
+            let text = fs::read_to_string(thread?.path().join("schedstat")).with_context(unreadable)?;
+            // Nanoseconds on a processor, nanoseconds of waiting for one, and how often it got one.
+            let field = |at| text.split_whitespace().nth(at)?.parse::<f64>().ok();
+            sum.cpu += field(0).with_context(unreadable)? / 1e9;
+            sum.wakeups += field(2).with_context(unreadable)?;
+        }
+        Ok(sum)
     }
 
     fn since(self, before: Self) -> Self {
