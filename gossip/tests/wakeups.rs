@@ -44,8 +44,7 @@ fn timers_ring_for_heartbeats_only() {
     let mut nodes = nodes();
     run(&mut nodes, 300 * INTERVAL);
     let wakeups = run(&mut nodes, 900 * INTERVAL);
-    // They are sent in two turns.
-    let own_heartbeats = 2 * 600 * u32::from(NODES);
+    let own_heartbeats = 600 * u32::from(NODES);
     // Seeds are called only once in some hundred intervals.
     let others = wakeups - own_heartbeats;
     assert!(others < own_heartbeats / 20, "{others} beside {own_heartbeats}");

@@ -163,6 +163,7 @@ fn every_message_has_the_bytes_it_always_had() {
     for (name, head, items) in samples() {
         let bytes = encode(&config(), &head, &items);
         golden::check(name, &bytes);
+        assert_eq!(gossip::wire::looks_like_heartbeat(&bytes), matches!(head, Head::Heartbeat(_)), "{name}");
         let (frame, found) = decoded(&bytes).expect(name);
         assert_eq!((frame.head, found), (head, items), "{name}");
         assert_eq!((frame.from, frame.to), (Life(0x1111_2222_3333_4444), Tag(0x5555_6666)));

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use gossip::Event;
 use gossip::core::{Node, between_looks};
+use gossip::wire::looks_like_heartbeat;
 
 use super::Nanos;
 use super::host::Packet;
@@ -14,11 +15,16 @@ impl World {
     pub(super) fn arrive(&mut self, to: usize, mut packet: Packet) -> Step {
         let host = &mut self.hosts[to];
         packet.stamp = host.now(self.now).wall;
+        let heartbeat = looks_like_heartbeat(&packet.bytes);
         host.inbox.push(packet);
         if host.paused {
             return Step::Nothing;
         }
-        if self.rests(to) {
+        if self.sorts(to) {
+            if heartbeat {
+                return Step::Nothing;
+            }
+        } else if self.rests(to) {
             self.schedule_look(to);
             return Step::Nothing;
         }
@@ -46,7 +52,14 @@ impl World {
         host.looked = self.now;
     }
 
-    /// Whether arriving datagrams do not wake the process.
+    /// Whether heartbeats wait until a timer or another datagram wakes the process.
+    fn sorts(&self, index: usize) -> bool {
+        let host = &self.hosts[index];
+        let now = host.now(self.now).boot;
+        self.rests && host.node.as_ref().is_some_and(|node: &Node| node.heartbeats_can_wait(now))
+    }
+
+    /// Whether no datagram wakes a process that cannot sort them, as in the first release.
     fn rests(&self, index: usize) -> bool {
         let host = &self.hosts[index];
         let now = host.now(self.now).boot;
@@ -60,7 +73,7 @@ impl World {
     /// Schedules the next read of the socket if datagrams wait that nothing else makes the process read.
     pub(super) fn schedule_look(&mut self, index: usize) {
         let host = &self.hosts[index];
-        if host.inbox.is_empty() || host.paused {
+        if host.inbox.is_empty() || host.paused || self.sorts(index) {
             return;
         }
         let starved = host.starved;

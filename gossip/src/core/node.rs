@@ -1,11 +1,13 @@
 //! The state machine of one node: owns the rooms, and is the only one that routes between them.
 //!
 //! A room changes only itself, and reads others through arguments. What follows elsewhere from a change is decided here
-//! and in the three files beside: what each datagram means ([`datagrams`]), what the voters say ([`quorum`]), and what the
-//! user asks for ([`commands`]).
+//! and in the files beside: what each datagram means ([`datagrams`], [`heartbeats`], [`introductions`]), what the voters say
+//! ([`quorum`]), and what the user asks for ([`commands`]).
 
 pub(super) mod commands;
 mod datagrams;
+mod heartbeats;
+mod introductions;
 pub(super) mod member;
 mod quorum;
 
@@ -217,8 +219,8 @@ impl Node {
     /// Like [`handle_datagram`](Self::handle_datagram), for a datagram that was received at `now` and had `arrived` at
     /// this host before that, on the `boot` clock.
     ///
-    /// The time of arrival only serves to judge how punctual the sender is, and how far away. Nothing else depends on
-    /// it, least of all a promise: it may come from a clock that was set meanwhile.
+    /// The time of arrival only serves to judge how punctual the sender is, how far away, and what its clock shows. No
+    /// promise depends on it: it may come from a clock that was set meanwhile.
     pub fn handle_arrived(&mut self, now: Now, arrived: Duration, from: SocketAddr, bytes: &[u8]) {
         self.advance(now);
         // Arrival times during a pause of this process do not matter: the pause is taken out of all silences.

@@ -1,13 +1,11 @@
-//! Decides whether each datagram wakes the task, or the task looks for datagrams now and then.
+//! Decides whether each heartbeat wakes the task, or waits until something else does.
 //!
 //! A quiet node receives only heartbeats, and the system notes when each of them arrived. Waking up for every one is
-//! most of what such a node costs. Receiving them together, a few times per interval, changes no decision: timers are
-//! kept as before, and everything that has arrived is received before a timer is handled. As soon as the node exchanges
+//! most of what such a node costs. Receiving them together, when it sends its own, changes no decision: timers are
+//! kept as before, and each heartbeat that has arrived is received before a timer is handled. As soon as the node exchanges
 //! anything but heartbeats, every datagram wakes the task again.
 
 use std::time::Duration;
-
-use crate::core::between_looks;
 
 /// After a crowd of datagrams, each one wakes the task for this many intervals.
 const CROWDED_FOR: u32 = 5;
@@ -28,16 +26,14 @@ pub(super) struct Attention {
     looked: Duration,
     /// When a look last found so many datagrams that they must not be left unread.
     crowded: Option<Duration>,
-    /// Whether datagrams wait for the next look instead of waking the task.
-    pub(super) rests: bool,
 }
 
 impl Attention {
     pub(super) fn new(interval: Duration, room: usize) -> Self {
-        Self { interval, room, stamped: false, looked: Duration::ZERO, crowded: None, rests: false }
+        Self { interval, room, stamped: false, looked: Duration::ZERO, crowded: None }
     }
 
-    /// Notes a look that began at `began` and received `received` datagrams. `all` says whether none was left.
+    /// Notes a look that began at `began` and received `received` heartbeats. `all` says whether no datagram was left.
     pub(super) fn looked(&mut self, began: Duration, received: usize, all: bool) {
         if all {
             self.looked = began;
@@ -57,16 +53,10 @@ impl Attention {
         if stamped + STAMPED_EARLY < self.looked { now } else { stamped.max(self.looked).min(now) }
     }
 
-    /// Decides whether datagrams may wait for the next look from now on. `can_wait` says whether the rest of the node
-    /// allows it.
-    pub(super) fn decide(&mut self, now: Duration, can_wait: bool) {
+    /// Whether heartbeats may wait for the next look. `can_wait` says whether the rest of the node allows it.
+    pub(super) fn rests(&self, now: Duration, can_wait: bool) -> bool {
         let crowded = self.crowded.is_some_and(|at| now < at + CROWDED_FOR * self.interval);
-        self.rests = can_wait && self.stamped && !crowded;
-    }
-
-    /// When to look again, unless the task is woken before.
-    pub(super) fn next_look(&self) -> Option<Duration> {
-        self.rests.then(|| self.looked + between_looks(self.interval))
+        can_wait && self.stamped && !crowded
     }
 }
 
@@ -88,15 +78,11 @@ mod tests {
     #[test]
     fn it_rests_if_that_can_wait_and_there_is_no_crowd() {
         let mut attention = attention();
-        attention.decide(LATER, false);
-        assert!(!attention.rests && attention.next_look().is_none());
-        attention.decide(LATER, true);
-        assert!(attention.rests && attention.next_look().is_some());
+        assert!(!attention.rests(LATER, false));
+        assert!(attention.rests(LATER, true));
         attention.looked(LATER, ROOM, false);
-        attention.decide(LATER + 4 * INTERVAL, true);
-        assert!(!attention.rests);
-        attention.decide(LATER + 5 * INTERVAL, true);
-        assert!(attention.rests);
+        assert!(!attention.rests(LATER + 4 * INTERVAL, true));
+        assert!(attention.rests(LATER + 5 * INTERVAL, true));
     }
 
     /// gVisor accepts the setting for stamps and never makes any. What is left unread there seems to arrive when it is read.
@@ -104,11 +90,9 @@ mod tests {
     fn it_rests_only_while_datagrams_are_stamped() {
         let mut attention = Attention::new(INTERVAL, ROOM);
         for stamp in [None, Some(Duration::ZERO), None] {
-            attention.decide(LATER, true);
-            assert!(!attention.rests, "none was seen, or the last had no stamp");
+            assert!(!attention.rests(LATER, true), "none was seen, or the last had no stamp");
             attention.arrived(LATER, stamp);
-            attention.decide(LATER, true);
-            assert_eq!(attention.rests, stamp.is_some());
+            assert_eq!(attention.rests(LATER, true), stamp.is_some());
             attention.arrived(LATER, None);
         }
     }
@@ -119,7 +103,6 @@ mod tests {
         let mut attention = attention();
         attention.looked(LATER, 3, true);
         let now = LATER + INTERVAL / 4;
-        assert_eq!(attention.next_look(), None);
         assert_eq!(attention.arrived(now, Some(INTERVAL / 10)), now - INTERVAL / 10);
         assert_eq!(attention.arrived(now, None), now);
         assert_eq!(attention.arrived(now, Some(INTERVAL / 4 + STAMPED_EARLY)), LATER);

@@ -1,4 +1,4 @@
-//! Between the task and the network: the socket and, in tests, its emulated faults.
+//! Between the task and the network: the sockets and, in tests, its emulated faults.
 
 use std::io;
 use std::net::SocketAddr;
@@ -8,21 +8,25 @@ use std::time::Instant;
 use super::batch::Batch;
 #[cfg(feature = "faults")]
 use super::faults::{Direction, Emulator};
+use super::sorter::Queue;
 use super::udp::Udp;
 
 /// Sends and receives datagrams, and counts those that the system refused to send.
 #[derive(Debug)]
 pub(super) struct Link {
     socket: Udp,
+    /// Where heartbeats arrive, if the system [sorts](super::sorter) datagrams.
+    heartbeats: Option<Udp>,
     #[cfg(feature = "faults")]
     emulator: Option<Emulator>,
     pub(super) send_errors: u64,
 }
 
 impl Link {
-    pub(super) fn new(socket: Udp) -> Self {
+    pub(super) fn new(socket: Udp, heartbeats: Option<Udp>) -> Self {
         Self {
             socket,
+            heartbeats,
             #[cfg(feature = "faults")]
             emulator: None,
             send_errors: 0,
@@ -36,10 +40,18 @@ impl Link {
 
     /// Ready if there may be something to receive. Otherwise the task is woken when there is.
     pub(super) fn poll_readable(&self, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
-        self.socket.poll_readable(cx)
+        match (self.socket.poll_readable(cx), &self.heartbeats) {
+            (Poll::Pending, Some(heartbeats)) => heartbeats.poll_readable(cx),
+            (polled, _) => polled,
+        }
     }
 
-    /// Whether datagrams may be left unread for a while, which they may unless a link is emulated.
+    /// Whether heartbeats have a queue of their own.
+    pub(super) fn sorts(&self) -> bool {
+        self.heartbeats.is_some()
+    }
+
+    /// Whether heartbeats may be left unread for a while, which they may unless a link is emulated.
     pub(super) fn is_patient(&self) -> bool {
         #[cfg(feature = "faults")]
         return self.emulator.as_ref().is_none_or(Emulator::is_idle);
@@ -47,13 +59,13 @@ impl Link {
         true
     }
 
-    /// Sets whether arriving datagrams wake the task.
+    /// Sets whether the queue of heartbeats wakes the task.
     pub(super) fn set_watched(&mut self, watched: bool) -> io::Result<()> {
-        self.socket.set_watched(watched)
+        self.heartbeats.as_mut().map_or(Ok(()), |heartbeats| heartbeats.set_watched(watched))
     }
 
     /// Receives waiting datagrams, as many as fit in a batch. Returns whether none is left.
-    pub(super) fn receive(&mut self, batch: &mut Batch) -> io::Result<bool> {
+    pub(super) fn receive(&mut self, queue: Queue, batch: &mut Batch) -> io::Result<bool> {
         batch.clear();
         #[cfg(feature = "faults")]
         while batch.len() < Batch::CAPACITY
@@ -65,7 +77,12 @@ impl Link {
         if batch.len() > 0 {
             return Ok(false);
         }
-        let all = match self.socket.receive(batch) {
+        let socket = match (queue, &self.heartbeats) {
+            (Queue::Others, _) => &self.socket,
+            (Queue::Heartbeats, Some(heartbeats)) => heartbeats,
+            (Queue::Heartbeats, None) => return Ok(true),
+        };
+        let all = match socket.receive(batch) {
             Err(error) if error.kind() == io::ErrorKind::WouldBlock => true,
             received => received?,
         };

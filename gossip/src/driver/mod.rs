@@ -25,6 +25,7 @@ mod readable;
 pub(crate) mod sealing;
 pub(crate) mod seeds;
 pub(crate) mod socket;
+pub(crate) mod sorter;
 #[cfg(unix)]
 mod stamp;
 pub(crate) mod storage;

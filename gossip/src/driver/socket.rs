@@ -22,7 +22,7 @@ pub(crate) struct SocketOptions {
     pub(crate) insecure: bool,
 }
 
-/// Creates a non-blocking socket. Reuse options stay off, so that no other process can share its address.
+/// Creates a non-blocking socket. Reuse options are off, so an address that is in use is refused.
 pub(crate) fn open(options: &SocketOptions) -> Result<UdpSocket, StartError> {
     let addr = options.bind;
     if !addr.ip().is_loopback() && !options.insecure {

@@ -1,6 +1,6 @@
 //! The one task of a node.
 //!
-//! Each round, the task waits for something to happen, receives everything that has arrived, and runs commands. Only
+//! Each round, the task waits for something to happen, receives what has arrived, a flood aside, and runs commands. Only
 //! then does it let time pass, so that what was heard counts before what was not. Finally it sends and publishes.
 
 mod receive;
@@ -92,7 +92,9 @@ pub(crate) struct Launch {
     pub(crate) resolved: Vec<SocketAddr>,
     pub(crate) metadata: Metadata,
     pub(crate) socket: Udp,
-    /// How much the socket's receive buffer holds.
+    /// Where heartbeats arrive, if the system sorts datagrams.
+    pub(crate) heartbeats: Option<Udp>,
+    /// How much a socket's receive buffer holds.
     pub(crate) room: Room,
     /// The cluster's keys, and the file that they come from.
     pub(crate) keys: Option<(Keys, KeyFile)>,
@@ -119,7 +121,7 @@ pub(crate) fn start(
     let alarm = alarm.map_err(|source| StartError::Socket { action: "set a timer for the", addr, source })?;
     let rng_seed = getrandom::u64().map_err(|e| StartError::Random(e.into()))?;
     #[cfg_attr(not(feature = "faults"), expect(unused_mut, reason = "only faults change it"))]
-    let mut link = Link::new(launch.socket);
+    let mut link = Link::new(launch.socket, launch.heartbeats);
     #[cfg(feature = "faults")]
     link.set_emulator(launch.faults.map(super::faults::Emulator::new));
     let sealing = match launch.keys {
@@ -212,7 +214,7 @@ struct Task {
     /// When it will ring, if it is set.
     alarm_at: Option<Duration>,
     attention: Attention,
-    /// The most datagrams received in one round: as many as the receive buffer can hold. So each round takes in everything that had
+    /// The most datagrams received from one queue in a round: as many as it can hold. So each round takes in all heartbeats that had
     /// arrived when it began.
     receive_max: usize,
     /// Present if other tasks may block the runtime.
@@ -338,14 +340,13 @@ impl Task {
         wake
     }
 
-    /// Decides whether datagrams wake the task from now on, or wait for its next look.
+    /// Decides whether heartbeats wake the task from now on, or wait until something else does.
     fn attend(&mut self) {
         let now = self.clocks.boot();
-        self.attention.decide(now, self.link.is_patient() && self.core.can_wait(now));
-        if let Err(error) = self.link.set_watched(!self.attention.rests) {
-            // The system has no room to watch the socket now. Looking now and then is enough until the next attempt.
+        let rests = self.attention.rests(now, self.link.is_patient() && self.core.heartbeats_can_wait(now));
+        if let Err(error) = self.link.set_watched(!rests) {
+            // The system has no room to watch the socket now. Looking at each timer is enough until the next attempt.
             tracing::debug!(%error, "gossip.socket_not_watched");
-            self.attention.rests = true;
         }
     }
 
@@ -358,11 +359,10 @@ impl Task {
         // Only a core that has stopped has no timer, and the task does not wait for such a core.
         let far = now + Duration::from_secs(3600);
         let neglect = self.leases.next_neglect();
-        let wanted =
-            [self.core.poll_timeout(), self.attention.next_look(), link, lookup, neglect, self.comeback]
-                .into_iter()
-                .flatten()
-                .fold(far, Duration::min);
+        let wanted = [self.core.poll_timeout(), link, lookup, neglect, self.comeback]
+            .into_iter()
+            .flatten()
+            .fold(far, Duration::min);
         let near = now + self.config.interval() / 8;
         if self.alarm_at.is_some_and(|at| at == wanted || (near < at && at < wanted)) {
             return Ok(());

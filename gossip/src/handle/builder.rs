@@ -183,7 +183,7 @@ impl Builder {
     /// Sets the size of the socket's buffers, in bytes. Default 4 MiB; 4 KiB to 2 GiB less one byte.
     ///
     /// Any other size is refused when the node starts. The system may grant less than you ask for (on Linux, see
-    /// `net.core.rmem_max`).
+    /// `net.core.rmem_max`). On Linux, heartbeats have a second buffer of this size.
     ///
     /// Choose a size that holds everything that arrives during the longest pause of the process that is to pass
     /// unnoticed.

@@ -151,6 +151,8 @@ impl Builder {
         let addr = advertised(self.advertise, bound)?;
         let seeds = Seeds::new(seeds, bound, addr)?;
         let room = Room::of(&socket);
+        let heartbeats = driver::sorter::heartbeats_of(&socket).map(Udp::new).transpose();
+        let heartbeats = heartbeats.map_err(fail("hand tokio the"))?;
         let socket = Udp::new(socket).map_err(fail("hand tokio the"))?;
         let (storage, identity) = identify(
             self.data_dir,
@@ -180,6 +182,7 @@ impl Builder {
             resolved,
             metadata,
             socket,
+            heartbeats,
             room,
             keys,
             storage,

@@ -5,11 +5,9 @@ use super::key::Key;
 use crate::DATAGRAM_MAX;
 use crate::config::Cluster;
 use crate::core::identity::Life;
-use crate::wire::frame::{NAMES, TRAILER_LEN, checksum};
+use crate::wire::frame::{NAMES, SEALED, TRAILER_LEN, checksum};
 use crate::wire::{Minor, Reject, SEAL_LEN, Tag};
 
-/// The flag of a body that is encrypted and authenticated.
-const SEALED: u8 = 1 << 0;
 /// The bytes before the encrypted ones.
 pub(super) const HEADER_LEN: usize = 22;
 pub(super) const TAG_LEN: usize = 16;
@@ -25,7 +23,7 @@ pub(super) const PLAIN_MIN: usize = PLAIN_HEADER_LEN + BODY_MIN + TRAILER_LEN;
 const _: () = assert!(HEADER_LEN + NAME_LEN + TAG_LEN == PLAIN_HEADER_LEN + TRAILER_LEN + SEAL_LEN);
 
 /// Counts do not get higher: it would take centuries.
-pub(super) const COUNT_MAX: u64 = (1 << 48) - 2;
+pub(super) const COUNT_MAX: u64 = (1 << 48) - 3;
 
 /// What everybody can read in a datagram.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -13,7 +13,8 @@
 //! ```
 //!
 //! - **Cipher**: AES-256-GCM-SIV (RFC 8452). It also stands a nonce that is used twice, as by a virtual machine that was set back.
-//! - **Nonce**: the count, then the first six bytes of the life. The count goes up with each datagram of a life, whoever gets it.
+//! - **Nonce**: the count, then the first six bytes of the life. The count goes up with each datagram of a life, whoever gets it:
+//!   to the next even number for a heartbeat, else to the next odd one. So a receiver knows which datagrams can wait before it opens them.
 //! - **Authenticated as well**: the bytes before the encrypted ones, then the cluster's name, which is not sent.
 //! - **Encrypted**: what follows the sender's life in a plain datagram, without the checksum.
 //! - **Flags**: bit 0 is set. If bit 1 is set, the last four encrypted bytes name a newer entry of the sender's list, in plain

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::entry::Entry;
-use super::window::Window;
+use super::window::Seen;
 use crate::core::identity::Life;
 use crate::wire::{Minor, Tag};
 
@@ -22,7 +22,7 @@ pub(super) struct Peer {
     /// What the latest datagram that was said to this life shows, and its count.
     pub(super) shown: Shown,
     said: u64,
-    window: Window,
+    seen: Seen,
     /// When it was last heard, as a number that goes up with each datagram.
     heard: u64,
 }
@@ -40,7 +40,7 @@ impl Peers {
     pub(super) const MAX: usize = 4096;
 
     pub(super) fn is_new(&self, life: Life, count: u64) -> bool {
-        self.lives.get(&life.0).map_or(count > 0, |peer| peer.window.is_new(count))
+        self.lives.get(&life.0).map_or(count > 0, |peer| peer.seen.is_new(count))
     }
 
     /// Notes a datagram that was said to this life. Plain text has no count.
@@ -50,20 +50,20 @@ impl Peers {
         }
         self.heard += 1;
         let heard = self.heard;
-        let new = || Peer { shown, said: 0, window: Window::new(), heard };
+        let new = || Peer { shown, said: 0, seen: Seen::new(), heard };
         let peer = self.lives.entry(life.0).or_insert_with(new);
         peer.heard = heard;
         // What was overtaken on the way says nothing about the present.
         if count.is_none_or(|count| count > peer.said) {
             (peer.shown, peer.said) = (shown, count.unwrap_or(peer.said));
         }
-        count.into_iter().for_each(|count| peer.window.note(count));
+        count.into_iter().for_each(|count| peer.seen.note(count));
     }
 
     /// Notes a datagram that a known life has said to somebody else.
     pub(super) fn overhear(&mut self, life: Life, count: u64) {
         if let Some(peer) = self.lives.get_mut(&life.0) {
-            peer.window.note(count);
+            peer.seen.note(count);
         }
     }
 

@@ -46,7 +46,7 @@ pub struct Sealer {
     cluster: Cluster,
     keys: Keys,
     life: Life,
-    /// The number of datagrams that this life has sealed.
+    /// The count of the last datagram that this life has sealed.
     count: u64,
     peers: Peers,
     /// Who has said something since the last answers that was not meant for this very life, and in which entry.
@@ -202,6 +202,7 @@ impl Sealer {
                     return;
                 }
                 self.count += 1;
+                self.count += u64::from(self.count.is_multiple_of(2) != wire::looks_like_heartbeat(plain));
                 frame::seal(key, plain, self.count, names, &mut self.out)
             }
         };

@@ -13,11 +13,13 @@ use crate::config::{Cluster, Config};
 use crate::core::identity::Life;
 
 /// "φ" in UTF-8.
-const MAGIC: [u8; 2] = [0xcf, 0x86];
+pub(crate) const MAGIC: [u8; 2] = [0xcf, 0x86];
 /// The major version in the upper half: datagrams of another one are refused. In the lower half, the minor version that the
 /// sender can read: a newer one may contain what this one does not know.
 const VERSION: u8 = 0x10 | Minor::OURS.get();
-/// The flag of a body that ends with the name of a key. Bit 0 is that of a sealed datagram.
+/// The flag of a body that is encrypted and authenticated.
+pub(crate) const SEALED: u8 = 1 << 0;
+/// The flag of a body that ends with the name of a key.
 pub(crate) const NAMES: u8 = 1 << 1;
 const NAME_LEN: usize = 4;
 const HEADER_LEN: usize = 8;

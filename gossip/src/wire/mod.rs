@@ -31,6 +31,7 @@ mod message;
 mod minor;
 mod more;
 mod pack;
+pub(crate) mod sorting;
 
 pub use frame::{Encoder, Frame, Reject, decode, reseal};
 pub use hint::Hint;
@@ -39,6 +40,7 @@ pub use message::{Ack, Bucket, Contact, Head, Heartbeat, Item, Stamp, Sums, Surv
 pub use minor::Minor;
 pub use more::{History, More, Pace, Time};
 pub use pack::{UnpackError, pack, unpack};
+pub use sorting::looks_like_heartbeat;
 
 pub use crate::core::identity::{Key, Life};
 pub use crate::core::opinion::{Doubt, Doubts, Level, Opinions};

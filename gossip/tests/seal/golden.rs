@@ -1,7 +1,7 @@
 //! The bytes that other releases and other implementations rely on.
 
 use gossip::seal::{Entry, Sealer};
-use gossip::wire::{Head, Life, Tag, decode};
+use gossip::wire::{Head, Life, Tag, decode, looks_like_heartbeat};
 
 use crate::cast::{KEYS, config, keys, plain, sealed, sealer};
 
@@ -37,4 +37,21 @@ fn a_name_of_a_key_is_skipped() {
     assert_eq!((named.len(), named[3], Sealer::entry_of(named)), (from_a.len() + 4, 2, Some(Entry::Plain)));
     let mut items = Vec::new();
     assert_eq!(decode(&config(), named, &mut items), decode(&config(), &from_a, &mut items));
+}
+
+#[test]
+fn a_sealed_heartbeat_is_known_without_the_key() {
+    let golden = |text: &str| -> Vec<u8> {
+        let text: String = text.split_whitespace().collect();
+        let byte = |at| u8::from_str_radix(&text[at..at + 2], 16).expect("hexadecimal");
+        (0..text.len()).step_by(2).map(byte).collect()
+    };
+    let kinds = [include_str!("../golden/who.hex"), include_str!("../golden/heartbeat.hex")].map(golden);
+    let (mut sender, mut receiver) = (sealer(1, &KEYS[..1]), sealer(2, &KEYS[..1]));
+    for heartbeat in [true, true, false, false, true] {
+        let plain = &kinds[usize::from(heartbeat)];
+        let mut sent = sealed(&mut sender, plain).remove(0);
+        assert_eq!(looks_like_heartbeat(&sent), heartbeat);
+        assert_eq!(receiver.open(&mut sent), Ok(plain.len()));
+    }
 }

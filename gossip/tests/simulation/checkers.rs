@@ -244,8 +244,9 @@ fn owner_forgotten() -> Scenario {
 fn wiped() -> Scenario {
     Scenario::calm(3, 3, 100)
         .voters(3)
-        .with(20, 32, Fault::Net(Rule::Partition(vec![2])))
-        .with(22, 200, Fault::Lease(0, 0))
+        // For less than a lease before the crash, so that n2 is not dead by then.
+        .with(23, 32, Fault::Net(Rule::Partition(vec![2])))
+        .with(24, 200, Fault::Lease(0, 0))
         .with(30, 32, Fault::Crash { host: 1, disk: false })
         .with(30, 120, Fault::Net(Rule::Partition(vec![0])))
 }

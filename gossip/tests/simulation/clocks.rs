@@ -70,6 +70,18 @@ fn the_truth_is_inside_every_bound_after_every_step() {
     assert!(neighbours > 20_000 * seeds && times > 5_000 * seeds);
 }
 
+/// In this schedule, a heartbeat lies unread while its receiver's clock is slewed, and is acknowledged afterwards.
+#[test]
+fn the_time_in_the_socket_counts_by_the_slower_clock() {
+    assert_eq!(check(&scenario(55), &|_| {}).err(), None);
+}
+
+/// In this schedule, the clock of one of two voters is set while the other is stopped.
+#[test]
+fn a_voter_whose_clock_was_set_believes_no_older_news_of_the_time() {
+    assert_eq!(check(&scenario(328), &|_| {}).err(), None);
+}
+
 /// Each of these would give better guesses, and no bounds.
 #[test]
 fn nodes_that_claim_to_know_more_are_caught() {

@@ -164,3 +164,23 @@ fn noticing() {
         }
     }
 }
+
+/// n0 never hears n1, and for a while nobody does. Then only the answers that others pass on can end its suspicion.
+#[test]
+fn a_suspicion_ends_soon_after_others_reach_the_node_again() {
+    for seed in 1..=8 {
+        let mut world = World::new(config(100).build().expect("valid"), 6, seed);
+        world.start_all();
+        world.run_for(Duration::from_secs(20));
+        let opinion = |world: &World| {
+            let mut members = world.hosts[0].node.as_ref()?.members();
+            members.find(|member| member.record.identity.id == world.hosts[1].id)?.opinion
+        };
+        world.network.rules.extend([(0, Rule::OneWay(vec![1], vec![0])), (1, Rule::Partition(vec![1]))]);
+        world.run_for(Duration::from_millis(1_000 + 50 * seed));
+        assert_eq!(opinion(&world), Some(Opinion::Suspect), "seed {seed}");
+        world.network.rules.pop();
+        world.run_for(Duration::from_millis(500));
+        assert_eq!(opinion(&world), Some(Opinion::Unsure), "seed {seed}");
+    }
+}

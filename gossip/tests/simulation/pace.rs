@@ -128,7 +128,7 @@ fn deaths_are_decided_about_as_soon_as_with_all_heartbeats() {
         println!("watched every {apart:?}: dead after {} ms, {} at worst", median / MS, worst / MS);
         (median, worst)
     });
-    // Somebody expects a heartbeat in each interval, but not in each half of one.
+    // Fewer observers expect each heartbeat, so the first of them looks later.
     assert!(few.0 <= all.0 + 25 * MS && few.1 <= all.1 + 100 * MS);
 }
 

@@ -1,6 +1,7 @@
 //! A switch fails, and all nodes behind it are gone at once: how soon all others know, and what they send meanwhile.
 //!
 //! `SIM_STORM=10000 cargo test --release -p gossip --test simulation switch -- --nocapture`: in a cluster of so many nodes.
+//! `SIM_ALONE=48`: beside so many single deaths.
 
 use std::collections::BTreeMap;
 
@@ -125,8 +126,9 @@ fn kill(nodes: usize, count: usize, seed: u64) -> Storm {
 #[test]
 fn when_a_switch_fails_all_know_who_is_gone_within_half_a_second() {
     let nodes = env("SIM_STORM", 300) as usize;
-    for count in [1, RACK] {
-        let Storm { all_know, decided, peaks } = kill(nodes, count, 1);
+    let alone = (1..=env("SIM_ALONE", 1)).map(|seed| (1, seed));
+    for (count, seed) in alone.chain([(RACK, 1)]) {
+        let Storm { all_know, decided, peaks } = kill(nodes, count, seed);
         let ((_, voter), (median, other)) = (range(&peaks[..5]), range(&peaks[5..]));
         let [known_s, decided_s] = [all_know, decided].map(|time| time as f64 / 1e9);
         println!(
@@ -134,6 +136,6 @@ fn when_a_switch_fails_all_know_who_is_gone_within_half_a_second() {
         );
         println!("  in its busiest second a node sends {median}, at most {other}; a voter {voter}");
         assert!(all_know < SECOND / 2 && decided < 2 * SECOND);
-        assert!(other.bytes < 100e3, "{other}");
+        assert!(other.bytes < 100e3 && voter.bytes < 500e3, "{other}; {voter}");
     }
 }

@@ -32,7 +32,7 @@ pub(super) fn is_stopped(pid: u32) -> bool {
     state == Some(ProcState::Stopped)
 }
 
-/// How many datagrams the system has dropped because the buffer of this process's socket with this address was full.
+/// How many datagrams the system has dropped because a buffer of this process's sockets with this address was full.
 pub(super) fn dropped(pid: u32, local: SocketAddr) -> Option<u64> {
     let table = if local.is_ipv4() { "net/udp" } else { "net/udp6" };
     let mut text = String::new();
@@ -40,7 +40,7 @@ pub(super) fn dropped(pid: u32, local: SocketAddr) -> Option<u64> {
     drops(&text, local)
 }
 
-/// The last column of `net/udp`, which `procfs` leaves out, on the line of this socket.
+/// The last column of `net/udp`, which `procfs` leaves out, summed over the sockets with this address.
 fn drops(table: &str, local: SocketAddr) -> Option<u64> {
     let bytes = match local.ip() {
         IpAddr::V4(ip) => ip.octets().to_vec(),
@@ -50,8 +50,8 @@ fn drops(table: &str, local: SocketAddr) -> Option<u64> {
     let words =
         bytes.chunks_exact(4).map(|w| format!("{:08X}", u32::from_ne_bytes([w[0], w[1], w[2], w[3]])));
     let address = format!("{}:{:04X}", words.collect::<String>(), local.port());
-    let line = table.lines().find(|line| line.split_whitespace().nth(1) == Some(&address))?;
-    line.split_whitespace().last()?.parse().ok()
+    let lines = table.lines().filter(|line| line.split_whitespace().nth(1) == Some(&address));
+    lines.filter_map(|line| line.split_whitespace().last()?.parse().ok()).reduce(u64::saturating_add)
 }
 
 /// The load averages of the machine over 1, 5 and 15 minutes.
@@ -77,6 +77,7 @@ mod tests {
             let v4 = "127.0.0.2:7001".parse().unwrap();
             assert_eq!(drops(&udp("0200007F:1B59", 42), v4), Some(42));
             assert_eq!(drops(&udp("0200007F:1B58", 42), v4), None, "another port");
+            assert_eq!(drops(&udp("0200007F:1B59", 42).repeat(2), v4), Some(84), "two sockets");
             let v6 = udp("00000000000000000000000001000000:1B59", 7);
             assert_eq!(drops(&v6, "[::1]:7001".parse().unwrap()), Some(7));
         }

@@ -35,10 +35,12 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         Scenario::new(
             "overflow",
             "eight processes send random bytes to one node without a pause for a second, five times, and once more while the node \
-             is stopped, so that the buffer of its socket overflows and heartbeats are lost with the rest",
+             is stopped, so that the buffer of its socket overflows",
             vec![
                 Claim::overflows(10_000),
-                // Heartbeats are lost for a second at a time, and the senders take the processors.
+                // A node that a flood makes late would teach its observers to wait for longer than it is stopped.
+                Claim::noticed_within_s(0.75),
+                // Answers are lost for a second at a time, and the senders take the processors.
                 Claim::mistakes_end_within_s(2.0),
                 Claim::memory_growth_kb(2_000),
                 // The connection of a lease holder to the storage, as above.

@@ -85,6 +85,10 @@ impl Node {
         either!(self, poll_timeout())
     }
 
+    pub fn heartbeats_can_wait(&self, now: Duration) -> bool {
+        either!(self, heartbeats_can_wait(now))
+    }
+
     pub fn can_wait(&self, now: Duration) -> bool {
         either!(self, can_wait(now))
     }

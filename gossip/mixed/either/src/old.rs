@@ -90,6 +90,11 @@ impl Old {
         self.node.poll_timeout()
     }
 
+    /// Its driver does not sort datagrams.
+    pub fn heartbeats_can_wait(&self, _now: Duration) -> bool {
+        false
+    }
+
     pub fn can_wait(&self, now: Duration) -> bool {
         self.node.can_wait(now)
     }

@@ -217,6 +217,10 @@ impl Clocks {
             if middle.with(wall_over_raw(cx.now), 0).is_some() {
                 return Clock { middle, ..clock };
             }
+            // What others tell may rest on what this voter's own clock showed before it was set.
+            if votes && self.own.was_set_within((TOLD_FOR + GOOD_FOR) * cx.config.interval, cx.now.boot) {
+                return clock;
+            }
         }
         let told = self.told.filter(|told| now - told.as_of <= ahead::micros(TOLD_FOR * cx.config.interval));
         told.map_or(clock, |told| {

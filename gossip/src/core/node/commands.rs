@@ -457,19 +457,26 @@ impl Node {
         })
     }
 
-    /// Whether the driver may leave datagrams unread for [`between_looks`] at `now`, on the `boot` clock, provided that
-    /// it will know later when they arrived. It may if
+    /// Whether the driver may leave [heartbeats](crate::wire::looks_like_heartbeat) unread from `now`, on the `boot` clock, until the
+    /// next [timeout](Self::poll_timeout), provided that it will know then when they arrived, and that any other datagram wakes it. It
+    /// may if
     ///
-    /// - there have been only heartbeats for five intervals, so that nobody waits for an answer;
-    /// - the vouchers that this node relies on are far from running out; and
-    /// - so many heartbeats arrive that looking for them regularly is less work than being woken by each.
+    /// - there have been only heartbeats for five intervals or half a second, so that nobody waits for an answer; and
+    /// - the vouchers that this node relies on are far from running out.
+    pub fn heartbeats_can_wait(&self, now: Duration) -> bool {
+        let interval = self.cx.config.interval;
+        let talks = now < self.conversed + 10 * between_looks(interval);
+        let needs_vouchers = self.quorum.is_endangered_by(now + 3 * interval);
+        !talks && !needs_vouchers
+    }
+
+    /// Whether a driver that cannot tell heartbeats from other datagrams may leave all of them unread for [`between_looks`] at `now`,
+    /// provided that it will know later when they arrived. It may if [heartbeats can wait](Self::heartbeats_can_wait), and so many arrive
+    /// that looking for them regularly is less work than being woken by each.
     pub fn can_wait(&self, now: Duration) -> bool {
         let interval = self.cx.config.interval;
-        let talks = now < self.conversed + 5 * interval;
-        let needs_vouchers = self.quorum.standing() == Standing::InQuorum
-            && self.quorum.lease_until().boot < now + 2 * interval;
         let looks = interval.as_secs_f64() / between_looks(interval).as_secs_f64();
-        !talks && !needs_vouchers && self.watch.peers.len() as f64 >= 1.5 * looks
+        self.heartbeats_can_wait(now) && self.watch.peers.len() as f64 >= 1.5 * looks
     }
 
     /// A number that changes whenever the records or opinions known here change.

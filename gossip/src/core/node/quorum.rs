@@ -86,6 +86,11 @@ impl Node {
         if certain {
             self.directory.voter_addrs.note(self.quorum.view().map(|view| &**view), envelope.from, from);
         }
+        if let Message::Decided { epoch, .. } = envelope.message
+            && let Some(peer) = self.watch.peers.by_life(frame.from)
+        {
+            peer.told = peer.told.max(Some(epoch));
+        }
         self.hand_in(sender, envelope);
         self.drain_quorum();
     }
@@ -273,8 +278,9 @@ impl Node {
         }
         // The step may already be one of a later view.
         let level = view.level().max(step.level());
-        let lacks =
-            |peer: &&Peer| peer.neighbour && peer.epoch < Some(view.epoch) && peer.reads.can_be_sent(level);
+        let lacks = |peer: &&Peer| {
+            peer.neighbour && peer.epoch.max(peer.told) < Some(view.epoch) && peer.reads.can_be_sent(level)
+        };
         let peers = self.watch.peers.iter().filter(lacks);
         let to: Vec<_> = peers.map(|peer| Recipient::Sender(peer.addr, peer.life.tag())).collect();
         for to in to {
@@ -345,7 +351,7 @@ impl Node {
     pub(super) fn on_pong(&mut self, frame: &Frame, nonce: Tag, origin: Key) {
         if origin == self.cx.key {
             self.watch.has_answered(frame.from, self.cx.now.boot);
-            self.watch.on_answer(&self.cx, nonce, frame.from);
+            self.watch.on_answer(&mut self.cx, nonce, frame.from);
             self.on_own_pong(frame.from, nonce.0);
         } else if let Some(peer) = self.watch.peers.by_key(origin) {
             self.cx.send(peer.addr, peer.life.tag(), &Head::Alive { nonce, life: frame.from }, &[]);

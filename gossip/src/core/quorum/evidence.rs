@@ -11,7 +11,7 @@ use super::engine::Register;
 use super::machine::Quorum;
 use super::message::{Message, Recipient};
 use super::output::Output;
-use super::state::{Inquiries, Inquiry};
+use super::state::{Cases, Inquiries, Inquiry};
 use super::witness::Witness;
 use crate::core::chain::{Subject, VOTERS_MAX, View};
 use crate::core::clock::Now;
@@ -210,6 +210,9 @@ impl<R: Register> Quorum<R> {
         let absent = witness.absent_since(subject).unwrap_or(self.now.boot);
         self.conclude(subject, opinion);
         let now = self.now.boot;
+        // Observers listen all the time. Calls that are far apart would miss that the subject was back in between (D7).
+        let patience =
+            (self.cases.is_crowd() && silent.is_some()).then(|| self.patience(self.rank(&view, witness)));
         let Some(case) = self.cases.open.get_mut(subject) else { return };
         // Only calls can be unanswered. What observers say does not count here.
         case.unanswered_since = silent.is_none().then(|| case.unanswered_since.unwrap_or(now).min(absent));
@@ -219,7 +222,12 @@ impl<R: Register> Quorum<R> {
             self.certify_on_evidence(&view, subject);
         } else if subject.suspended_since(&view).is_some() {
             // Ask again when the silence has lasted long enough, with some time to spare: the next answer may take longer.
-            case.next = case.next.min(long_enough + self.settings.interval / 8);
+            let due = long_enough + self.settings.interval / 8;
+            case.next = match patience {
+                // Each question makes all voters ask all observers. In a crowd, those in between would be most of the traffic.
+                Some(patience) => due.min(now + Cases::PACE.1 * self.settings.interval) + patience / 4,
+                None => case.next.min(due),
+            };
         }
     }
 

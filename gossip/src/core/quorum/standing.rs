@@ -194,6 +194,11 @@ impl<R: Register> Quorum<R> {
         }
     }
 
+    /// Whether this node is in quorum, and will have warned by then that its vouchers run out, unless new ones come.
+    pub(crate) fn is_endangered_by(&self, then: Duration) -> bool {
+        self.stand.due.is_some_and(|due| self.stand.warned || due < then)
+    }
+
     fn standing_at(&self, now: Moment) -> Standing {
         let Some(view) = self.view().filter(|_| !self.below_floor) else { return Standing::Unvoted };
         if self.ended {

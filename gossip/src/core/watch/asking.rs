@@ -26,13 +26,19 @@ pub(super) const ROUNDS: u32 = 2;
 /// What the suspicion of another observer is worth, as a share of the threshold.
 const ACCUSED: f64 = 0.5;
 
-/// How soon a live neighbour answers as a rule. It may leave datagrams unread for a while.
+/// How soon a live neighbour answers as a rule. It may have to wait for a processor, and an older one leaves datagrams unread
+/// for a while.
 pub(super) fn answered_in(peer: &Peer, interval: Duration) -> Duration {
     between_looks(interval).max(3 * peer.rtt.unwrap_or_default())
 }
 
-/// The earliest time at which a peer is asked. What came in time has been read by then, so punctual neighbours need no timer.
+/// The earliest time at which a peer is asked.
 pub(super) fn asked_at(peer: &Peer, interval: Duration) -> Duration {
+    peer.silent_for(interval + between_looks(interval) / 4)
+}
+
+/// When a peer's heartbeat is later than a scheduler makes it.
+pub(super) fn missed_at(peer: &Peer, interval: Duration) -> Duration {
     peer.silent_for(interval + between_looks(interval))
 }
 
@@ -94,7 +100,7 @@ impl Watch {
             let j = i + cx.rng.below(count - i);
             fitting.swap(i, j);
         }
-        let is_late = |p: &&Peer| cx.now.boot >= asked_at(p, cx.config.interval);
+        let is_late = |p: &&Peer| cx.now.boot >= missed_at(p, cx.config.interval);
         fitting.sort_by_key(is_late);
         let wanted = fitting.into_iter().take(cx.config.probe_relays);
         (wanted.map(|p| (p.addr, p.life.tag())).collect(), count)
@@ -127,13 +133,18 @@ impl Watch {
     }
 
     /// As the prober: notes that a silent neighbour has answered, here or to a relay.
-    pub(in crate::core) fn on_answer(&mut self, cx: &Context, nonce: Tag, life: Life) {
+    pub(in crate::core) fn on_answer(&mut self, cx: &mut Context, nonce: Tag, life: Life) {
         let Some(peer) = self.peers.by_life(life) else { return };
         let late = peer.late_by(cx.arrived).saturating_sub(peer.rest_cut);
         if peer.probe.as_mut().is_some_and(|probe| probe.answer(cx.now.boot, nonce)) {
             peer.detector.answered(cx.arrived);
             peer.restore_rest();
             self.lately.note(cx.now.boot, late, cx.config.interval);
+            if peer.opinion == Opinion::Suspect {
+                // A process that was stopped sends heartbeats too, in a moment. Otherwise the way between is bad.
+                peer.look_at = peer.look_at.min(cx.now.boot + between_looks(cx.config.interval));
+                self.arm(cx);
+            }
         }
     }
 }

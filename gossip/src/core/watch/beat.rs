@@ -1,16 +1,17 @@
 //! This node's own heartbeats: how many there have been, and when the last of them were sent.
 //!
-//! Each peer gets one heartbeat an interval, but not all at the same moment: they are sent in turns. So some peer has always
+//! Each peer gets one heartbeat an interval, and long intervals have several turns for that. So some peer has always
 //! heard from this node a moment ago, and if it dies, the first one misses it soon.
 
 use std::time::Duration;
 
-use super::own_pauses::between_looks;
 use crate::core::clock::Moment;
 use crate::core::identity::Life;
 
 /// The most turns in one interval. Each wakes the process, which is most of what an idle node costs.
-const TURNS_MAX: usize = 4;
+const TURNS_MAX: usize = 3;
+/// The least time between two turns of an interval.
+const TURNS_APART: Duration = Duration::from_millis(100);
 
 /// Which of an interval's turns is a peer's.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
@@ -117,6 +118,12 @@ impl Beat {
         (self.turn < turns).then(|| self.due.saturating_sub(before_next))
     }
 
+    /// By how much the `boot` clock has run ahead of the `raw` one in this interval.
+    pub(super) fn gained(&self, now: Moment) -> Duration {
+        let begun = self.sent[self.seq as usize % Self::REMEMBERED];
+        now.boot.saturating_sub(begun.boot).saturating_sub(now.raw.saturating_sub(begun.raw))
+    }
+
     /// Whether some turns of this interval have not been.
     pub(in crate::core) fn is_behind(&self, interval: Duration) -> bool {
         self.turn < turns(interval)
@@ -170,19 +177,15 @@ impl Beat {
 
 /// In how many turns the heartbeats of an interval are sent.
 fn turns(interval: Duration) -> usize {
-    ((interval.as_nanos() / between_looks(interval).as_nanos().max(1)) as usize).clamp(1, TURNS_MAX)
+    ((interval.as_nanos() / TURNS_APART.as_nanos()) as usize).clamp(1, TURNS_MAX)
 }
 
 impl Turn {
-    /// The turn that fewest of these peers have. They spread over the interval however few there are.
+    /// The turn that fewest of these peers have.
     pub(super) fn rarest(taken: impl Iterator<Item = Self>, interval: Duration) -> Self {
         let mut counts = [0_u32; TURNS_MAX];
         taken.for_each(|turn| counts[usize::from(turn.0)] += 1);
-        let turns = turns(interval);
-        // The first, the middle one, the quarters.
-        let spread = (0..TURNS_MAX).map(|n| (n as u8).reverse_bits() >> (8 - TURNS_MAX.trailing_zeros()));
-        let there = spread.filter(|&turn| usize::from(turn) < turns);
-        Self(there.min_by_key(|&turn| counts[usize::from(turn)]).unwrap_or_default())
+        Self((0..turns(interval)).min_by_key(|&turn| counts[turn]).unwrap_or_default() as u8)
     }
 }
 
@@ -215,7 +218,7 @@ mod tests {
             assert_eq!(sent.raw, sent.boot + INTERVAL);
         }
         beat.next(moment(2 * INTERVAL), INTERVAL);
-        let last = Turn(3);
+        let last = Turn(2);
         assert!(beat.sent_at(1, last, INTERVAL).is_some() && beat.sent_at(2, last, INTERVAL).is_none());
     }
 
@@ -225,9 +228,9 @@ mod tests {
         for _ in 0..6 {
             taken.push(Turn::rarest(taken.iter().copied(), INTERVAL));
         }
-        assert_eq!(taken.iter().map(|turn| turn.0).collect::<Vec<_>>(), [0, 2, 1, 3, 0, 2]);
-        // Where intervals are short, there are two turns.
+        assert_eq!(taken.iter().map(|turn| turn.0).collect::<Vec<_>>(), [0, 1, 2, 0, 1, 2]);
+        // Where intervals are short, there is one turn.
         let short = Duration::from_millis(10);
-        assert_eq!(Turn::rarest([Turn(0), Turn(2)].into_iter(), short), Turn(1));
+        assert_eq!(Turn::rarest([Turn(0), Turn(0)].into_iter(), short), Turn(0));
     }
 }

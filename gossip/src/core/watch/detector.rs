@@ -49,8 +49,8 @@ impl Detector {
             }
             None => AskingDetector::new(config, first_answer).expect("a valid interval"),
         };
-        // On average, an idle node is asked half-way between two looks.
-        let phi = start(Config::new(interval), between_looks(interval) / 2);
+        // A node answers once it gets a processor. With a quarter, young detectors are wrong twice as often under loss.
+        let phi = start(Config::new(interval), between_looks(interval) / 3);
         Self { phi, interval, heartbeats: 0, skipped: Duration::ZERO, rest: Duration::ZERO }
     }
 

@@ -32,6 +32,7 @@ impl Watch {
         }
         self.lately.note(cx.now.boot, peer.late_by(cx.arrived), cx.config.interval);
         peer.beat(beat, pace.map_or(0, Pace::skips), cx.arrived, cx.now.into());
+        peer.gained = self.beat.gained(cx.now.into());
         let lost = peer.pacing.hear(pace, steps);
         if lost > 0 {
             peer.pacing.hurry(self.beat.seq());
@@ -78,7 +79,7 @@ impl Watch {
     pub(in crate::core) fn on_sign_of_life(&mut self, cx: &mut Context, at: usize) -> bool {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         self.peers.at(at).probe = None;
-        // The next tick works out when the new silence will matter.
+        // The next turn looks whether the new silence matters.
         let look_at = std::mem::replace(&mut self.peers.at(at).look_at, Duration::MAX);
         if cx.timers.at(Timer::Watch) == Some(look_at) {
             // The node was to be woken for this peer first. That is no longer necessary.

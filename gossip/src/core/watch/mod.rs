@@ -80,15 +80,17 @@ impl Watch {
         self.said.pop_front()
     }
 
-    /// Queues a heartbeat for every peer whose turn it is, and wakes this node up for the next turn. If there are `urgent` news, none is
-    /// left out.
+    /// Queues a heartbeat for every peer whose turn it is, looks who is late, and wakes this node up for the next turn. If there are
+    /// `urgent` news, no heartbeat is left out.
     pub(super) fn send_heartbeats(&mut self, cx: &mut Context, urgent: bool) {
         let interval = cx.config.interval;
         if let Some(turn) = self.beat.take_turn(cx.now.into(), interval) {
             let (seq, spares) = (self.beat.seq(), cx.config.heartbeats_spared());
             // Somebody has to expect a heartbeat in each interval, or a death would be noticed later.
             let few = self.trusted().count() < 2 * usize::from(spares);
-            for peer in self.peers.iter_mut().filter(|peer| peer.turn == turn) {
+            // Most guests have only called or answered a call. One that takes this node for a neighbour is soon heard.
+            let waits = |peer: &Peer| peer.neighbour || peer.heard.is_some() || seq <= peer.met_at_beat + 1;
+            for peer in self.peers.iter_mut().filter(|peer| peer.turn == turn && waits(peer)) {
                 if few || peer.opinion != Opinion::Trust || peer.probe.is_some() {
                     peer.pacing.hurry(seq);
                 }
@@ -102,15 +104,15 @@ impl Watch {
             Some(due) => cx.timers.set(Timer::Turn, due),
             None => cx.timers.unset(Timer::Turn),
         }
+        self.look_for_late(cx);
     }
 
-    /// Once an interval, after everything that was to be sent: works out whose silence may matter before the next one.
+    /// Once an interval, after everything that was to be sent.
     pub(super) fn look_round(&mut self, cx: &mut Context) {
         self.pauses.recover();
         self.allowance.renew(self.peers.len());
         self.dismiss_guests(cx);
         self.ask_bearers(cx);
-        self.look_ahead(cx);
         if self.beat.is_milestone() {
             self.share_experience(cx.config.interval);
         }

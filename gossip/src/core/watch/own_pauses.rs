@@ -5,7 +5,7 @@
 
 use std::time::Duration;
 
-/// The longest time for which a driver may leave datagrams unread while there are only heartbeats. Other nodes' answers
+/// The longest time for which a driver may leave other datagrams than heartbeats unread. Other nodes' answers
 /// may be late by as much.
 pub fn between_looks(interval: Duration) -> Duration {
     (interval / 2).min(Duration::from_millis(50))

@@ -32,6 +32,8 @@ pub(crate) struct Peer {
     pub(crate) heard: Option<(u64, Duration)>,
     /// When that heartbeat was received, on both clocks.
     pub(crate) heard_at: Option<Moment>,
+    /// By how much a slewed clock may overstate the time for which it lay unread.
+    pub(super) gained: Duration,
     /// How much of the time since then does not count as silence: this node's own pauses, and announced ones.
     pub(crate) stalled: Duration,
     /// The newest of this node's heartbeats that the peer has acknowledged.
@@ -51,6 +53,8 @@ pub(crate) struct Peer {
     pub(crate) restored: Option<(Duration, u32)>,
     /// The newest view that the peer has stored.
     pub(crate) epoch: Option<Epoch>,
+    /// The newest view that the peer has sent here. It may have yet to store it.
+    pub(crate) told: Option<Epoch>,
     pub(crate) rtt: Option<Duration>,
     pub(crate) met: Duration,
     pub(crate) opinion: Opinion,
@@ -95,6 +99,7 @@ impl Peer {
             detector,
             heard: None,
             heard_at: None,
+            gained: Duration::ZERO,
             stalled: Duration::ZERO,
             acked: None,
             turn: Turn::default(),
@@ -105,6 +110,7 @@ impl Peer {
             isolated: None,
             restored: None,
             epoch: None,
+            told: None,
             rtt: None,
             met: now,
             opinion: Opinion::Unsure,
@@ -138,12 +144,12 @@ impl Peer {
         self.stalled = Duration::ZERO;
     }
 
-    /// Acknowledges the peer's newest heartbeat. The peer relies on it having been held for this long at least, so the time since it was
-    /// received counts by the slower clock: the other may have been slewed.
+    /// Acknowledges the peer's newest heartbeat. The peer relies on it having been held for this long at least, so the time since it
+    /// arrived counts by the slower clock: the other may have been slewed.
     pub(crate) fn ack(&self, now: Moment) -> Option<Ack> {
         let ((seq, arrived), received) = self.heard.zip(self.heard_at)?;
         let since = now.boot.saturating_sub(received.boot).min(now.raw.saturating_sub(received.raw));
-        let held = received.boot.saturating_sub(arrived) + since;
+        let held = received.boot.saturating_sub(arrived + self.gained) + since;
         Some(Ack { seq: Count::clamped(seq), held: u32::try_from(held.as_micros()).unwrap_or(u32::MAX) })
     }
 

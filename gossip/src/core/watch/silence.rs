@@ -1,14 +1,14 @@
 //! Turns silences into opinions.
 //!
-//! Nothing is polled: each neighbour's detector says when its silence will reach the next level that matters, and the
-//! node wakes up for the first of them. Once a heartbeat is late, the neighbour is asked whether it lives, and a little later
+//! Punctual neighbours need no timer: the node looks who is late whenever it sends heartbeats. From then on the detector says when the
+//! silence will reach the next level that matters. A late neighbour is asked whether it lives, and a little later
 //! others are asked to ask it, so that neither a lost datagram nor a bad link is taken for a dead node. At the threshold, an
 //! opinion is formed and published.
 
 use std::time::Duration;
 
 use super::Watch;
-use super::asking::{ROUNDS, answered_in, asked_at};
+use super::asking::{ROUNDS, answered_in, asked_at, missed_at};
 use super::own_pauses::between_looks;
 use super::peer::Peer;
 use super::probe::Probe;
@@ -28,8 +28,8 @@ const REACHED_LATELY: u32 = 10;
 const LOOK_AGAIN: u32 = 4;
 
 impl Watch {
-    /// Works out which neighbours' silences may matter before the next tick, and when.
-    pub(super) fn look_ahead(&mut self, cx: &mut Context) {
+    /// Finds the neighbours that are late, and works out when their silences matter.
+    pub(super) fn look_for_late(&mut self, cx: &mut Context) {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         let horizon = now + interval;
         for peer in self.peers.iter_mut().filter(|peer| peer.neighbour && peer.look_at == Duration::MAX) {
@@ -40,9 +40,10 @@ impl Watch {
                 peer.look_at = excused;
             } else {
                 let overdue = peer.silent_for(cx.config.silence_max);
-                let earliest = asked_at(peer, interval);
-                if overdue <= horizon || (earliest <= horizon && peer.detector.phi(horizon) >= LATE) {
-                    peer.look_at = peer.detector.deadline(LATE).max(earliest).min(overdue);
+                if now >= asked_at(peer, interval) {
+                    peer.look_at = peer.detector.deadline(LATE).min(overdue);
+                } else if overdue <= horizon {
+                    peer.look_at = overdue;
                 }
             }
         }
@@ -73,7 +74,7 @@ impl Watch {
         self.arm(cx);
     }
 
-    /// Looks at one neighbour, and returns when to look again. `Duration::MAX` leaves that to the next tick.
+    /// Looks at one neighbour, and returns when to look again. `Duration::MAX` leaves that to the next turn.
     fn look_at(&mut self, cx: &mut Context, at: usize) -> Duration {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         let peer = self.peers.at(at);
@@ -92,9 +93,13 @@ impl Watch {
             self.report_never_heard(at);
             return now + LOOK_AGAIN * interval;
         }
+        let reached = |probe: &Probe| probe.answered().is_some() && probe.unanswered_since().is_none();
+        if peer.opinion == Opinion::Suspect && peer.probe.as_ref().is_some_and(reached) {
+            self.form_opinion(cx, at, Opinion::Unsure);
+        }
+        let peer = self.peers.at(at);
         let overdue = peer.silent_for(cx.config.silence_max);
-        let asked = asked_at(peer, interval);
-        let late = now >= asked && peer.detector.unheard(now) >= LATE;
+        let late = now >= asked_at(peer, interval) && peer.detector.unheard(now) >= LATE;
         if now < overdue && !late && peer.detector.phi(now) < LATE {
             return Duration::MAX;
         }
@@ -124,7 +129,8 @@ impl Watch {
             (Some(since), None) => (since + ROUNDS * round).max(again),
         };
         // Whatever others say: whose heartbeat is not late has not been silent. A pause of this process may have been too short to be noticed.
-        let earliest = earliest.max(asked + between_looks(interval)).max(peer.sign_due() + lately);
+        let silent = missed_at(peer, interval) + ROUNDS * between_looks(interval);
+        let earliest = earliest.max(silent).max(peer.sign_due() + lately);
         let due = peer
             .detector
             .deadline(threshold)
@@ -161,7 +167,7 @@ impl Watch {
         // If all neighbours are silent at once, this node has to assume that it is cut off itself. With only one or two
         // neighbours, "all" says nothing.
         if !heard_others && self.peers.iter().filter(others).count() > 2 {
-            let expected = self.trusted().any(|p| now < asked_at(p, interval));
+            let expected = self.trusted().any(|p| now < missed_at(p, interval));
             return (!expected).then_some(Opinion::Unsure);
         }
         Some(Opinion::Suspect)

@@ -58,6 +58,7 @@ impl Observer {
         for number in alive {
             self.beat(number, seq);
         }
+        self.watch.look_for_late(&mut self.cx);
         self.watch.look_round(&mut self.cx);
     }
 
@@ -80,7 +81,7 @@ impl Observer {
             self.pass(seq, 2..=4);
             if let Some(&(nonce, _)) = self.questions().last().filter(|_| answers) {
                 self.cx.arrived = self.cx.now.boot;
-                self.watch.on_answer(&self.cx, nonce, identity(5).life());
+                self.watch.on_answer(&mut self.cx, nonce, identity(5).life());
             }
         }
     }

@@ -1,26 +1,46 @@
 //! Receiving: what has arrived at the socket goes to the core, with the time at which it came.
 
 use std::io;
+use std::time::Duration;
 
 use super::Task;
 use crate::Now;
 use crate::driver::batch::Batch;
+use crate::driver::sorter::Queue;
 
 /// The socket is given up after this many errors without a single datagram in between.
 const RECEIVE_ERRORS_MAX: u32 = 64;
 
+/// If the system sorts datagrams, a round stops receiving others than heartbeats once it has had so many, and has lasted so long. A flood of
+/// them must not make this node's own heartbeats late: its observers would learn to expect that, and notice its death later.
+const OTHERS_MIN: usize = 256;
+const ROUND: Duration = Duration::from_millis(4);
+
 impl Task {
-    /// Hands everything that has arrived to the core. Returns whether none is left.
+    /// Hands what has arrived to the core. Returns whether none is left.
     pub(super) fn receive(&mut self) -> io::Result<bool> {
-        let (began, mut received) = (self.clocks.boot(), 0);
+        let began = self.clocks.boot();
+        let (heartbeats, all_heartbeats) = self.receive_from(Queue::Heartbeats, None)?;
+        let until = self.link.sorts().then_some(began + ROUND);
+        let (_, all_others) = self.receive_from(Queue::Others, until)?;
+        let all = all_heartbeats && all_others;
+        self.attention.looked(began, heartbeats, all);
+        Ok(all)
+    }
+
+    /// Hands datagrams of one queue to the core. Returns how many, and whether none is left.
+    fn receive_from(&mut self, queue: Queue, until: Option<Duration>) -> io::Result<(usize, bool)> {
+        let mut received = 0;
         for _ in 0..self.receive_max.div_ceil(Batch::CAPACITY) {
-            match timed(|| self.link.receive(&mut self.incoming), || self.clocks.now()) {
+            match timed(|| self.link.receive(queue, &mut self.incoming), || self.clocks.now()) {
                 Ok((all, now)) => {
                     received += self.incoming.len();
                     self.hand_in(now);
                     if all {
-                        self.attention.looked(began, received, true);
-                        return Ok(true);
+                        return Ok((received, true));
+                    }
+                    if received >= OTHERS_MIN && until.is_some_and(|until| now.boot >= until) {
+                        break;
                     }
                 }
                 Err(error) => {
@@ -31,8 +51,7 @@ impl Task {
                 }
             }
         }
-        self.attention.looked(began, received, false);
-        Ok(false)
+        Ok((received, false))
     }
 
     /// Hands the datagrams of one receive to the core.

@@ -1,0 +1,314 @@
+//! How nodes meet and part: calls, welcomes, refusals and farewells.
+
+use std::net::SocketAddr;
+use std::sync::Arc;
+
+use super::Node;
+use crate::core::chain::GenesisId;
+use crate::core::directory::greet::history;
+use crate::core::directory::members::Learnt;
+use crate::core::event::{Event, Refusal};
+use crate::core::identity::{Identity, Life};
+use crate::core::opinion::Opinion;
+use crate::core::record::{Record, Status};
+use crate::wire::{self, DATAGRAM_MAX, Frame, Head, History, Item, Minor, Reject, Tag};
+
+/// A foreign datagram is answered only if it is longer than this, and so longer than the answer, which has 25 bytes.
+const ANSWERED_MIN: usize = 40;
+
+impl Node {
+    pub(super) fn on_hello(
+        &mut self,
+        from: SocketAddr,
+        frame: &Frame,
+        reply: bool,
+        items: &[Item],
+        len: usize,
+    ) {
+        let Some(record) = self.introduced(frame, items) else { return };
+        let (sender, follows) = ((frame.from, frame.reads), history(items));
+        // Whoever can say which history it follows is not believed before it has, to this very life. Until then, this may be an old
+        // copy of a call, and its sender long dead.
+        let unknown = frame.reads >= Minor::MORE && (follows.is_none() || frame.to != self.cx.life.tag());
+        let mut refusal = self.objection(from, record, !unknown);
+        if refusal.is_none() && !unknown {
+            if self.is_foreign(from, frame, follows) {
+                return;
+            }
+            refusal = self.take_in(record);
+        }
+        if let Some(refusal) = refusal {
+            self.cx.send(from, frame.from.tag(), &Head::Refused(refusal), &[]);
+            // An old node says it once. Others answer the first refusal.
+            let asks = if frame.reads >= Minor::MORE { !unknown } else { reply };
+            if asks && refusal == Refusal::NameConflict {
+                self.directory.show_successor(&mut self.cx, from, frame.from, &record.identity);
+            }
+            return;
+        }
+        if self.is_stopped() {
+            return;
+        }
+        if !unknown {
+            self.follow_lost(from, frame.from);
+            self.take_guest(record);
+        }
+        let known = self.directory.members.by_life(frame.from).is_some();
+        if (reply || unknown) && (known || self.watch.beat.may_welcome()) {
+            self.directory.welcome(&mut self.cx, from, sender, len, unknown);
+        }
+    }
+
+    /// Whether the sender follows another history, so that it belongs to another cluster, whatever that is called. Both
+    /// sides report that. Without it, one node that knows both clusters would merge them for good.
+    fn is_foreign(&mut self, from: SocketAddr, frame: &Frame, follows: Option<History>) -> bool {
+        let Some(theirs) = follows.and_then(|history| history.genesis) else { return false };
+        let genesis = if self.cx.config.abandoned == Some(theirs) {
+            self.directory.history.unwrap_or(GenesisId(0))
+        } else {
+            *self.directory.history.get_or_insert(theirs)
+        };
+        if genesis != theirs {
+            self.cx.send(from, frame.from.tag(), &Head::Refused(Refusal::OtherCluster { genesis }), &[]);
+            self.report_foreign(from, frame.from, theirs);
+        }
+        genesis != theirs
+    }
+
+    /// Reports a node of another cluster, once in its life.
+    fn report_foreign(&mut self, by: SocketAddr, life: Life, genesis: GenesisId) {
+        if self.course.foreigners.is_new(life) {
+            self.cx.events.push(Event::Refused { by, reason: Refusal::OtherCluster { genesis } });
+        }
+    }
+
+    /// Answers a datagram of a cluster with another name, within limits, by the shortest one that there is. Neither side can read
+    /// the other, but a node that has called a seed learns why it hears nothing else. That answer itself is never answered.
+    pub(super) fn on_foreign(&mut self, from: SocketAddr, bytes: &[u8], reason: Reject) {
+        let misled = match reason {
+            Reject::Cluster => Event::SeedOfOtherCluster { addr: from },
+            #[cfg(feature = "seal")]
+            Reject::Flags if let Some(entry) = crate::seal::Sealer::entry_of(bytes) => {
+                Event::KeyUnknown { from, entry }
+            }
+            _ => return,
+        };
+        if self.seeds.has(from) && self.course.misled.is_new(from) {
+            self.cx.events.push(misled);
+        }
+        let answered = reason == Reject::Cluster && bytes.len() > ANSWERED_MIN;
+        if answered && self.watch.beat.may_ask(wire::frame::sender(bytes)) {
+            self.cx.send(from, Tag::default(), &Head::Who, &[]);
+        }
+    }
+
+    /// Why a node that introduces itself is not taken in, as far as that can be said without taking its record. Unless the
+    /// introduction is `fresh`, nothing is remembered of it or reported: the refused node says it again, to this very life.
+    fn objection(&mut self, from: SocketAddr, record: &Record, fresh: bool) -> Option<Refusal> {
+        let view = self.quorum.view().map(|view| &**view);
+        if let Some(highest) = self.directory.rewound(view, &record.identity, fresh) {
+            return Some(Refusal::Rewound { highest });
+        }
+        if let Some(known) = self.directory.namesake(record) {
+            let Identity { id, incarnation, boot, .. } = &known.identity;
+            let life = known.identity.life();
+            let lives = match () {
+                () if id.key() == self.cx.key => true,
+                // An address is bound while its process lives, so whoever speaks from it has come after that process.
+                () if known.addr == from => false,
+                () if self.directory.is_full_mesh() => self.is_trusted(id.key()),
+                () if self.watch.neighbour(id.key()).is_some_and(|peer| peer.heard.is_some()) => {
+                    !self.watch.doubts(id.key())
+                }
+                () => self.watch.may_live(&self.cx, life, known.addr),
+            };
+            if lives {
+                if fresh {
+                    self.course.report_rival(&mut self.cx, &record.identity, *boot);
+                }
+                return Some(Refusal::NameConflict);
+            }
+            if record.identity.incarnation <= *incarnation {
+                return Some(Refusal::Incarnation { highest: *incarnation });
+            }
+        }
+        if let Some(highest) = self.directory.below_floor(view, record) {
+            return Some(Refusal::BelowFloor { highest });
+        }
+        let gone =
+            self.directory.gone_up_to(view, record).filter(|_| record.identity.id != self.cx.identity.id);
+        gone.map(|highest| Refusal::Incarnation { highest })
+    }
+
+    /// Takes in the record of a node that introduces itself, or says why not.
+    fn take_in(&mut self, record: &Arc<Record>) -> Option<Refusal> {
+        match self.learn_record(record, true) {
+            Learnt::Over { highest } => Some(Refusal::Incarnation { highest }),
+            Learnt::Conflict { .. } | Learnt::Collision => Some(Refusal::NameConflict),
+            Learnt::Full => Some(Refusal::Full),
+            _ => None,
+        }
+    }
+
+    /// The sender's own record, which comes first in an introduction. None if anything else does.
+    fn introduced<'a>(&mut self, frame: &Frame, items: &'a [Item]) -> Option<&'a Arc<Record>> {
+        let record = match items.first() {
+            Some(Item::Record(record)) => Some(record),
+            _ => None,
+        };
+        let own = record.filter(|r| r.identity.life() == frame.from && r.status != Status::Left);
+        if own.is_none() {
+            self.cx.counters.senseless += 1;
+        }
+        own
+    }
+
+    /// Makes a node that takes this node for a neighbour a guest: its heartbeats are answered, even if this node does
+    /// not take it for a neighbour.
+    ///
+    /// A life that is over does not become a guest. Its welcome may have been on its way for long.
+    pub(super) fn take_guest(&mut self, record: &Record) {
+        let key = record.identity.id.key();
+        let lives =
+            self.directory.members.of(key).is_some_and(|slot| slot.record.identity == record.identity);
+        if lives && self.watch.peers.by_key(key).is_none() {
+            self.watch.add_peer(&self.cx, record, false);
+        }
+    }
+
+    pub(super) fn on_welcome(
+        &mut self,
+        from: SocketAddr,
+        frame: &Frame,
+        observed: SocketAddr,
+        items: &[Item],
+    ) {
+        let Some(record) = self.introduced(frame, items) else { return };
+        let follows = history(items);
+        if self.is_foreign(from, frame, follows) {
+            return;
+        }
+        self.hear_of_own_place(from, frame, observed);
+        self.follow_lost(from, frame.from);
+        if let Some(History { genesis, unknown: true }) = follows {
+            self.directory.answer(&mut self.cx, from, (frame.from, frame.reads));
+            if genesis.is_none() && self.directory.history.is_some() {
+                // It may follow another history by the time that this answer arrives. If it follows this one, it will send
+                // heartbeats, and be asked who it is.
+                return;
+            }
+        }
+        self.seeds.answered = true;
+        self.on_items(from, items, false);
+        if !self.is_stopped() {
+            self.take_guest(record);
+        }
+    }
+
+    /// Takes over the address at which others see this node, if its own has changed, and tells the sender at once: nobody else may
+    /// know it yet.
+    fn hear_of_own_place(&mut self, from: SocketAddr, frame: &Frame, observed: SocketAddr) {
+        let (own, hearing) = (self.record().addr, self.watch.trusted().count());
+        let time = (self.cx.now.boot, self.cx.config.interval);
+        if let Some(addr) = self.place.hear((frame.from, observed), own, hearing, time) {
+            self.directory.rewrite(&mut self.cx, |record| record.addr = addr);
+            self.directory.answer(&mut self.cx, from, (frame.from, frame.reads));
+        }
+    }
+
+    /// Follows a peer that is not heard to where it has just called from. Whoever is heard is followed by heartbeats, which have
+    /// an order. A call may be an old copy, but then there is nothing to lose.
+    fn follow_lost(&mut self, from: SocketAddr, life: Life) {
+        let Some(at) = self.watch.peers.position(life) else { return };
+        let peer = self.watch.peers.at(at);
+        let (lost, key) = (peer.heard.is_some() && peer.opinion != Opinion::Trust, peer.key);
+        if lost
+            && self.watch.follow(at, from)
+            && let Some(record) = self.directory.members.record(key)
+        {
+            self.cx.events.push(Event::AddrChanged { id: record.identity.id.clone(), addr: from });
+        }
+    }
+
+    /// Tells a peer where this node sees it, if its record says otherwise: at first each time, then less and less often. Behind
+    /// some networks the two always differ.
+    pub(super) fn tell_place(&mut self, at: usize) {
+        let peer = self.watch.peers.at(at);
+        let (addr, reader, key) = (peer.addr, (peer.life, peer.reads), peer.key);
+        let known = self.directory.members.of(key).map(|slot| slot.record.addr.ip());
+        if known.is_none_or(|ip| ip == addr.ip()) {
+            peer.displaced = 0;
+            return;
+        }
+        peer.displaced = peer.displaced.saturating_add(1);
+        if peer.displaced.is_power_of_two() {
+            self.directory.tell_place(&mut self.cx, addr, reader);
+        }
+    }
+
+    pub(super) fn on_refused(&mut self, by: SocketAddr, frame: &Frame, reason: Refusal) {
+        if frame.to != self.cx.life.tag() {
+            return;
+        }
+        self.seeds.refused = true;
+        if let Refusal::BelowFloor { highest } = reason
+            && self.quorum.spared_by_floor(highest)
+        {
+            self.cx.counters.senseless += 1;
+            if self.quorum.outlives_floor(highest) {
+                // The refusing member does not know this node, and perhaps every node that could introduce it is
+                // refused as well. Without this answer, both sides would stay apart for ever.
+                let reader = (frame.from, frame.reads);
+                self.directory.welcome(&mut self.cx, by, reader, DATAGRAM_MAX, false);
+            }
+            return;
+        }
+        if let Refusal::OtherCluster { genesis } = reason {
+            return self.report_foreign(by, frame.from, genesis);
+        }
+        let once = reason == Refusal::NameConflict && frame.reads >= Minor::MORE;
+        if once && self.course.refusers.is_new(frame.from) {
+            // The call may have been an old copy. What is said to that very life is not, and it reports that.
+            self.directory.answer(&mut self.cx, by, (frame.from, frame.reads));
+        }
+        self.hear_objection(by, reason);
+    }
+
+    /// No node talks to a dead one, so the view that records this node's end may never arrive. The objection is enough.
+    pub(super) fn hear_objection(&mut self, by: SocketAddr, reason: Refusal) {
+        self.step_down(reason);
+        self.drain_quorum();
+        if self.is_leaving() && reason.highest() >= Some(self.cx.identity.incarnation) {
+            // The departure is on record, and those who refuse this node have buried it.
+            if self.course.is_departing() {
+                self.take_leave();
+            }
+            return;
+        }
+        self.note_refusal(reason);
+        self.cx.events.push(Event::Refused { by, reason });
+    }
+
+    /// Answers a node that got a heartbeat from this one and does not know the sender.
+    pub(super) fn on_who(&mut self, from: SocketAddr, frame: &Frame) {
+        let written_to = self.watch.peers.iter().any(|peer| peer.addr == from);
+        if written_to && frame.to == self.cx.life.tag() {
+            self.directory.answer(&mut self.cx, from, (frame.from, frame.reads));
+        }
+    }
+
+    /// Handles another node's farewell.
+    pub(super) fn on_leave(&mut self, from: SocketAddr, frame: &Frame, items: &[Item]) {
+        let record = match items {
+            [Item::Record(record)] if record.status == Status::Left => Some(record),
+            _ => None,
+        };
+        let Some(record) = record.filter(|record| record.identity.life() == frame.from) else {
+            self.cx.counters.senseless += 1;
+            return;
+        };
+        self.learn_record(record, true);
+        let version = record.version;
+        self.cx.send(from, frame.from.tag(), &Head::LeaveAck { version }, &[]);
+    }
+}
