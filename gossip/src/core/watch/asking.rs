@@ -34,7 +34,11 @@ pub(super) fn answered_in(peer: &Peer, interval: Duration) -> Duration {
 
 /// The earliest time at which a peer is asked.
 pub(super) fn asked_at(peer: &Peer, interval: Duration) -> Duration {
-    peer.silent_for(interval + between_looks(interval) / 4)
+    match peer.opinion {
+        Opinion::Trust => peer.silent_for(interval + between_looks(interval) / 4),
+        // Whoever is late has to show its heartbeats anew. On a busy host, it would hardly ever be trusted again.
+        _ => missed_at(peer, interval),
+    }
 }
 
 /// When a peer's heartbeat is later than a scheduler makes it.

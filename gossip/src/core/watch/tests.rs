@@ -208,3 +208,19 @@ fn a_guest_gives_way_to_a_neighbour_and_not_the_other_way_round() {
     assert_eq!(observer.watch.address(first.life()), Some((addr(1), first.life().tag())));
     assert!(observer.watch.neighbour(identity(2).id.key()).is_some());
 }
+
+#[test]
+fn a_heartbeat_that_is_a_little_late_does_not_delay_the_return_of_trust() {
+    let mut observer = Observer::of(2..=5);
+    (1..300).for_each(|seq| observer.pass(seq, 2..=5));
+    let at = observer.watch.peers.position(identity(5).life()).expect("a peer");
+    for (late, shown) in [(INTERVAL / 5, 7), (INTERVAL * 3 / 5, 0)] {
+        let (mut cx, mut watch) = (observer.cx.clone(), observer.watch.clone());
+        let peer = watch.peers.at(at);
+        (peer.opinion, peer.shown) = (Opinion::Suspect, 7);
+        cx.now.boot += INTERVAL + late;
+        watch.look_for_late(&mut cx);
+        watch.on_timeout(&mut cx);
+        assert_eq!(watch.peers.at(at).shown, shown, "{late:?}");
+    }
+}
