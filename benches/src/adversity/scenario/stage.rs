@@ -190,8 +190,9 @@ impl Stage {
     }
 
     pub(crate) fn start(&mut self, node: usize) -> anyhow::Result<()> {
-        self.fleet.start(node)?;
+        // Noted first: the process may speak before this thread runs again, and what it said before its start would be forgotten.
         self.did(Deed::Started(node));
+        self.fleet.start(node)?;
         self.wanting.remove(&node);
         self.speaking.remove(&node);
         self.beliefs.forget(self.fleet.elapsed(), node);
