@@ -137,13 +137,12 @@ impl Network {
         }
     }
 
-    /// Sets the faults of one node's links. Returns the commands that the node must be told for it.
-    pub(crate) fn apply(&self, links: &Links, node: usize) -> anyhow::Result<Vec<String>> {
+    /// The commands that tell a new process the faults of its links.
+    pub(crate) fn commands(&self, links: &Links, node: usize) -> Vec<String> {
         match self {
-            Self::Emulated(emulated) => Ok(emulated.commands(links, node)),
-            Self::Namespaces(namespaces) => namespaces.apply(links, node).map(|()| Vec::new()),
-            // The relay already knows the faults. They do not depend on whether a node runs.
-            Self::Relayed(_) => Ok(Vec::new()),
+            Self::Emulated(emulated) => emulated.commands(links, node),
+            // The faults are between the nodes. They do not depend on whether one runs.
+            Self::Namespaces(_) | Self::Relayed(_) => Vec::new(),
         }
     }
 }

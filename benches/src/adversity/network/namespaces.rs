@@ -1,12 +1,13 @@
-//! A network namespace for each node, connected by a bridge in another one. Faults are nftables rules at the receiver.
+//! A network namespace for each node, connected by a bridge in another one. Faults are nftables rules in the bridge.
 //!
 //! If the sender's own packet filter dropped a datagram, the sender would be told, which no real network does.
 
-use std::net::SocketAddr;
+use std::collections::BTreeMap;
+use std::net::IpAddr;
 
 use anyhow::Context;
 
-use super::fed::{Fed, feed};
+use super::fed::feed;
 use super::hosts::Hosts;
 use super::mac::Mac;
 use super::{Impairment, Links};
@@ -35,41 +36,35 @@ impl Namespaces {
         &self.hosts
     }
 
-    /// Replaces the rules for what a node receives.
-    pub(super) fn apply(&self, links: &Links, node: usize) -> anyhow::Result<()> {
-        self.begin(links, node)?.end()
-    }
-
-    /// Replaces the rules of all nodes, at about the same time.
+    /// Replaces the rules of all links, in one transaction.
     pub(super) fn apply_all(&self, links: &Links) -> anyhow::Result<()> {
-        let nodes = 0..self.hosts.nodes();
-        let begun = nodes.map(|node| self.begin(links, node)).collect::<anyhow::Result<Vec<_>>>()?;
-        begun.into_iter().try_for_each(Fed::end)
-    }
-
-    fn begin(&self, links: &Links, node: usize) -> anyhow::Result<Fed> {
-        let faults = links.sent_to(node);
-        let rules = rules(faults.map(|(from, impairment)| (self.hosts.addr(from), impairment)))?;
-        let name = self.hosts.name(node);
-        Fed::begin(&["ip", "netns", "exec", &name, "nft", "-f", "-"], &rules)
+        let ip = |node| self.hosts.addr(node).ip();
+        let faults = (0..self.hosts.nodes())
+            .flat_map(|to| links.sent_to(to).map(move |(from, impairment)| (ip(from), ip(to), impairment)));
+        feed(&["ip", "netns", "exec", &self.hosts.hub(), "nft", "-f", "-"], &rules(faults)?)
             .context("cannot set packet filter rules")
     }
 }
 
-fn rules(faults: impl Iterator<Item = (SocketAddr, Impairment)>) -> anyhow::Result<String> {
-    let mut rules = String::new();
-    for (from, impairment) in faults {
+/// One rule for each kind of fault, with the senders and receivers that have it.
+fn rules(faults: impl Iterator<Item = (IpAddr, IpAddr, Impairment)>) -> anyhow::Result<String> {
+    let mut links: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for (from, to, impairment) in faults {
         let verdict = match impairment {
             Impairment::Cut => "drop".to_owned(),
             Impairment::Loss(p) => format!("numgen random mod 10000 < {} drop", (p * 1e4).round()),
             other => anyhow::bail!("the packet filter cannot do {other:?}: run without --netns"),
         };
-        rules += &format!("    ip saddr {} {verdict}\n", from.ip());
+        links.entry(verdict).or_default().push(format!("{from} . {to}"));
     }
+    let rules: String = links
+        .iter()
+        .map(|(verdict, links)| format!("    ip saddr . ip daddr {{ {} }} {verdict}\n", links.join(", ")))
+        .collect();
     // Declare the table before deleting it, because deleting a missing table is an error.
     Ok(format!(
-        "table inet adversity\ndelete table inet adversity\ntable inet adversity {{\n  chain received {{\n    \
-         type filter hook input priority 0;\n{rules}  }}\n}}\n"
+        "table bridge adversity\ndelete table bridge adversity\ntable bridge adversity {{\n  chain passing {{\n    \
+         type filter hook forward priority 0;\n{rules}  }}\n}}\n"
     ))
 }
 
@@ -79,11 +74,13 @@ mod tests {
 
     #[test]
     fn faults_become_rules_and_those_that_cannot_are_refused_with_advice() {
-        let from = "10.77.0.2:7001".parse().unwrap();
-        let text = rules([(from, Impairment::Loss(0.3))].into_iter()).unwrap();
-        assert!(text.contains("ip saddr 10.77.0.2 numgen random mod 10000 < 3000 drop"), "{text}");
+        let [a, b, c] = [1, 2, 3].map(|host| IpAddr::from([10, 77, 0, host]));
+        let faults = [(a, b, Impairment::Cut), (b, a, Impairment::Loss(0.3)), (a, c, Impairment::Cut)];
+        let text = rules(faults.into_iter()).unwrap();
+        assert!(text.contains("{ 10.77.0.1 . 10.77.0.2, 10.77.0.1 . 10.77.0.3 } drop"), "{text}");
+        assert!(text.contains("{ 10.77.0.2 . 10.77.0.1 } numgen random mod 10000 < 3000 drop"), "{text}");
         let delay = Impairment::Delay(std::time::Duration::from_millis(1));
-        let error = rules([(from, delay)].into_iter()).unwrap_err().to_string();
+        let error = rules([(a, b, delay)].into_iter()).unwrap_err().to_string();
         assert!(error.contains("run without --netns"), "{error}");
     }
 }

@@ -198,7 +198,9 @@ impl Stage {
         self.beliefs.forget(self.fleet.elapsed(), node);
         // A new process does not know the faults of its links.
         if self.links.sent_by(node).next().is_some() {
-            self.apply(node)?;
+            for command in self.fleet.network().commands(&self.links, node) {
+                self.fleet.tell(node, &command);
+            }
         }
         Ok(())
     }
@@ -371,13 +373,6 @@ impl Stage {
             }
         }
         self.did(Deed::Mark(LINKS_ARE_SET));
-        Ok(())
-    }
-
-    fn apply(&mut self, node: usize) -> anyhow::Result<()> {
-        for command in self.fleet.network().apply(&self.links, node)? {
-            self.fleet.tell(node, &command);
-        }
         Ok(())
     }
 
