@@ -200,3 +200,35 @@ fn settles(later: &Report, trouble: &Report) -> bool {
 fn word(word: &impl ToString) -> String {
     word.to_string().replace('_', " ")
 }
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{Value, json};
+
+    use super::*;
+
+    #[test]
+    fn trouble_is_over_only_when_its_own_remedy_follows() {
+        let refused = |reason| json!({"event": "refused", "by": "127.0.0.1:7003", "reason": reason});
+        let view = |next: Value| {
+            json!({"event": "view", "epoch": 2, "genesis": "00000000000000aa", "voters": ["n1"], "next": next,
+                   "lease": 1.0, "suspended": [], "dead": [], "left": [], "leases": []})
+        };
+        let ready = json!({"event": "ready", "node": "n1", "members": 3});
+        let awaited = json!({"event": "voters_awaited", "names": ["n9"], "message": ""});
+        let disagree = json!({"event": "clocks_disagree", "message": ""});
+        for (trouble, later, over) in [
+            (&refused("name_conflict"), &ready, true),
+            // A node gets ready in its own cluster, while a seed still points to another.
+            (&refused("other_cluster"), &ready, false),
+            (&awaited, &view(json!(["n9"])), true),
+            (&awaited, &view(Value::Null), false),
+            (&awaited, &json!({"event": "request_denied", "reason": "voters"}), true),
+            (&disagree, &json!({"event": "clocks_agree"}), true),
+            (&disagree, &ready, false),
+        ] {
+            let report = |line: &Value| serde_json::from_str::<Report>(&line.to_string()).expect("a report");
+            assert_eq!(settles(&report(later), &report(trouble)), over, "{trouble}, then {later}");
+        }
+    }
+}
