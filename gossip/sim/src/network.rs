@@ -24,6 +24,8 @@ pub enum Rule {
     Slow(Vec<usize>, Vec<usize>, Nanos),
     /// Additional delay, the same for each datagram: links that suddenly become longer.
     Late(Nanos),
+    /// The same for two datagrams in three. The others overtake them.
+    Overtaken(Nanos),
     /// Additional delay, exponential with this mean.
     Jitter(Nanos),
     /// Additional delay with a heavy tail: Pareto with index 1.5 from this minimum, for one datagram in ten.
@@ -92,6 +94,7 @@ impl Network {
                     delay += longer;
                 }
                 Rule::Late(more) => delay += more,
+                Rule::Overtaken(more) if rng.chance(2.0 / 3.0) => delay += more,
                 Rule::Jitter(mean) => delay += (-(1.0 - rng.unit()).ln() * mean as f64) as Nanos,
                 Rule::HeavyTail(min) if rng.chance(0.1) => {
                     let tail = (1.0 - rng.unit()).powf(-1.0 / 1.5).min(100.0);
@@ -135,6 +138,7 @@ impl Network {
             Rule::OneWay(sources, sinks) => !(sources.contains(&from) && sinks.contains(&to)),
             Rule::Slow(..)
             | Rule::Late(_)
+            | Rule::Overtaken(_)
             | Rule::Jitter(_)
             | Rule::HeavyTail(_)
             | Rule::Duplicate(_)

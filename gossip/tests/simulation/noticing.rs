@@ -125,7 +125,7 @@ impl Setting {
 }
 
 /// The kinds of bad links.
-fn bad() -> [(&'static str, Rule); 7] {
+fn bad() -> [(&'static str, Rule); 8] {
     [
         ("10 % lost", Rule::Loss(0.1)),
         ("30 % lost", Rule::Loss(0.3)),
@@ -134,6 +134,7 @@ fn bad() -> [(&'static str, Rule); 7] {
         ("delay jumps by 200 ms", Rule::Late(200 * MS)),
         ("delay jumps by 400 ms", Rule::Late(400 * MS)),
         ("overtaking", Rule::Jitter(50 * MS)),
+        ("two datagrams in three take 250 ms", Rule::Overtaken(250 * MS)),
     ]
 }
 
@@ -163,6 +164,13 @@ fn noticing() {
             assert_eq!(dead, 0, "no healthy node is removed");
         }
     }
+}
+
+/// Some heartbeats stay punctual, so nobody takes itself for cut off. Judged one by one, the others cause forty suspicions.
+#[test]
+fn neighbours_that_are_late_together_are_seldom_suspected() {
+    let (mistakes, dead) = Setting::named("100").mistakes(&Rule::Overtaken(250 * MS), 3);
+    assert!(mistakes <= 15.0 && dead == 0, "{mistakes} false suspicions a minute, {dead} dead");
 }
 
 /// n0 never hears n1, and for a while nobody does. Then only the answers that others pass on can end its suspicion.

@@ -26,6 +26,9 @@ const SILENCE_MIN: u32 = 5;
 const REACHED_LATELY: u32 = 10;
 /// A neighbour that is already doubted is looked at again after this many intervals.
 const LOOK_AGAIN: u32 = 4;
+/// In times [`between_looks`]: how late a neighbour may be while another is late too, twice as much as alone. A network that
+/// becomes slow is more common than two deaths at once.
+const LATE_TOGETHER: u32 = 6;
 
 impl Watch {
     /// Finds the neighbours that are late, and works out when their silences matter.
@@ -153,7 +156,7 @@ impl Watch {
         }
     }
 
-    /// The opinion that follows from a silence beyond the threshold. None while it is open whether anybody else is heard.
+    /// The opinion that follows from a silence beyond the threshold. None while it is open whether the network is to blame.
     fn judge(&mut self, cx: &Context, at: usize) -> Option<Opinion> {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         let lately = REACHED_LATELY * interval;
@@ -161,7 +164,9 @@ impl Watch {
         if peer.probe.as_ref().is_some_and(|probe| probe.vouches(now, lately)) {
             return Some(Opinion::Unsure);
         }
-        let silent_since = peer.silent_for(interval);
+        let (life, silent_since) = (peer.life, peer.silent_for(interval));
+        let patience = interval + LATE_TOGETHER * between_looks(interval);
+        let patient_until = peer.silent_for(patience.min(cx.config.silence_max));
         let others = |p: &&Peer| p.neighbour && p.heard.is_some();
         let heard_others = self.peers.iter().filter(others).any(|p| p.last_sign() > silent_since);
         // If all neighbours are silent at once, this node has to assume that it is cut off itself. With only one or two
@@ -170,7 +175,9 @@ impl Watch {
             let expected = self.trusted().any(|p| now < missed_at(p, interval));
             return (!expected).then_some(Opinion::Unsure);
         }
-        Some(Opinion::Suspect)
+        let is_late = |p: &Peer| p.neighbour && !p.waits_for_pause(now) && now >= missed_at(p, interval);
+        let waits = now < patient_until && self.trusted().any(|p| p.life != life && is_late(p));
+        (!waits).then_some(Opinion::Suspect)
     }
 
     /// Changes this node's opinion of a peer, and reports it.
