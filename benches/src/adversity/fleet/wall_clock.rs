@@ -11,7 +11,8 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context;
 
-const LIBRARY: &str = "faketime/libfaketime.so.1";
+/// This build of it is safe for processes with threads, which nodes are.
+const LIBRARY: &str = "faketime/libfaketimeMT.so.1";
 /// Where systems keep libraries, either directly or in a subdirectory for each architecture.
 const PLACES: [&str; 5] = ["/usr/lib", "/usr/lib64", "/usr/local/lib", "/usr/local/lib64", "/lib"];
 
