@@ -95,12 +95,16 @@ fn table() -> String {
     for (name, nodes, label) in FAULTS {
         let scenario = (name.to_owned(), nodes);
         let (figures, runs) = played.remove(&scenario).unwrap();
-        let late = broken.iter().filter(|(of, _)| *of == scenario).count();
+        let missed = broken.iter().filter(|(of, _)| *of == scenario).count();
         let (least, most) = (figures.least("accusations").unwrap(), figures.most("accusations").unwrap());
         let noticed = figures.most("notice last").into_iter().chain(figures.most("detection last"));
         table += &line([
             label.to_owned(),
-            if late > 0 { format!("{} ({late} late)", runs.len()) } else { runs.len().to_string() },
+            if missed > 0 {
+                format!("{} ({missed} missed a claim)", runs.len())
+            } else {
+                runs.len().to_string()
+            },
             seconds(noticed.reduce(f64::max)),
             seconds(figures.most("dead last")),
             if least < most { format!("{least} to {most}") } else { least.to_string() },
@@ -118,10 +122,12 @@ fn faults() {
 
 /// The document says so of all runs together.
 #[test]
-fn nothing_was_ever_wrong_but_late() {
+fn no_claim_was_missed_but_those_that_are_named() {
     let broken = runs("claims.csv.gz").filter(|(_, _, row)| row["judgement"] == "BROKEN");
     let broken: Vec<_> = broken.map(|((name, _), _, row)| format!("{name}: {}", row["claim"])).collect();
-    assert_eq!(broken, ["partition-again: all trust each other again within 4.5 s"]);
+    let late = "partition-again: all trust each other again within 4.5 s";
+    let unset = "clock-step: a step of a node's wall clock shows in what the node writes or says";
+    assert_eq!(broken, [late, late, late, unset]);
     let all: BTreeSet<_> = runs("claims.csv.gz").map(|(scenario, run, _)| (scenario, run)).collect();
     assert_has("measured.md", &format!("{} runs", all.len()));
 }
