@@ -1,4 +1,4 @@
-//! The recorder of `examples/record` and the trace loader of this crate agree.
+//! The recorder of `benches/record` and the trace loader of this crate agree.
 //!
 //! A real sender and a real listener on loopback, and between them a relay that loses, duplicates and reorders, and lets
 //! strangers in. The recorder's own modules are compiled in, so that the test needs no executable of another package.
@@ -6,19 +6,19 @@
 #![allow(dead_code, reason = "the recorder's modules are used in part")]
 #![allow(clippy::unwrap_used, clippy::expect_used, reason = "helpers of tests may panic as tests do")]
 
-#[path = "../../examples/record/datagram.rs"]
+#[path = "../record/datagram.rs"]
 mod datagram;
-#[path = "../../examples/record/listen.rs"]
+#[path = "../record/listen.rs"]
 mod listen;
-#[path = "../../examples/record/log.rs"]
+#[path = "../record/log.rs"]
 mod log;
-#[path = "../../examples/record/output.rs"]
+#[path = "../record/output.rs"]
 mod output;
-#[path = "../../examples/record/recording.rs"]
+#[path = "../record/recording.rs"]
 mod recording;
-#[path = "../../examples/record/send.rs"]
+#[path = "../record/send.rs"]
 mod send;
-#[path = "../../examples/record/stop.rs"]
+#[path = "../record/stop.rs"]
 mod stop;
 
 use benches::accuracy::replay::RECEIVED_MIN;
@@ -214,7 +214,7 @@ fn a_sender_knows_if_nobody_listens() {
 #[test]
 fn recordings_of_a_release_are_read() {
     let released = |name| {
-        PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../gossip/tests/released/781e4e6/traces").join(name)
+        PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../testing/released/781e4e6/traces").join(name)
     };
     let trace = trace::file(&released("loopback.csv.gz")).unwrap();
     let last = trace.rows.last().unwrap();

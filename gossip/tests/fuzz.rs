@@ -3,7 +3,7 @@
 //! `BLESS=1 cargo test -p gossip --test fuzz` writes them anew, after an intended change of the wire format.
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
-#[path = "../fuzz/src/lib.rs"]
+#[path = "../../testing/fuzz/src/lib.rs"]
 mod fuzz;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,7 +20,7 @@ use gossip::wire::{self, Head, Reject};
 type Inputs = BTreeMap<String, Vec<u8>>;
 
 fn dir(target: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("fuzz/seeds").join(target)
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../testing/fuzz/seeds").join(target)
 }
 
 fn datagrams() -> Inputs {

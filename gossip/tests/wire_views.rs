@@ -3,7 +3,7 @@
 //! `BLESS=1 cargo test -p gossip --test wire_views` writes the golden files anew, after an intended change of the format.
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
-#[path = "../fuzz/src/lib.rs"]
+#[path = "../../testing/fuzz/src/lib.rs"]
 mod fuzz;
 #[path = "common/golden.rs"]
 mod golden;

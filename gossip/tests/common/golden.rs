@@ -34,7 +34,7 @@ pub(crate) fn check(name: &str, bytes: &[u8]) {
 
 /// Writes a golden file, unless it belongs to a release.
 fn bless(path: &Path, hex: &str) -> std::io::Result<()> {
-    let released = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released").canonicalize()?;
+    let released = Path::new(env!("CARGO_MANIFEST_DIR")).join("../testing/released").canonicalize()?;
     if path.parent().unwrap_or(path).canonicalize()?.starts_with(released) {
         return Err(std::io::Error::other("what was released stays as it is"));
     }

@@ -10,7 +10,7 @@ use rustix::process::Signal;
 use crate::cluster::Agent;
 use crate::process::{run, signal};
 
-const MANUAL: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/gossipd.md");
+const MANUAL: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/gossipd.md");
 /// That is what the manual promises.
 const LINES_MAX: usize = 30;
 

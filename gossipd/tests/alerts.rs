@@ -12,7 +12,7 @@ use gossip::Node;
 const RULES: [&str; 2] =
     [include_str!("../alerts/gossip.rules.yml"), include_str!("../alerts/leases.rules.yml")];
 const CASES: &str = include_str!("../alerts/gossip.test.yml");
-const MANUAL: &str = include_str!("../../../docs/gossipd.md");
+const MANUAL: &str = include_str!("../../docs/gossipd.md");
 
 /// All names of figures in a text.
 fn figures(text: &str) -> BTreeSet<&str> {

@@ -1,10 +1,10 @@
 # The image that the other files here call `gossipd`. In the root of the repository:
 #
-#     docker build --tag gossipd --file gossip/agent/deploy/Dockerfile .
+#     docker build --tag gossipd --file gossipd/deploy/Dockerfile .
 FROM rust:1.95-slim-bookworm AS build
 WORKDIR /src
 COPY . .
-RUN cargo install --locked --path gossip/agent --root /out
+RUN cargo install --locked --path gossipd --root /out
 
 FROM debian:bookworm-slim
 COPY --from=build /out/bin/gossipd /usr/bin/gossipd
