@@ -14,7 +14,7 @@ use crate::core::opinion::Opinions;
 use crate::core::quorum::{Envelope, Epoch, Standing, VOTERS_MAX, VouchFor};
 use crate::core::record::Record;
 
-/// What a datagram is about. The order of the variants is part of the wire format: new ones go to the end.
+/// What a datagram is about. The order of the variants is part of the wire format. New messages are kinds of [`More`].
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub enum Head {
     /// To a neighbour, once an interval. Items: news.

@@ -5,17 +5,18 @@
 //!
 //! | minor | reads in addition |
 //! | --- | --- |
-//! | 0 | says nothing about itself; commit 781e4e6 |
-//! | 1 | [`Item::More`](super::Item::More) after any head, which is skipped if its kind is unknown; names of keys; with the key, sealed datagrams; views of level 1; and its sender reads its clocks together |
+//! | 0 | nothing: version 0.1.0 does not announce what it reads |
+//! | 1 | version 0.2.0: [`Item::More`](super::Item::More) after any head, which is skipped if its kind is unknown; names of keys; with the key, sealed datagrams; views of level 1; and its sender reads its clocks together |
 //!
-//! To add to the wire:
+//! Programs may match [`Head`](super::Head), [`Item`](super::Item) and [`Message`](super::Message) exhaustively and build the structs in
+//! them, so none of these gains a variant or a field. To add to the wire:
 //!
 //! | what | how |
 //! | --- | --- |
-//! | facts between neighbours | a kind of [`More`](super::More): whoever does not know it skips it |
-//! | a message that nobody waits for | a [`Head`](super::Head) at the end of the list: older nodes drop it |
-//! | a message that somebody waits for | the same, to receivers of this minor version; the old way for the others |
-//! | a [`Refusal`](crate::Refusal) | the same; older nodes get the nearest one that they know |
+//! | data on an existing message | a kind of [`More`](super::More), which is `#[non_exhaustive]`. A receiver skips kinds that it does not know. Nodes of minor version 0 refuse the datagram, so do not send them one |
+//! | a message that needs no reply | a kind of `More` after [`Head::Delta`](super::Head::Delta), which has no effect by itself |
+//! | a message that needs a reply | the same, to receivers of the new minor version; the old way for the others |
+//! | a [`Refusal`](crate::Refusal), which is `#[non_exhaustive]` | a variant at the end, to receivers of the new minor version; older nodes get the nearest one that they know |
 //! | anything in a record or in opinions | only when all members can read it, and with a new version of the record |
 //! | a field at the end of a message | never: its bytes could be read as an item |
 //! | anything in views or deltas | from a higher level on ([`Minor::LEVEL`]): voters compare hashes of them |

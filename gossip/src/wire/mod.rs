@@ -22,7 +22,8 @@
 //!
 //! The lower half of the version byte says what the sender can read ([`Minor`], which also tells how to add to the wire).
 //!
-//! The module is public for tools: dissectors, fuzzers, simulators. Its types change with the wire version.
+//! The module is public for tools: dissectors, fuzzers, simulators. Its types are as stable as the rest of the API: only those that are
+//! `#[non_exhaustive]` grow.
 
 pub(crate) mod frame;
 mod hint;
