@@ -1,7 +1,10 @@
-//! The command line's side of the agent's Unix socket.
+//! The command line's side of the agent's Unix socket. No request waits for ever unless its caller says so.
+
+mod deadline;
 
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use axum::body::Bytes;
 use axum::http::header::{ACCEPT, CONTENT_TYPE, HOST};
@@ -15,17 +18,24 @@ use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tokio::net::UnixStream;
+use tokio::time::timeout;
+
+pub(crate) use deadline::Deadline;
 
 use crate::answer::{Happening, Problem};
 use crate::failure::Failure;
 
 const JSON: &str = "application/json";
+/// How long the agent may take to answer a request that has no deadline of its own.
+const ANSWER_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// A connection to the agent.
 #[derive(Debug)]
 pub(crate) struct Client {
     socket: PathBuf,
     sender: SendRequest<Full<Bytes>>,
+    /// Replaces [`ANSWER_TIMEOUT`].
+    deadline: Option<Deadline>,
 }
 
 /// What the agent has answered.
@@ -48,19 +58,21 @@ pub(crate) fn in_path(name: &str) -> impl std::fmt::Display {
 impl Client {
     pub(crate) async fn connect(socket: &Path) -> Result<Self, Failure> {
         let missing = |source: io::Error| match source.kind() {
-            ErrorKind::PermissionDenied => {
-                let doing = "the agent at {} is for root, its own user and its group: use sudo, or become one of them";
-                Failure::system(doing.replace("{}", &socket.display().to_string()))(source)
-            }
+            ErrorKind::PermissionDenied => Failure::NoAccess { socket: socket.to_owned(), source },
             _ => Failure::NoAgent { socket: socket.to_owned(), source },
         };
+        // Neither step waits for the agent: a full backlog is an error, and HTTP/1 exchanges nothing before a request.
         let stream = UnixStream::connect(socket).await.map_err(missing)?;
-        let (sender, connection) = http1::handshake(TokioIo::new(stream))
-            .await
-            .map_err(Failure::system("the agent does not answer"))?;
-        // It says what went wrong to whoever waits for an answer.
+        let (sender, connection) =
+            http1::handshake(TokioIo::new(stream)).await.map_err(disconnected(socket))?;
+        // Its errors reach the caller that waits for an answer.
         tokio::spawn(connection);
-        Ok(Self { socket: socket.to_owned(), sender })
+        Ok(Self { socket: socket.to_owned(), sender, deadline: None })
+    }
+
+    /// Makes all requests wait for their answers until this deadline, which may be none, instead of for [`ANSWER_TIMEOUT`].
+    pub(crate) fn until(self, deadline: Deadline) -> Self {
+        Self { deadline: Some(deadline), ..self }
     }
 
     pub(crate) async fn get(&mut self, path: &str) -> Result<Answer, Failure> {
@@ -75,16 +87,14 @@ impl Client {
         body: Option<&impl Serialize>,
     ) -> Result<Answer, Failure> {
         let response = self.open(method, path, JSON, body).await?;
-        let answer = response.into_body().collect().await.map_err(self.silent())?;
-        Ok(Answer(answer.to_bytes()))
+        self.read(response).await
     }
 
     /// Sends a text.
     pub(crate) async fn put_text(&mut self, path: &str, text: &str) -> Result<Answer, Failure> {
         let request = Request::builder().method(Method::PUT).uri(path).header(ACCEPT, JSON);
         let response = self.send(path, request, text.as_bytes().to_vec()).await?;
-        let answer = response.into_body().collect().await.map_err(self.silent())?;
-        Ok(Answer(answer.to_bytes()))
+        self.read(response).await
     }
 
     /// Sends a request, and returns as soon as the answer begins.
@@ -116,28 +126,47 @@ impl Client {
         let request = request
             .body(Full::new(body.into()))
             .map_err(Failure::system(format!("{path} cannot be asked for")))?;
-        self.sender.ready().await.map_err(self.silent())?;
-        let response = self.sender.send_request(request).await.map_err(self.silent())?;
+        let exchange = async {
+            self.sender.ready().await?;
+            self.sender.send_request(request).await
+        };
+        let response = in_time(&self.socket, self.deadline, exchange).await?;
         if response.status().is_success() {
             return Ok(response);
         }
         let status = response.status();
-        let body = response.into_body().collect().await.map_err(self.silent())?.to_bytes();
+        let body = self.read(response).await?.0;
         Err(match serde_json::from_slice::<Problem>(&body) {
             Ok(problem) => Failure::Refused(problem),
             Err(_) => Failure::Failed(format!("the agent answers {status}")),
         })
     }
 
-    /// Reads events from now on, or whatever else comes as lines.
+    async fn read(&self, response: Response<Incoming>) -> Result<Answer, Failure> {
+        Ok(Answer(in_time(&self.socket, self.deadline, response.into_body().collect()).await?.to_bytes()))
+    }
+
+    /// Opens a stream of lines, such as events. The time limit covers the start of the answer, and not the lines.
     pub(crate) async fn lines(mut self, path: &str, accept: &str) -> Result<Lines, Failure> {
         let body = self.open(Method::GET, path, accept, None::<&()>).await?.into_body();
         Ok(Lines { client: self, body, read: Vec::new() })
     }
+}
 
-    fn silent(&self) -> impl FnOnce(hyper::Error) -> Failure + use<> {
-        Failure::system(format!("the agent at {} has gone before it has answered", self.socket.display()))
-    }
+async fn in_time<T>(
+    socket: &Path,
+    deadline: Option<Deadline>,
+    step: impl Future<Output = hyper::Result<T>>,
+) -> Result<T, Failure> {
+    let result = match deadline {
+        Some(deadline) => deadline.run(step).await,
+        None => timeout(ANSWER_TIMEOUT, step).await.ok(),
+    };
+    result.ok_or_else(|| Failure::NoAnswer { socket: socket.to_owned() })?.map_err(disconnected(socket))
+}
+
+fn disconnected(socket: &Path) -> impl FnOnce(hyper::Error) -> Failure {
+    |source| Failure::Disconnected { socket: socket.to_owned(), source }
 }
 
 /// An answer that goes on, line by line.
@@ -160,7 +189,7 @@ impl Lines {
             }
             match self.body.frame().await {
                 Some(Ok(frame)) => self.read.extend(frame.data_ref().into_iter().flatten()),
-                Some(Err(error)) => return Err(self.client.silent()(error)),
+                Some(Err(error)) => return Err(disconnected(&self.client.socket)(error)),
                 None => return Ok(None),
             }
         }

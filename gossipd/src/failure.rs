@@ -28,6 +28,18 @@ pub(crate) enum Failure {
         socket.display()
     )]
     NoAgent { socket: PathBuf, source: io::Error },
+    /// The permissions of the socket exclude this user.
+    #[error(
+        "the agent at {} is for root, its own user and its group: use sudo, or become one of them",
+        socket.display()
+    )]
+    NoAccess { socket: PathBuf, source: io::Error },
+    /// The agent closed the connection before its answer was complete.
+    #[error("the agent at {} closed the connection before it answered", socket.display())]
+    Disconnected { socket: PathBuf, source: hyper::Error },
+    /// The agent accepted the connection, and did not answer in time.
+    #[error("the agent at {} did not answer in time: it may be stopped or overloaded", socket.display())]
+    NoAnswer { socket: PathBuf },
     /// The given time has run out.
     #[error("{0}")]
     Late(String),
@@ -44,6 +56,15 @@ impl Failure {
         move |source| Self::System { doing: doing.into(), source: source.into() }
     }
 
+    /// Whether the agent could not be asked now, and a later attempt may succeed.
+    pub(crate) fn is_temporary(&self) -> bool {
+        match self {
+            Self::NoAgent { .. } | Self::Disconnected { .. } | Self::NoAnswer { .. } => true,
+            Self::Refused(problem) => problem.is_temporary(),
+            _ => false,
+        }
+    }
+
     /// Says on standard error what is wrong, and what to do.
     pub(crate) fn tell(&self) {
         if let Self::Unread = self {
@@ -58,14 +79,18 @@ impl Failure {
         eprintln!("error: {}", crate::print::plain(&message));
     }
 
-    /// The exit status, as the manual lists them.
+    /// The exit status, as the manual lists them. "Could not ask" (69) is never reported as "no" (1).
     pub(crate) fn status(&self) -> ExitCode {
         ExitCode::from(match self {
             Self::Unread => 0,
             Self::Refused(problem) if problem.error == Problem::LATE => 75,
+            Self::Refused(problem) if problem.is_temporary() => 69,
             Self::Failed(_) | Self::Refused(_) | Self::System { .. } => 1,
             Self::Arguments(_) => 2,
-            Self::NoAgent { .. } => 69,
+            Self::NoAgent { .. }
+            | Self::NoAccess { .. }
+            | Self::Disconnected { .. }
+            | Self::NoAnswer { .. } => 69,
             Self::Late(_) => 75,
         })
     }

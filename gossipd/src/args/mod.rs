@@ -18,7 +18,7 @@ use crate::command::{about, keys, lease, members, own, settings, voters, wait, w
 #[command(
     name = "gossipd",
     version,
-    after_help = "Exit status: 0 done, 1 no or failed, 2 wrong arguments, 69 no agent at the socket, 75 out of time."
+    after_help = "Exit status: 0 done, 1 no or failed, 2 wrong arguments, 69 the agent could not be asked, 75 out of time."
 )]
 pub(crate) struct Args {
     #[command(flatten)]

@@ -14,7 +14,7 @@ use gossip::LeaseName;
 use super::Shell;
 use crate::answer::{self, Leases, Released};
 use crate::args::value::duration;
-use crate::client::in_path;
+use crate::client::{Deadline, in_path};
 use crate::failure::Failure;
 use crate::hold::clock::Moment;
 use crate::hold::{self, Task};
@@ -132,9 +132,10 @@ async fn check(shell: &Shell, name: &LeaseName) -> Result<ExitCode, Failure> {
 }
 
 async fn release(shell: &Shell, name: &LeaseName, wait: Option<Duration>) -> Result<(), Failure> {
+    let mut agent = shell.agent().await?.until(Deadline::after(wait));
     let wait = wait.map(|wait| format!("?wait={}ms", wait.as_millis())).unwrap_or_default();
     let path = format!("/v1/leases/{}{wait}", in_path(name.as_str()));
-    let answer = shell.agent().await?.call(Method::DELETE, &path, None::<&()>).await?;
+    let answer = agent.call(Method::DELETE, &path, None::<&()>).await?;
     let Released { released } = answer.parse()?;
     if shell.json {
         crate::print::line(&answer.0)?;

@@ -3,25 +3,23 @@
 use std::time::Duration;
 
 use clap::Subcommand;
-use tokio::time::{sleep, timeout};
+use tokio::time::timeout;
 
 use super::Shell;
 use crate::answer::{About, Own};
 use crate::args::value::duration;
-use crate::client::{Answer, in_path};
+use crate::client::{Answer, Client, Deadline, in_path};
 use crate::failure::Failure;
 
 /// How often to look again though nothing has happened: what this member only reads from others comes without an event.
 const LOOK_AGAIN: Duration = Duration::from_secs(1);
-/// How often to look whether there is an agent.
-const KNOCK_AGAIN: Duration = Duration::from_millis(100);
 
 /// The command also waits for the agent itself, so it can be started before that.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Wait {
     #[command(subcommand)]
     until: Until,
-    /// How long to wait, for instance 30s. Then the exit status is 75 [default: as long as it takes]
+    /// How long to wait, for instance 30s. Then the exit status is 75. 0 checks once [default: as long as it takes]
     #[arg(long, global = true, value_name = "DURATION", value_parser = duration)]
     timeout: Option<Duration>,
 }
@@ -40,42 +38,32 @@ enum Until {
 
 impl Wait {
     pub(super) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
-        let mut why_not = String::new();
-        let wait = self.until.wait(shell, &mut why_not);
-        let answer = match self.timeout {
-            None => wait.await?,
-            Some(longest) => match timeout(longest, wait).await {
-                Ok(answer) => answer?,
-                Err(_) => return Err(Failure::Late(format!("not within {longest:?}: {why_not}"))),
-            },
-        };
-        shell.done(&answer)
+        let deadline = Deadline::after(self.timeout);
+        let mut announced = false;
+        loop {
+            let reason = match self.until.follow(shell, deadline).await {
+                Ok(Some(answer)) => return shell.done(&answer),
+                Ok(None) => self.until.missing(),
+                Err(failure) if failure.is_temporary() => {
+                    if matches!(failure, Failure::NoAgent { .. }) && !std::mem::replace(&mut announced, true)
+                    {
+                        eprintln!("waiting for an agent at {}", shell.socket.display());
+                    }
+                    failure.to_string()
+                }
+                Err(failure) => return Err(failure),
+            };
+            if !deadline.pause_before_retry().await {
+                return Err(Failure::Late(format!(
+                    "not within {:?}: {reason}",
+                    self.timeout.unwrap_or_default()
+                )));
+            }
+        }
     }
 }
 
 impl Until {
-    /// Says at any time what is still missing.
-    async fn wait(&self, shell: &Shell, why_not: &mut String) -> Result<Answer, Failure> {
-        let mut told = false;
-        loop {
-            *why_not = self.missing();
-            match self.follow(shell).await {
-                Ok(Some(answer)) => return Ok(answer),
-                // It has ended. The next one may be on its way.
-                Ok(None) => {}
-                Err(failure @ Failure::NoAgent { .. }) => {
-                    *why_not = failure.to_string();
-                    if !std::mem::replace(&mut told, true) {
-                        eprintln!("waiting for an agent at {}", shell.socket.display());
-                    }
-                }
-                Err(Failure::Refused(problem)) if problem.is_temporary() => *why_not = problem.message,
-                Err(failure) => return Err(failure),
-            }
-            sleep(KNOCK_AGAIN).await;
-        }
-    }
-
     /// What is so as long as the agent answers and this command waits.
     fn missing(&self) -> String {
         match self {
@@ -86,14 +74,18 @@ impl Until {
         }
     }
 
-    /// Looks after each event of one agent. `None` if that ends.
-    async fn follow(&self, shell: &Shell) -> Result<Option<Answer>, Failure> {
-        let mut events = shell.agent().await?.lines("/v1/events", "application/x-ndjson").await?;
+    /// Checks the condition after each event of one agent. `None` if that agent ends, or the deadline passes.
+    async fn follow(&self, shell: &Shell, deadline: Deadline) -> Result<Option<Answer>, Failure> {
+        let agent = async || Ok::<_, Failure>(shell.agent().await?.until(deadline));
+        // The condition is checked even if the agent has no room for another stream.
+        let mut events = agent().await?.lines("/v1/events", "application/x-ndjson").await;
         loop {
-            if let Some(answer) = self.look(shell).await? {
-                return Ok(Some(answer));
+            let answer = self.check(agent().await?).await?;
+            if answer.is_some() || deadline.has_passed() {
+                return Ok(answer);
             }
-            if let Ok(event) = timeout(LOOK_AGAIN, events.next()).await
+            let Ok(events) = &mut events else { return events.map(|_| None) };
+            if let Ok(event) = timeout(deadline.cap(LOOK_AGAIN), events.next()).await
                 && event?.is_none()
             {
                 return Ok(None);
@@ -101,9 +93,8 @@ impl Until {
         }
     }
 
-    /// The answer that shows that it is so.
-    async fn look(&self, shell: &Shell) -> Result<Option<Answer>, Failure> {
-        let mut agent = shell.agent().await?;
+    /// The answer that shows that the condition holds.
+    async fn check(&self, mut agent: Client) -> Result<Option<Answer>, Failure> {
         let (Self::Member { name } | Self::Gone { name }) = self else {
             let answer = agent.get("/v1/self").await?;
             let own: Own = answer.parse()?;

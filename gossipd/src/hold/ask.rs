@@ -12,7 +12,7 @@ use super::clock::Moment;
 use super::plan::longest_grace;
 use super::voice::Voice;
 use crate::answer::{Held, Leases};
-use crate::client::{Client, in_path};
+use crate::client::{Client, Deadline, in_path};
 use crate::failure::Failure;
 
 /// What the agent says is much shorter.
@@ -61,10 +61,10 @@ impl Hold {
     async fn ask_once(task: &Task, id: &str, wait: Option<Duration>) -> Result<Option<Self>, Failure> {
         let wait = wait.map(|wait| format!("&wait={}ms", wait.as_millis())).unwrap_or_default();
         let path = format!("{}?id={id}&renewals{wait}", path(task));
-        let mut client = Client::connect(&task.socket).await?;
+        let mut client = Client::connect(&task.socket).await?.until(Deadline::after(None));
         let asked = Moment::now();
         let answer = match client.open(Method::POST, &path, "application/x-ndjson", None::<&()>).await {
-            Err(Failure::System { .. }) => return Ok(None),
+            Err(Failure::Disconnected { .. }) => return Ok(None),
             answer => answer?,
         };
         let mut words = Words { answer: Some(answer.into_body()), unread: Vec::new() };

@@ -4,6 +4,7 @@
 
 mod agents;
 mod commands;
+mod deadlines;
 mod doctor;
 mod events;
 mod hostile;
