@@ -3,9 +3,14 @@
 
 mod builder;
 mod clock;
+#[cfg(feature = "tower")]
+mod discover;
+mod holder;
 mod keys;
 mod lease;
+mod pool;
 mod quorum;
+mod readiness;
 mod start;
 #[cfg(feature = "stream")]
 mod stream;
@@ -13,9 +18,13 @@ mod subscribe;
 
 pub use builder::Builder;
 pub use clock::Clock;
+#[cfg(feature = "tower")]
+pub use discover::Discover;
+pub use holder::HolderWatch;
 pub use lease::{Expired, Lease, Permit};
+pub use pool::{Changes, Pool, PoolBuilder};
 #[cfg(feature = "stream")]
-pub use stream::{EventStream, MemberStream};
+pub use stream::{ChangeStream, EventStream, MemberStream};
 pub use subscribe::{Events, Watch};
 
 use std::net::SocketAddr;
@@ -27,7 +36,7 @@ use tokio::sync::{broadcast, mpsc, oneshot, watch};
 use crate::core::Node as Core;
 use crate::driver::board::Board;
 use crate::driver::error::{KeyFileError, StopReason, Stopped};
-use crate::driver::{Command, Status, ask};
+use crate::driver::{Command, Status, ask, feeds};
 use crate::error::{
     CommandError, ConfigError, IdError, MetadataError, SetError, TellError, shown_as_messages,
 };
@@ -40,7 +49,7 @@ use crate::{Counters, Denial, Event, Identity, LeaseName, Member, NodeId, Now, O
 /// See the [crate's example](crate) for how to use it.
 ///
 /// When the last handle is dropped, the node stops as if it had crashed, and the other nodes will suspect it. A
-/// [`Watch`] holds a handle too. If the node is to go for good, call [`leave`](Self::leave) first.
+/// [`Watch`], a [`Pool`] and a [`HolderWatch`] each hold a handle too. If the node is to go for good, call [`leave`](Self::leave) first.
 ///
 /// # Cancel safety
 ///
@@ -205,6 +214,8 @@ impl Node {
     /// The members that may be sent work ([`Member::takes_work`]), without this node itself.
     ///
     /// The answer does not depend on the voters: it stays useful while no majority of them is in reach.
+    ///
+    /// The call goes through all members, and ignores readiness and draining. To route requests, use a [`pool`](Self::pool).
     ///
     /// # Errors
     ///
@@ -524,6 +535,17 @@ impl Node {
         match ask(&self.shared.commands, call).await {
             Some(answer) => Ok(answer),
             // The status will say why.
+            None => Err(Stopped(self.stopped().await)),
+        }
+    }
+
+    /// Sends a request about pools or lease holders to the task.
+    async fn ask_feeds<R>(
+        &self,
+        request: impl FnOnce(oneshot::Sender<R>) -> feeds::Request,
+    ) -> Result<R, Stopped> {
+        match ask(&self.shared.commands, |answer| Command::Feeds(request(answer))).await {
+            Some(answer) => Ok(answer),
             None => Err(Stopped(self.stopped().await)),
         }
     }

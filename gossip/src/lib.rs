@@ -44,6 +44,8 @@
 //! # }
 //! ```
 //!
+//! To send work to members, or to place keys on them, use a [`pool`]. It needs no voters and no disk.
+//!
 //! # How it works
 //!
 //! - **Heartbeats** go directly to a node's neighbours: to everybody in a small cluster, to about ten neighbours on five hash rings
@@ -88,9 +90,10 @@
 //!
 //! # Features
 //!
-//! - `tokio` (default): [`Node`] and what it needs. Without it there is only [`core`].
+//! - `tokio` (default): [`Node`] and what it needs. Without it there are only the state machines: [`core`] and [`pool`].
 //! - `seal` (part of `tokio`): encrypted and authenticated datagrams ([`seal`]), for other runtimes too.
-//! - `stream`: [`Events::stream`] and [`Watch::stream`], for the combinators of `futures`.
+//! - `stream`: [`Events::stream`], [`Watch::stream`] and [`Changes::stream`], for the combinators of `futures`.
+//! - `tower`: [`Pool::discover`], which feeds a tower load balancer.
 //! - `fencing`: the token of a lease becomes that of a `fencing-gate`.
 //! - `faults`: loss, delay and cuts injected between a node and its socket; for tests.
 //! - `faulty-links`: only the links that `faults` injects, without I/O, for programs that relay datagrams and break some of them.
@@ -123,7 +126,9 @@ pub mod faults;
 #[cfg(feature = "tokio")]
 mod handle;
 mod hash;
+mod holder;
 pub mod metrics;
+pub mod pool;
 mod range;
 pub mod report;
 #[cfg(feature = "seal")]
@@ -139,12 +144,16 @@ pub use driver::error::{KeyFileError, StartError, StopReason, Stopped, StorageEr
 pub use driver::sealing::KeysInUse;
 #[cfg(feature = "tokio")]
 pub use driver::{OnEviction, OnWrongClock};
+#[cfg(feature = "tower")]
+pub use handle::Discover;
 #[cfg(feature = "tokio")]
 pub use handle::{
-    Builder, Clock, Events, Expired, Farewell, HeldOpinion, Lease, Node, NodeError, Permit, Watch,
+    Builder, Changes, Clock, Events, Expired, Farewell, HeldOpinion, HolderWatch, Lease, Node, NodeError,
+    Permit, Pool, PoolBuilder, Watch,
 };
 #[cfg(feature = "stream")]
-pub use handle::{EventStream, MemberStream};
+pub use handle::{ChangeStream, EventStream, MemberStream};
+pub use holder::{Holder, LeaseWait};
 
 pub use crate::core::clock::Now;
 pub use crate::core::clocks::{Ahead, Bounds, MemberClock, Order};

@@ -5,7 +5,7 @@ use std::net::SocketAddr;
 use tokio::sync::{mpsc, oneshot};
 
 use super::leases::Answer;
-use super::sealing;
+use super::{feeds, sealing};
 use crate::core::Node as Core;
 use crate::{CommandError, LeaseName, Now};
 
@@ -26,6 +26,8 @@ pub(crate) enum Command {
     Settle(Option<oneshot::Sender<()>>),
     /// Something about keys.
     Keys(sealing::Ask),
+    /// Something about pools or watches on lease holders.
+    Feeds(feeds::Request),
     /// Stop at once. `Handles::ending` says the same at times when commands are not read.
     Shutdown,
 }

@@ -15,11 +15,13 @@ pub(crate) mod command;
 pub(crate) mod error;
 #[cfg(feature = "faults")]
 pub(crate) mod faults;
+pub(crate) mod feeds;
 pub(crate) mod keeper;
 pub(crate) mod key_file;
 pub(crate) mod leases;
 mod link;
 mod names;
+mod no_voters;
 #[cfg(unix)]
 mod readable;
 pub(crate) mod sealing;

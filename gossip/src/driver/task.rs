@@ -25,10 +25,12 @@ use super::board::Board;
 use super::clock::Clocks;
 use super::command::Command;
 use super::error::{StartError, StopReason};
+use super::feeds::Feeds;
 use super::keeper::{Failed, Keeper, Opened};
 use super::key_file::{KeyFile, Reader};
 use super::leases::Leases;
 use super::link::Link;
+use super::no_voters::NoVotersWarning;
 use super::sealing::{self, Sealing};
 use super::seeds::Seeds;
 use super::socket::Room;
@@ -162,6 +164,8 @@ pub(crate) fn start(
         comebacks: Comebacks::default(),
         comeback: None,
         leases: Leases::new(launch.board, handles.commander.clone()),
+        feeds: Feeds::default(),
+        no_voters: NoVotersWarning::default(),
         rng_seed,
         handles,
         events,
@@ -199,6 +203,8 @@ struct Task {
     /// When the next life begins, if this one is over.
     comeback: Option<Duration>,
     leases: Leases,
+    feeds: Feeds,
+    no_voters: NoVotersWarning,
     rng_seed: u64,
     handles: Handles,
     events: broadcast::Sender<Event>,
@@ -226,10 +232,10 @@ impl Task {
         let reason = self.live().await;
         tracing::info!(%reason, "gossip.stopped");
         // The handles of leases must be dead before anything else ends.
-        let Self { link, mut keeper, status, lookup, leases, core, handles, .. } = self;
+        let Self { link, mut keeper, status, lookup, leases, feeds, core, handles, .. } = self;
         drop(leases);
         // A disk may hang. Nobody who waits for the address, or for the end of a lease, is to wait for the disk too.
-        drop((link, handles));
+        drop((feeds, link, handles));
         if let Some(lookup) = lookup {
             lookup.abort();
         }
@@ -359,7 +365,8 @@ impl Task {
         // Only a core that has stopped has no timer, and the task does not wait for such a core.
         let far = now + Duration::from_secs(3600);
         let neglect = self.leases.next_neglect();
-        let wanted = [self.core.poll_timeout(), link, lookup, neglect, self.comeback]
+        let feeds = self.feeds.due(&self.core);
+        let wanted = [self.core.poll_timeout(), link, lookup, neglect, feeds, self.comeback]
             .into_iter()
             .flatten()
             .fold(far, Duration::min);
@@ -400,6 +407,7 @@ impl Task {
                     Some(sealing) => sealing.obey(&self.core, ask),
                     None => sealing::refuse(ask),
                 },
+                Command::Feeds(request) => self.feeds.handle(&self.core, self.clocks.boot(), request),
                 Command::Shutdown => return Some(StopReason::Shutdown),
             }
         }
@@ -429,6 +437,8 @@ impl Task {
         }
         self.sealing.iter_mut().for_each(Sealing::answered);
         self.link.flush();
+        self.feeds.refresh(&self.core, || self.clocks.boot());
+        self.no_voters.check(&self.core, || self.clocks.boot());
         while let Some(event) = self.core.poll_event() {
             self.publish(event);
         }
@@ -546,6 +556,7 @@ impl Task {
             self.core.follow_place();
         }
         self.leases.begin_again(&mut self.core);
+        self.feeds.handle_rejoin(&self.core, self.clocks.boot());
         self.status.send_modify(|s| s.incarnation = Some(incarnation));
         self.seen_revision = u64::MAX;
         if self.seeds.can_change() {

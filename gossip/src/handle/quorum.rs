@@ -128,11 +128,14 @@ impl Node {
     ///
     /// Use a timeout, because the call waits for as long as
     ///
-    /// - somebody else holds the lease: see `leases` in the [`view`](Self::view);
+    /// - somebody else holds the lease: see [`holder`](Self::holder);
     /// - no majority of voters is in reach: see [`standing`](Self::standing);
     /// - there are no voters, because not all [`founders`](crate::ConfigBuilder::founders) have been started yet, or
     ///   because no node was told of any. Then there is no [`view`](Self::view), and after about ten seconds
     ///   [`Event::FoundersMissing`](crate::Event::FoundersMissing) says who is missing.
+    ///
+    /// [`why_waiting`](Self::why_waiting) tells which of these applies. If the node knows of no voters and no founders, it also logs
+    /// the warning `gossip.lease_needs_voters` after ten heartbeat intervals.
     ///
     /// Any node can hold leases, voter or not. The name of a lease has 1 to 64 bytes. A node has at most one handle to
     /// the same lease at a time. If the node is evicted and returns, it goes on asking in its new life.

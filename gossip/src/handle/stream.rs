@@ -7,7 +7,8 @@ use std::task::{Context, Poll, ready};
 
 use futures_core::Stream;
 
-use super::{Events, Watch};
+use super::{Changes, Events, Watch};
+use crate::pool::Change;
 use crate::{Event, Member};
 
 /// The next value, and the subscription that gives those after it.
@@ -37,6 +38,9 @@ pub struct EventStream(Following<Event, Events>);
 
 /// The members of a cluster, again after each change, as a [`Stream`]. Made by [`Watch::stream`].
 pub struct MemberStream(Following<Vec<Member>, Watch>);
+
+/// The changes of a pool as a [`Stream`]. Made by [`Changes::stream`].
+pub struct ChangeStream(Following<Change, Changes>);
 
 impl Events {
     /// These events as a stream, which ends when the node has stopped.
@@ -74,6 +78,23 @@ impl Watch {
     }
 }
 
+impl Changes {
+    /// These changes as a stream, which ends when the node has stopped. Like the pool, it keeps the node running.
+    pub fn stream(self) -> ChangeStream {
+        ChangeStream(Following::new(self, |mut changes| {
+            Box::pin(async move { (changes.next().await, changes) })
+        }))
+    }
+}
+
+impl Stream for ChangeStream {
+    type Item = Change;
+
+    fn poll_next(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Option<Change>> {
+        self.0.poll(cx)
+    }
+}
+
 impl Stream for EventStream {
     type Item = Event;
 
@@ -87,6 +108,12 @@ impl Stream for MemberStream {
 
     fn poll_next(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Option<Vec<Member>>> {
         self.0.poll(cx)
+    }
+}
+
+impl fmt::Debug for ChangeStream {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("ChangeStream").finish_non_exhaustive()
     }
 }
 

@@ -1,0 +1,285 @@
+//! The task's side of pools and of watches on lease holders: it keeps their values current, so that handles read them without asking.
+//!
+//! While there are none, a round of the task costs one comparison here. Otherwise the members are read when they have changed, with a
+//! pause between two readings that grows with their number.
+
+use std::time::Duration;
+
+use tokio::sync::{oneshot, watch};
+
+use crate::core::Node as Core;
+use crate::pool::{Snapshot, Tracker};
+use crate::{Epoch, GenesisId, Holder, LeaseName, Member};
+
+/// The pause after reading the members: this much for each member, within the bounds below.
+const PAUSE_PER_MEMBER: Duration = Duration::from_micros(25);
+const PAUSE_MIN: Duration = Duration::from_millis(5);
+const PAUSE_MAX: Duration = Duration::from_millis(250);
+/// In heartbeat intervals: how long pools keep their members while a new incarnation of this node rejoins.
+const REJOIN_INTERVALS: u32 = 10;
+
+/// What a handle asks of the feeds.
+pub(crate) enum Request {
+    /// Keep this pool current.
+    Pool(Box<Tracker>, oneshot::Sender<watch::Receiver<Snapshot>>),
+    /// Keep the holder of this lease current.
+    Holder(LeaseName, oneshot::Sender<watch::Receiver<Option<Holder>>>),
+    /// Publish what has changed without waiting for the pause to end, and say when that is done.
+    Flush(oneshot::Sender<()>),
+}
+
+/// All pools and holder watches of a node. Dropping this empties and closes them.
+#[derive(Debug, Default)]
+pub(super) struct Feeds {
+    pools: Vec<(Tracker, watch::Sender<Snapshot>)>,
+    holders: Vec<(LeaseName, watch::Sender<Option<Holder>>)>,
+    /// The state of the core that was last published.
+    published: Option<Stamp>,
+    /// The newest view that holders were read from. A new incarnation without a disk starts with no view, or with an older one.
+    view: Option<(GenesisId, Epoch)>,
+    pause_until: Duration,
+}
+
+/// Changes whenever a pool or a holder may have.
+type Stamp = (u64, Option<Epoch>);
+
+fn stamp(core: &Core) -> Stamp {
+    (core.revision(), core.quorum().view().map(|view| view.epoch))
+}
+
+impl Feeds {
+    /// A failed send means that the caller has stopped waiting. Its feed is dropped with the next request or change.
+    pub(super) fn handle(&mut self, core: &Core, now: Duration, request: Request) {
+        self.drop_unused();
+        match request {
+            Request::Pool(mut tracker, answer) => {
+                tracker.update(now, core.members());
+                let (sender, receiver) = watch::channel(tracker.snapshot().clone());
+                self.pools.push((*tracker, sender));
+                _ = answer.send(receiver);
+            }
+            Request::Holder(lease, answer) => {
+                let (sender, receiver) = watch::channel(core.holder(&lease));
+                self.note_view(core);
+                self.holders.push((lease, sender));
+                _ = answer.send(receiver);
+            }
+            Request::Flush(done) => {
+                self.pause_until = now;
+                self.refresh(core, || now);
+                _ = done.send(());
+            }
+        }
+    }
+
+    /// When [`refresh`](Self::refresh) has something to do.
+    pub(super) fn due(&self, core: &Core) -> Option<Duration> {
+        if self.pools.is_empty() && self.holders.is_empty() {
+            return None;
+        }
+        if self.published != Some(stamp(core)) {
+            return Some(self.pause_until);
+        }
+        let hold_ends = self.pools.iter().filter_map(|(tracker, _)| tracker.poll_timeout()).min()?;
+        Some(hold_ends.max(self.pause_until))
+    }
+
+    /// Publishes what has changed, if that is due. The clock is read only if anything has.
+    pub(super) fn refresh(&mut self, core: &Core, clock: impl FnOnce() -> Duration) {
+        let Some(due) = self.due(core) else { return };
+        let now = clock();
+        if now < due {
+            return;
+        }
+        self.drop_unused();
+        self.published = Some(stamp(core));
+        let members_read = u32::try_from(self.refresh_pools(core, now)).unwrap_or(u32::MAX);
+        self.pause_until = now + PAUSE_PER_MEMBER.saturating_mul(members_read).clamp(PAUSE_MIN, PAUSE_MAX);
+        self.refresh_holders(core);
+    }
+
+    /// Notes that the core was replaced by that of a new incarnation.
+    pub(super) fn handle_rejoin(&mut self, core: &Core, now: Duration) {
+        self.published = None;
+        for (tracker, _) in &mut self.pools {
+            tracker.handle_rejoin(now, REJOIN_INTERVALS * core.config().interval());
+        }
+    }
+
+    /// Returns how many members it has read.
+    fn refresh_pools(&mut self, core: &Core, now: Duration) -> usize {
+        if self.pools.is_empty() {
+            return 0;
+        }
+        let members: Vec<Member> = core.members().collect();
+        for (tracker, sender) in &mut self.pools {
+            if tracker.update(now, members.iter().cloned()) {
+                // The old snapshot is freed after the lock that readers take is released.
+                drop(sender.send_replace(tracker.snapshot().clone()));
+            }
+        }
+        members.len()
+    }
+
+    fn refresh_holders(&mut self, core: &Core) {
+        if !self.note_view(core) {
+            return;
+        }
+        for (lease, sender) in &self.holders {
+            let mut holder = core.holder(lease);
+            sender.send_if_modified(|known| {
+                // A new incarnation of this node may have the view before it has the members.
+                if let (Some(holder), Some(known)) = (&mut holder, &*known)
+                    && holder.peer.is_none()
+                    && holder.identity == known.identity
+                {
+                    holder.peer.clone_from(&known.peer);
+                }
+                let changed = *known != holder;
+                *known = holder;
+                changed
+            });
+        }
+    }
+
+    /// Returns false if the core has no view, or an older one than holders were read from.
+    fn note_view(&mut self, core: &Core) -> bool {
+        let Some(view) = core.quorum().view() else { return false };
+        let older = self.view.is_some_and(|(genesis, epoch)| genesis == view.genesis && view.epoch < epoch);
+        if !older {
+            self.view = Some((view.genesis, view.epoch));
+        }
+        !older
+    }
+
+    fn drop_unused(&mut self) {
+        self.pools.retain(|(_, sender)| !sender.is_closed());
+        self.holders.retain(|(_, sender)| !sender.is_closed());
+    }
+}
+
+impl Drop for Feeds {
+    /// A node that has stopped cannot tell who is running, so it offers no members and no holders.
+    fn drop(&mut self) {
+        for (tracker, sender) in &self.pools {
+            if !tracker.snapshot().is_empty() {
+                sender.send_replace(Snapshot::default());
+            }
+        }
+        for (_, sender) in &self.holders {
+            sender.send_if_modified(|holder| holder.take().is_some());
+        }
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::expect_used, reason = "helpers of tests are tests")]
+mod tests {
+    use std::sync::Arc;
+
+    use super::*;
+    use crate::core::Setup;
+    use crate::core::quorum::Durable;
+    use crate::driver::no_voters::NoVotersWarning;
+    use crate::pool::{Filter, HOLD_DEFAULT};
+    use crate::{
+        BootId, Config, Identity, Incarnation, Metadata, NodeId, Record, Status, StorageId, Version,
+    };
+
+    const MS: Duration = Duration::from_millis(1);
+
+    fn record(number: u16) -> Record {
+        let id = NodeId::new(format!("n{number}")).expect("a name");
+        Record {
+            identity: Identity {
+                id,
+                storage: StorageId::default(),
+                incarnation: Incarnation::FIRST,
+                boot: BootId([1; 16]),
+            },
+            version: Version::FIRST,
+            addr: ([10, 0, 0, 1], 7000 + number).into(),
+            status: Status::Running,
+            metadata: Metadata::default(),
+        }
+    }
+
+    fn core(members: u16) -> Core {
+        let Record { identity, addr, metadata, .. } = record(0);
+        let config = Config::builder("feeds").build().expect("valid");
+        let setup = Setup {
+            config,
+            identity,
+            addr,
+            seeds: Vec::new(),
+            metadata,
+            durable: Durable::default(),
+            rng_seed: 1,
+        };
+        let mut core = Core::new(Duration::ZERO.into(), setup);
+        core.introduce(Duration::ZERO.into(), (1..members).map(|number| Arc::new(record(number))));
+        core
+    }
+
+    fn pool(feeds: &mut Feeds, core: &Core) -> watch::Receiver<Snapshot> {
+        let tracker = Tracker::new(core.identity().id.clone(), Filter::default(), HOLD_DEFAULT);
+        let (answer, mut answered) = oneshot::channel();
+        feeds.handle(core, Duration::ZERO, Request::Pool(Box::new(tracker), answer));
+        answered.try_recv().expect("answered")
+    }
+
+    #[test]
+    fn nothing_is_done_without_a_pool_or_without_a_change() {
+        let (mut feeds, mut core) = (Feeds::default(), core(3));
+        feeds.refresh(&core, || panic!("the clock was read"));
+        let snapshots = pool(&mut feeds, &core);
+        feeds.refresh(&core, || MS);
+        feeds.refresh(&core, || panic!("the clock was read"));
+
+        drop(snapshots);
+        core.set_metadata(MS.into(), "a", "1").expect("fits");
+        feeds.refresh(&core, || 100 * MS);
+        core.set_metadata(MS.into(), "a", "2").expect("fits");
+        assert_eq!(feeds.due(&core), None, "the dropped pool is no longer updated");
+    }
+
+    #[test]
+    fn a_change_each_millisecond_among_thousands_is_published_in_batches_and_the_last_is_not_lost() {
+        let (mut feeds, mut core) = (Feeds::default(), core(4000));
+        let mut snapshots = pool(&mut feeds, &core);
+        let mut published = 0;
+        for step in 0..1000 {
+            core.set_metadata((step * MS).into(), "step", &step.to_string()).expect("fits");
+            feeds.refresh(&core, || step * MS);
+            published += u32::from(snapshots.borrow_and_update().has_changed());
+        }
+        assert_eq!(published, 10);
+        assert_eq!(feeds.due(&core), Some(1000 * MS));
+        feeds.refresh(&core, || 1000 * MS);
+        let snapshot = snapshots.borrow().clone();
+        assert_eq!(snapshot.get(&core.identity().id).and_then(|own| own.value("step")), Some("999"));
+    }
+
+    #[test]
+    fn members_are_kept_while_the_node_rejoins_but_not_for_ever() {
+        let mut feeds = Feeds::default();
+        let snapshots = pool(&mut feeds, &core(100));
+        let before = snapshots.borrow().len();
+        assert!(before > 1);
+        let alone = core(1);
+        feeds.handle_rejoin(&alone, 10 * MS);
+        feeds.refresh(&alone, || 10 * MS);
+        assert_eq!((snapshots.borrow().len(), feeds.due(&alone)), (before, Some(1010 * MS)));
+        feeds.refresh(&alone, || 1010 * MS);
+        assert_eq!((snapshots.borrow().len(), feeds.due(&alone)), (1, None));
+    }
+
+    #[test]
+    fn a_request_for_a_lease_without_voters_is_warned_of_once() {
+        let (mut warning, mut core) = (NoVotersWarning::default(), core(1));
+        assert!(!warning.check(&core, || panic!("the clock was read")));
+        core.acquire(MS.into(), &LeaseName::new("db").expect("a name")).expect("runs");
+        let warned: Vec<u32> = (0..3000).filter(|&step| warning.check(&core, || step * MS)).collect();
+        assert_eq!(warned, [1000]);
+    }
+}

@@ -1,0 +1,181 @@
+//! Pools of a running node: making one, reading it, and following its changes.
+
+use std::time::Duration;
+use std::vec;
+
+use tokio::sync::watch;
+
+use super::{Node, NodeError};
+use crate::driver::error::Stopped;
+use crate::driver::feeds::Request;
+use crate::pool::{Change, Filter, HOLD_DEFAULT, Snapshot, Tracker};
+
+/// Pools.
+impl Node {
+    /// Describes a [pool](crate::pool): the members that can take work, this node included.
+    ///
+    /// A node that has not joined its cluster yet is alone in its pool, and owns every key. Wait for [`ready`](Self::ready), or for
+    /// enough members with [`Pool::wait_for`].
+    pub fn pool(&self) -> PoolBuilder {
+        PoolBuilder { node: self.clone(), filter: Filter::default(), hold: HOLD_DEFAULT }
+    }
+}
+
+/// Describes a [`Pool`]. Made by [`Node::pool`]. A member must meet all conditions.
+#[derive(Debug, Clone)]
+#[must_use]
+pub struct PoolBuilder {
+    node: Node,
+    filter: Filter,
+    hold: Duration,
+}
+
+impl PoolBuilder {
+    /// Requires that the metadata entry `key` has this value.
+    pub fn with(self, key: impl Into<String>, value: impl Into<String>) -> Self {
+        Self { filter: self.filter.with(key, value), ..self }
+    }
+
+    /// Requires that the metadata entry `key` is present, with any value.
+    pub fn with_key(self, key: impl Into<String>) -> Self {
+        Self { filter: self.filter.with_key(key), ..self }
+    }
+
+    /// Requires this [zone](crate::Builder::zone).
+    pub fn in_zone(self, zone: impl Into<String>) -> Self {
+        Self { filter: self.filter.in_zone(zone), ..self }
+    }
+
+    /// Also accepts members that are not ready or are draining.
+    pub fn include_unready(self) -> Self {
+        Self { filter: self.filter.include_unready(), ..self }
+    }
+
+    /// Replaces all conditions given so far.
+    pub fn filter(self, filter: Filter) -> Self {
+        Self { filter, ..self }
+    }
+
+    /// Sets how long a suspected or suspended member stays in the pool. Default 500 ms.
+    ///
+    /// A longer time moves fewer keys after a false suspicion, and sends requests to a crashed member for longer. Members that leave,
+    /// drain or are declared dead are removed at once.
+    pub fn hold(self, hold: Duration) -> Self {
+        Self { hold, ..self }
+    }
+
+    /// Makes the pool, which starts with the present members.
+    ///
+    /// The node updates each pool until its last clone is dropped, so make one and clone it, rather than one for each request.
+    ///
+    /// # Errors
+    ///
+    /// [`NodeError::Metadata`] if a condition has a key or a value that no member could have. [`NodeError::Stopped`] if the node no
+    /// longer runs.
+    pub async fn build(self) -> Result<Pool, NodeError> {
+        let Self { node, filter, hold } = self;
+        filter.check()?;
+        let tracker = Box::new(Tracker::new(node.id().clone(), filter, hold));
+        let snapshots = node.ask_feeds(|answer| Request::Pool(tracker, answer)).await?;
+        Ok(Pool { node, snapshots })
+    }
+}
+
+/// The members that can take work, kept current by the node. Made by [`Node::pool`]; the module [`pool`](crate::pool) has an example.
+///
+/// Clones are handles to the same pool. Like a [`Node`], each keeps the node running.
+///
+/// The pool lasts through new incarnations of its node, and keeps its members for ten heartbeat intervals while the node rejoins.
+/// Once the node has stopped, the pool is empty.
+///
+/// After it has updated its pools, the node collects further changes for 25 µs a member (5 ms to 250 ms), so that a large cluster's
+/// churn does not delay heartbeats.
+#[derive(Debug, Clone)]
+pub struct Pool {
+    node: Node,
+    snapshots: watch::Receiver<Snapshot>,
+}
+
+impl Pool {
+    /// The members at this moment. This does not allocate, and does not involve the node's task.
+    pub fn snapshot(&self) -> Snapshot {
+        self.snapshots.borrow().clone()
+    }
+
+    /// Follows the pool: first [`Change::Added`] for each present member, then each change.
+    pub fn changes(&self) -> Changes {
+        Changes { pool: self.clone(), reported: Snapshot::default(), pending: vec::IntoIter::default() }
+    }
+
+    /// Waits until the members meet a condition, which they may do already, and returns them.
+    ///
+    /// ```
+    /// # #[tokio::main(flavor = "current_thread")]
+    /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
+    /// # use gossip::Node;
+    /// let one = Node::builder("demo", "one").start_apart().await?;
+    /// let two = Node::builder("demo", "two").seed(one.addr().to_string()).start_apart().await?;
+    /// let pool = two.pool().build().await?;
+    /// let members = pool.wait_for(|members| members.len() >= 2).await?;
+    /// assert_eq!(members.rank(), Some(1));
+    /// # Ok(())
+    /// # }
+    /// ```
+    ///
+    /// # Errors
+    ///
+    /// [`Stopped`] if the node stops and the empty pool does not meet the condition.
+    pub async fn wait_for(&self, mut condition: impl FnMut(&Snapshot) -> bool) -> Result<Snapshot, Stopped> {
+        let mut snapshots = self.snapshots.clone();
+        loop {
+            // The condition runs outside the lock, so that it cannot hold up the node.
+            let snapshot = snapshots.borrow_and_update().clone();
+            if condition(&snapshot) {
+                return Ok(snapshot);
+            }
+            if snapshots.changed().await.is_err() {
+                return Err(Stopped(self.node.stopped().await));
+            }
+        }
+    }
+
+    /// The node that the pool belongs to. If the pool is empty because the node has stopped, [`Node::stopped`] says why.
+    pub fn node(&self) -> &Node {
+        &self.node
+    }
+}
+
+/// The changes of a pool. Made by [`Pool::changes`].
+///
+/// It never lags and never holds up the node. A slow reader gets the difference between what it was last told and the present members,
+/// and misses only the states in between. Applying the changes in order to an empty map gives the pool.
+#[derive(Debug)]
+pub struct Changes {
+    pool: Pool,
+    /// What the reader knows once it has read all that is pending.
+    reported: Snapshot,
+    pending: vec::IntoIter<Change>,
+}
+
+impl Changes {
+    /// Waits for the next change. When the node stops, each member is [removed](Change::Removed), and then this returns `None`.
+    /// [`Node::stopped`] then says why, at once.
+    ///
+    /// # Cancel safety
+    ///
+    /// Cancel safe: no change is lost.
+    pub async fn next(&mut self) -> Option<Change> {
+        loop {
+            if let Some(change) = self.pending.next() {
+                return Some(change);
+            }
+            let latest = self.pool.snapshots.borrow_and_update().clone();
+            self.pending = self.reported.changes_to(&latest).into_iter();
+            self.reported = latest;
+            if self.pending.as_slice().is_empty() && self.pool.snapshots.changed().await.is_err() {
+                self.pool.node.stopped().await;
+                return None;
+            }
+        }
+    }
+}

@@ -1,0 +1,37 @@
+//! The reserved metadata entries: readiness, draining, zone and weight.
+//!
+//! They are ordinary metadata, so nodes of every release pass them on. A node that uses none of them stores none.
+
+use crate::Metadata;
+
+/// Reserved entries. Their keys begin with `gossip.`, and they count towards the limits like any other.
+impl Metadata {
+    /// The key whose value is `false` while a node is not ready.
+    pub const READY: &str = "gossip.ready";
+    /// The key whose value is `true` while a node is draining.
+    pub const DRAINING: &str = "gossip.draining";
+    /// The key of a node's zone.
+    pub const ZONE: &str = "gossip.zone";
+    /// The key of a node's weight, a decimal `u32`.
+    pub const WEIGHT: &str = "gossip.weight";
+
+    /// Whether the node is ready for work. It is, unless it says otherwise.
+    pub fn is_ready(&self) -> bool {
+        self.value(Self::READY) != Some("false")
+    }
+
+    /// Whether the node is finishing its work and wants no more. This is independent of [readiness](Self::is_ready).
+    pub fn is_draining(&self) -> bool {
+        self.value(Self::DRAINING) == Some("true")
+    }
+
+    /// The node's failure domain, such as an availability zone or a rack. An empty value counts as none.
+    pub fn zone(&self) -> Option<&str> {
+        self.value(Self::ZONE).filter(|zone| !zone.is_empty())
+    }
+
+    /// The node's share of the keys, relative to other members. It is 1 if the entry is missing or is no `u32`.
+    pub fn weight(&self) -> u32 {
+        self.value(Self::WEIGHT).and_then(|weight| weight.parse().ok()).unwrap_or(1)
+    }
+}

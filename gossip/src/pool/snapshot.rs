@@ -1,0 +1,173 @@
+//! The members of a pool at one moment, and the difference between two such moments.
+
+use std::sync::Arc;
+use std::{fmt, slice};
+
+use super::Peer;
+use super::placement::Placement;
+use crate::NodeId;
+
+/// The members of a pool at one moment, sorted by name. It never changes, and cloning it is cheap.
+///
+/// Take one snapshot for each request, so that all its answers are about the same members. A program that is not a member itself
+/// can [`collect`](Iterator::collect) one from [`Peer`]s.
+#[derive(Clone, Default)]
+pub struct Snapshot(Arc<Inner>);
+
+#[derive(Default)]
+struct Inner {
+    peers: Vec<Peer>,
+    /// The index of the local node.
+    rank: Option<usize>,
+    placement: Placement,
+}
+
+/// One difference between two snapshots.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Change {
+    /// The member is new in the pool.
+    Added(Peer),
+    /// The member has other metadata, another address, or a new incarnation.
+    Updated {
+        /// The member as it was last reported.
+        before: Peer,
+        /// The member as it is now.
+        after: Peer,
+    },
+    /// The member, as it was last reported, is no longer in the pool.
+    Removed(Peer),
+}
+
+impl Change {
+    /// The member that the change is about, in its latest state.
+    pub fn peer(&self) -> &Peer {
+        match self {
+            Self::Added(peer) | Self::Updated { after: peer, .. } | Self::Removed(peer) => peer,
+        }
+    }
+}
+
+/// Members.
+impl Snapshot {
+    /// `peers` must be sorted by name, with no name twice.
+    pub(super) fn new(peers: Vec<Peer>, local: Option<&NodeId>) -> Self {
+        let rank = local.and_then(|id| position(&peers, id));
+        Self(Arc::new(Inner { placement: Placement::new(&peers), rank, peers }))
+    }
+
+    /// The number of members.
+    pub fn len(&self) -> usize {
+        self.0.peers.len()
+    }
+
+    /// Whether there are no members.
+    pub fn is_empty(&self) -> bool {
+        self.0.peers.is_empty()
+    }
+
+    /// The members, sorted by the bytes of their names.
+    pub fn iter(&self) -> slice::Iter<'_, Peer> {
+        self.0.peers.iter()
+    }
+
+    /// The members as a slice, in which the index of each is its [rank](Self::rank_of).
+    pub fn as_slice(&self) -> &[Peer] {
+        &self.0.peers
+    }
+
+    /// The member with this name.
+    pub fn get(&self, id: &NodeId) -> Option<&Peer> {
+        self.rank_of(id).map(|rank| &self.0.peers[rank])
+    }
+
+    /// The local node's position among the members, from 0. `None` if it is not in the pool.
+    ///
+    /// Use it to stagger work, or let rank 0 do a job that may occasionally run twice: each side of a partition has a rank 0.
+    pub fn rank(&self) -> Option<usize> {
+        self.0.rank
+    }
+
+    /// A member's position in the order of names, from 0. `None` if it is not in the pool.
+    pub fn rank_of(&self, id: &NodeId) -> Option<usize> {
+        position(&self.0.peers, id)
+    }
+
+    /// The changes that turn this snapshot into `after`, at most one for each name.
+    ///
+    /// Removals come first, so a member that takes over the address of another is added after that one is removed.
+    pub fn changes_to(&self, after: &Self) -> Vec<Change> {
+        if Arc::ptr_eq(&self.0, &after.0) {
+            return Vec::new();
+        }
+        let removed = self.iter().filter(|peer| after.get(peer.id()).is_none()).cloned().map(Change::Removed);
+        let present = after.iter().filter_map(|peer| match self.get(peer.id()) {
+            None => Some(Change::Added(peer.clone())),
+            Some(before) if before == peer => None,
+            Some(before) => Some(Change::Updated { before: before.clone(), after: peer.clone() }),
+        });
+        removed.chain(present).collect()
+    }
+}
+
+/// [Placement](super#placement). A member of [weight](crate::Metadata::weight) 0 gets no keys. The time of each call is linear in the
+/// number of members.
+impl Snapshot {
+    /// The member that owns a key. `None` if no member has a weight above 0. This does not allocate.
+    pub fn owner(&self, key: impl AsRef<[u8]>) -> Option<&Peer> {
+        self.0.placement.owner(key.as_ref()).map(|index| &self.0.peers[index])
+    }
+
+    /// Whether the local node is the [owner](Self::owner) of a key. Another node may think the same of itself: only a lease excludes.
+    pub fn owns(&self, key: impl AsRef<[u8]>) -> bool {
+        self.0.rank.is_some() && self.0.placement.owner(key.as_ref()) == self.0.rank
+    }
+
+    /// The members in the order in which they would own a key: its [owner](Self::owner), then the member that takes over if the owner
+    /// is removed, and so on. Use `.take(n)` for n replicas. The first three need no allocation.
+    pub fn replicas<K: AsRef<[u8]>>(&self, key: K) -> impl Iterator<Item = &Peer> + use<'_, K> {
+        self.0.placement.replicas(key.as_ref()).map(|index| &self.0.peers[index])
+    }
+
+    /// Like [`replicas`](Self::replicas), but spread over [zones](crate::Metadata::zone): one member of each zone, beginning with the
+    /// owner, then a second one of each, and so on.
+    ///
+    /// The first [`zone_count`](Self::zone_count) members are in distinct zones. Members without a zone count as one zone.
+    pub fn replicas_across_zones<K: AsRef<[u8]>>(&self, key: K) -> impl Iterator<Item = &Peer> + use<'_, K> {
+        self.0.placement.replicas_across_zones(key.as_ref()).map(|index| &self.0.peers[index])
+    }
+
+    /// The number of zones that keys are placed in.
+    pub fn zone_count(&self) -> usize {
+        self.0.placement.zone_count()
+    }
+}
+
+fn position(peers: &[Peer], id: &NodeId) -> Option<usize> {
+    peers.binary_search_by(|peer| peer.id().cmp(id)).ok()
+}
+
+/// A snapshot without a local node. Of several peers with one name, the first is kept.
+impl FromIterator<Peer> for Snapshot {
+    fn from_iter<I: IntoIterator<Item = Peer>>(peers: I) -> Self {
+        let mut peers: Vec<Peer> = peers.into_iter().collect();
+        peers.sort_by(|a, b| a.id().cmp(b.id()));
+        peers.dedup_by(|a, b| a.id() == b.id());
+        Self::new(peers, None)
+    }
+}
+
+impl<'a> IntoIterator for &'a Snapshot {
+    type Item = &'a Peer;
+    type IntoIter = slice::Iter<'a, Peer>;
+
+    fn into_iter(self) -> Self::IntoIter {
+        self.iter()
+    }
+}
+
+/// The names of the members.
+impl fmt::Debug for Snapshot {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_list().entries(self.iter().map(Peer::id)).finish()
+    }
+}
