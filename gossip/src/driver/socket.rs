@@ -103,12 +103,12 @@ fn set_dscp(socket: &Socket, addr: SocketAddr, dscp: u8) -> io::Result<()> {
     if addr.is_ipv4() {
         return socket.set_tos_v4(byte);
     }
-    #[cfg(any(target_os = "linux", target_os = "android", target_vendor = "apple", target_os = "freebsd"))]
+    #[cfg(any(target_os = "linux", target_os = "android", target_os = "macos", target_os = "freebsd"))]
     return socket.set_tclass_v6(byte);
     #[cfg(not(any(
         target_os = "linux",
         target_os = "android",
-        target_vendor = "apple",
+        target_os = "macos",
         target_os = "freebsd"
     )))]
     Err(io::ErrorKind::Unsupported.into())
