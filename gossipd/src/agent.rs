@@ -7,22 +7,22 @@ use gossip::Node;
 use tokio::sync::{Semaphore, watch};
 
 use crate::answer::Problem;
+use crate::event_log::EventLog;
 use crate::holds::Holds;
 use crate::http::stream::STREAMS_MAX;
-use crate::journal::Journal;
 use crate::pulse::Pulse;
 use crate::settings::Settings;
 
 /// A running agent. Clones are handles to the same one.
 ///
-/// A request gets it only through `door`, by saying what it is going to do.
+/// A request gets it only through `access`, by saying what it is going to do.
 #[derive(Debug, Clone)]
 pub(crate) struct Agent(Arc<Parts>);
 
 #[derive(Debug)]
 struct Parts {
     node: Node,
-    journal: Journal,
+    event_log: EventLog,
     settings: Settings,
     started: Instant,
     streams: Arc<Semaphore>,
@@ -33,11 +33,11 @@ struct Parts {
 
 impl Agent {
     pub(crate) fn new(node: Node, settings: Settings) -> Self {
-        let journal = Journal::follow(&node);
+        let event_log = EventLog::follow(&node);
         let streams = Arc::new(Semaphore::new(STREAMS_MAX));
         let (started, leaving) = (Instant::now(), watch::Sender::new(false));
         let (holds, pulse) = (Holds::default(), Pulse::default());
-        Self(Arc::new(Parts { node, journal, settings, started, streams, holds, pulse, leaving }))
+        Self(Arc::new(Parts { node, event_log, settings, started, streams, holds, pulse, leaving }))
     }
 
     /// The member itself. It lives on a thread of its own, so nothing that is done here holds it up.
@@ -46,8 +46,8 @@ impl Agent {
     }
 
     /// The latest events.
-    pub(crate) fn journal(&self) -> &Journal {
-        &self.0.journal
+    pub(crate) fn event_log(&self) -> &EventLog {
+        &self.0.event_log
     }
 
     /// What the agent was started with.

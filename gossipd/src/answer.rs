@@ -14,7 +14,7 @@ use gossip::report::{self, Line};
 use gossip::{NodeError, Stopped};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
-pub(crate) use about::{About, Noted, Said};
+pub(crate) use about::{About, DescribedEvent, ObserverOpinion};
 pub(crate) use lease::{Held, HeldState, Lease, Leases, Released};
 pub(crate) use own::Own;
 
@@ -128,7 +128,7 @@ impl<'de> Deserialize<'de> for EventId {
 
 /// An event, as it stands in the stream.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-pub(crate) struct Happening {
+pub(crate) struct EventRecord {
     pub(crate) id: EventId,
     /// Seconds since the Unix epoch, by the wall clock of the agent's host.
     pub(crate) time: f64,

@@ -22,7 +22,7 @@ use tokio::time::timeout;
 
 pub(crate) use deadline::Deadline;
 
-use crate::answer::{Happening, Problem};
+use crate::answer::{EventRecord, Problem};
 use crate::failure::Failure;
 
 const JSON: &str = "application/json";
@@ -196,7 +196,7 @@ impl Lines {
     }
 
     /// Waits for the next event.
-    pub(crate) async fn event(&mut self) -> Result<Option<Happening>, Failure> {
+    pub(crate) async fn event(&mut self) -> Result<Option<EventRecord>, Failure> {
         let Some(line) = self.next().await? else { return Ok(None) };
         Answer(line.into()).parse().map(Some)
     }

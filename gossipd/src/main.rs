@@ -5,24 +5,24 @@
 //! | options of `run`, and their variables | `args`, `settings` |
 //! | a command | `command`, a file each; `client` calls the agent, `print` writes for people |
 //! | what the agent answers | `http`, a file for each group of routes; `answer` has the JSON that both sides share |
-//! | who may do what | `door` |
+//! | who may do what | `access` |
 //! | leases: their commands, and what the agent does for them | `hold`, `holds` |
 //! | how the process starts and ends | `run`, `socket`, `systemd`, `signals` |
 
 #[cfg(not(target_os = "linux"))]
 compile_error!("gossipd is for Linux: build the rest with `cargo build --workspace --exclude gossipd`");
 
+mod access;
 mod agent;
 mod answer;
 mod args;
 mod client;
 mod command;
-mod door;
+mod event_log;
 mod failure;
 mod hold;
 mod holds;
 mod http;
-mod journal;
 mod print;
 mod pulse;
 mod run;
@@ -45,7 +45,7 @@ fn main() -> ExitCode {
         Err(error) => error.exit(),
     };
     let settings = matches.subcommand().map(|(_, matches)| Settings::read(matches)).unwrap_or_default();
-    match command::obey(args, settings) {
+    match command::dispatch(args, settings) {
         Ok(status) => status,
         Err(failure) => {
             failure.tell();

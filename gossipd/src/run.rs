@@ -16,13 +16,13 @@ use tracing_subscriber::filter::Targets;
 use tracing_subscriber::layer::SubscriberExt as _;
 use tracing_subscriber::util::SubscriberInitExt as _;
 
+use crate::access::{AppState, Caller};
 use crate::agent::Agent;
 use crate::args::Run;
-use crate::door::{Door, Lobby};
+use crate::event_log::Read;
 use crate::failure::Failure;
 use crate::http::serve::{Listener, Server};
 use crate::http::{leases, router};
-use crate::journal::Read;
 use crate::settings::{self, Settings};
 use crate::signals::{self, Signals};
 use crate::socket::Socket;
@@ -41,9 +41,9 @@ pub(crate) async fn run(args: &Run, socket: Option<PathBuf>, mut settings: Setti
     let systemd = Arc::new(Systemd::from_env());
     // First of all, so that a second agent ends before it does anything.
     let (socket, listener) = Socket::listen(socket)?;
-    let lobby = Lobby::default();
+    let state = AppState::default();
     let listeners = listeners(listener, args.http, &mut settings).await?;
-    let server = Server::start(&router(lobby.clone()), listeners);
+    let server = Server::start(&router(state.clone()), listeners);
     tracing::info!(target: "gossipd", "this agent answers at {}", socket.path().display());
 
     let start = start(args, &systemd);
@@ -53,10 +53,10 @@ pub(crate) async fn run(args: &Run, socket: Option<PathBuf>, mut settings: Setti
     };
     settings.complete(&config, socket.path());
     let agent = Agent::new(node, settings);
-    lobby.open(agent.clone());
+    state.open(agent.clone());
     tokio::spawn(tell(agent.clone(), systemd.clone()));
     let reason = live(&agent, &systemd, &mut signals).await;
-    // By now the journal ends, and with it all streams.
+    // By now the event log ends, and with it all streams.
     server.end().await;
     match reason {
         StopReason::Left { .. } | StopReason::Shutdown => Ok(()),
@@ -86,7 +86,7 @@ async fn listeners(
         let fail = || Failure::system(format!("cannot listen on --http {addr}"));
         let listener = TcpListener::bind(addr).await.map_err(fail())?;
         settings.set("http", &listener.local_addr().map_err(fail())?);
-        listeners.push(Listener::Http(listener, Door::of_http(addr)));
+        listeners.push(Listener::Http(listener, Caller::of_http(addr)));
     }
     Ok(listeners)
 }
@@ -139,7 +139,7 @@ async fn tell(agent: Agent, systemd: Arc<Systemd>) {
     if !systemd.listens() {
         return;
     }
-    let mut reader = agent.journal().read_all();
+    let mut reader = agent.event_log().read_all();
     let mut turns = watchdog_interval().map(interval);
     let turn = async |turns: &mut Option<Interval>| match turns {
         Some(turns) => turns.tick().await,
@@ -148,7 +148,7 @@ async fn tell(agent: Agent, systemd: Arc<Systemd>) {
     loop {
         tokio::select! {
             read = reader.next() => match read {
-                Some(Read::Event(entry)) if is_status(&entry.happening.line.report) => systemd.status(&entry.text),
+                Some(Read::Event(entry)) if is_status(&entry.record.line.report) => systemd.status(&entry.text),
                 Some(_) => {}
                 None => return,
             },

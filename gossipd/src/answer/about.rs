@@ -7,7 +7,7 @@ use gossip::report::{MemberClock, Opinion, Status, Verdict, VoterCondition};
 use gossip::{Epoch, Incarnation, NodeId};
 use serde::{Deserialize, Serialize};
 
-use super::Happening;
+use super::EventRecord;
 
 /// A member, or somebody who was one. Has all fields of a member in a list.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -33,14 +33,14 @@ pub(crate) struct About {
     /// Null unless it votes.
     pub(crate) vote: Option<VoterCondition>,
     /// What each observer thinks of it.
-    pub(crate) suspicions: Vec<Said>,
+    pub(crate) suspicions: Vec<ObserverOpinion>,
     /// The latest events about it, the oldest first.
-    pub(crate) events: Vec<Noted>,
+    pub(crate) events: Vec<DescribedEvent>,
 }
 
 /// An opinion.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-pub(crate) struct Said {
+pub(crate) struct ObserverOpinion {
     pub(crate) observer: NodeId,
     pub(crate) opinion: Opinion,
     pub(crate) phi: f64,
@@ -50,8 +50,8 @@ pub(crate) struct Said {
 
 /// An event, with words for people.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-pub(crate) struct Noted {
+pub(crate) struct DescribedEvent {
     #[serde(flatten)]
-    pub(crate) happening: Happening,
+    pub(crate) record: EventRecord,
     pub(crate) text: String,
 }

@@ -9,7 +9,7 @@ use clap::{Parser, Subcommand};
 
 pub(crate) use run::Run;
 
-use crate::command::{about, keys, lease, members, own, settings, voters, wait, watch};
+use crate::command::{keys, lease, members, own, settings, voters, wait, watch, why};
 
 /// A member of a gossip cluster, and the commands that ask it
 ///
@@ -47,7 +47,7 @@ pub(crate) enum Command {
     /// List the members
     Members(members::Members),
     /// Explain what is thought of a node and what was decided about it: who suspects it, since when and how strongly
-    Why(about::Why),
+    Why(why::Why),
     /// Look for what is wrong, and say what to do about it: seeds, voters, disk, processor, clocks, keys. Status 1 if anything is
     Doctor,
     /// Print events as they happen

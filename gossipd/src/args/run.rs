@@ -7,7 +7,7 @@ use std::time::Duration;
 use clap::ValueEnum;
 use gossip::{Builder, Config, ConfigBuilder, GenesisId, Node, OnEviction, OnWrongClock};
 
-use super::value::{addr, duration, names, pair, part, patience};
+use super::value::{addr, duration, duration_or_never, names, pair, part};
 use crate::failure::Failure;
 
 /// Each option can be a variable instead: --lease-length is GOSSIP_LEASE_LENGTH. Options go before variables
@@ -84,7 +84,7 @@ pub(crate) struct Run {
     #[arg(long)]
     readmit_voters: bool,
     /// How long all members must run this release before the voters rely on it. Until then each can go back to the one before
-    #[arg(long, value_name = "DURATION|never", value_parser = patience, default_value = "1h")]
+    #[arg(long, value_name = "DURATION|never", value_parser = duration_or_never, default_value = "1h")]
     raise_after: Duration,
     /// Abandon a founding that can never complete. Give it to every founder, for one start only
     #[arg(long, requires = "data")]

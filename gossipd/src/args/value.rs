@@ -28,7 +28,7 @@ pub(crate) fn pair(text: &str) -> Result<(String, String), String> {
 }
 
 /// A duration, or the word `never`.
-pub(crate) fn patience(text: &str) -> Result<Duration, String> {
+pub(crate) fn duration_or_never(text: &str) -> Result<Duration, String> {
     if text == "never" { Ok(Duration::MAX) } else { duration(text) }
 }
 
@@ -58,7 +58,7 @@ mod tests {
     fn what_is_wrong_is_answered_with_what_to_write() {
         assert_eq!(duration("1.5s"), Ok(Duration::from_millis(1500)));
         assert_eq!(duration("0"), Ok(Duration::ZERO));
-        assert_eq!(patience("never"), Ok(Duration::MAX));
+        assert_eq!(duration_or_never("never"), Ok(Duration::MAX));
         assert!(duration("10").is_err_and(|said| said.contains("write for instance 10ms or 10s")));
         assert!(duration("3 days").is_err_and(|said| said.contains("use us, ms, s, m or h")));
         assert!(duration("-1s").is_err_and(|said| said.contains("not a valid duration")));

@@ -1,6 +1,5 @@
 //! The commands, a file each: arguments, what they ask the agent, and how they print its answer.
 
-pub(crate) mod about;
 pub(crate) mod doctor;
 pub(crate) mod keys;
 pub(crate) mod lease;
@@ -10,6 +9,7 @@ pub(crate) mod settings;
 pub(crate) mod voters;
 pub(crate) mod wait;
 pub(crate) mod watch;
+pub(crate) mod why;
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -50,7 +50,7 @@ impl Shell {
 }
 
 /// Does what the command line says, and returns the exit status.
-pub(crate) fn obey(args: Args, settings: Settings) -> Result<ExitCode, Failure> {
+pub(crate) fn dispatch(args: Args, settings: Settings) -> Result<ExitCode, Failure> {
     // One thread is enough, and idle ones have a cost. The member has its own.
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     let runtime = runtime.map_err(Failure::system("cannot start the tokio runtime"))?;

@@ -64,7 +64,7 @@ pub(super) async fn leave(shell: &Shell) -> Result<(), Failure> {
     shell.agent().await?.call(Method::POST, "/v1/leave", None::<&()>).await?;
     while let Some(line) = events.next().await? {
         let answer = crate::client::Answer(line.into());
-        let Report::Stopped { node, reason, .. } = answer.parse::<crate::answer::Happening>()?.line.report
+        let Report::Stopped { node, reason, .. } = answer.parse::<crate::answer::EventRecord>()?.line.report
         else {
             continue;
         };

@@ -14,8 +14,8 @@ use crate::failure::Failure;
 use crate::print::{Table, plain};
 
 /// How often to look whether new voters are heard, and how long to wait in between.
-const LOOKS: u32 = 40;
-const LOOK_AGAIN: Duration = Duration::from_millis(100);
+const POLLS_MAX: u32 = 40;
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Voters {
@@ -28,7 +28,7 @@ impl Voters {
     pub(super) async fn run(self, shell: &Shell) -> Result<(), Failure> {
         if !self.names.is_empty() {
             change(shell, names(&self.names)).await?;
-            heard_anew(shell).await?;
+            wait_until_heard(shell).await?;
         }
         let answer = shell.agent().await?.get("/v1/votes").await?;
         shell.print(&answer, |votes: Report| match votes {
@@ -59,13 +59,13 @@ async fn change(shell: &Shell, mut voters: Vec<String>) -> Result<(), Failure> {
 }
 
 /// What was heard of the voters is forgotten with each change. Waits a little for news of them, so as not to report an outage.
-async fn heard_anew(shell: &Shell) -> Result<(), Failure> {
-    for _ in 0..LOOKS {
+async fn wait_until_heard(shell: &Shell) -> Result<(), Failure> {
+    for _ in 0..POLLS_MAX {
         match shell.agent().await?.get("/v1/votes").await?.parse()? {
             Report::Votes { voters, .. }
                 if voters.iter().any(|voter| voter.condition != VoterCondition::Well) =>
             {
-                sleep(LOOK_AGAIN).await;
+                sleep(POLL_INTERVAL).await;
             }
             _ => break,
         }

@@ -12,7 +12,7 @@ use crate::client::{Answer, Client, Deadline, in_path};
 use crate::failure::Failure;
 
 /// How often to look again though nothing has happened: what this member only reads from others comes without an event.
-const LOOK_AGAIN: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// The command also waits for the agent itself, so it can be started before that.
 #[derive(Debug, clap::Args)]
@@ -85,7 +85,7 @@ impl Until {
                 return Ok(answer);
             }
             let Ok(events) = &mut events else { return events.map(|_| None) };
-            if let Ok(event) = timeout(deadline.cap(LOOK_AGAIN), events.next()).await
+            if let Ok(event) = timeout(deadline.cap(POLL_INTERVAL), events.next()).await
                 && event?.is_none()
             {
                 return Ok(None);

@@ -8,9 +8,9 @@ use gossip::report::{self, Report};
 use gossip::{Incarnation, NodeId, Status, Suspicion, Verdict, View};
 
 use super::request::Named;
-use crate::answer::{About, Noted, Problem, Said};
-use crate::door::ToRead;
-use crate::journal::{Entry, subject};
+use crate::access::ToRead;
+use crate::answer::{About, DescribedEvent, ObserverOpinion, Problem};
+use crate::event_log::{Entry, subject};
 
 /// How many events are told at most.
 const EVENTS_MAX: usize = 20;
@@ -19,8 +19,8 @@ pub(super) async fn about(ToRead(agent): ToRead, Named(name): Named) -> Result<J
     let id = NodeId::new(&name).map_err(|error| Problem::invalid(error.to_string()))?;
     let node = agent.node();
     let (member, verdict, view) = (node.member(&id).await?, node.verdict(&id).await?, node.view().await?);
-    let mut entries = agent.journal().entries();
-    entries.retain(|entry| subject(&entry.happening.line.report) == Some(&id));
+    let mut entries = agent.event_log().entries();
+    entries.retain(|entry| subject(&entry.record.line.report) == Some(&id));
     if member.is_none() && entries.is_empty() && verdict == Verdict::Undecided {
         return Err(Problem::not_found(format!(
             "this agent knows of nobody called \"{}\"",
@@ -32,7 +32,7 @@ pub(super) async fn about(ToRead(agent): ToRead, Named(name): Named) -> Result<J
     let clock = node.clock().members().await?.into_iter().find(|clock| clock.id == id);
     let listed = member.as_ref().map(report::Member::from);
     let record = member.as_ref().map(|member| &member.record);
-    let held = |said: Suspicion| Said {
+    let held = |said: Suspicion| ObserverOpinion {
         since: since(&entries, node.id(), &said),
         observer: said.observer,
         opinion: said.opinion.into(),
@@ -46,7 +46,7 @@ pub(super) async fn about(ToRead(agent): ToRead, Named(name): Named) -> Result<J
         },
         incarnation: record
             .map(|record| record.identity.incarnation)
-            .or_else(|| view.and_then(|view| last_life(&view, &id))),
+            .or_else(|| view.and_then(|view| last_incarnation(&view, &id))),
         addr: listed.as_ref().map(|member| member.addr),
         status: listed.as_ref().map(|member| member.status),
         opinion: listed.as_ref().and_then(|member| member.opinion),
@@ -65,19 +65,19 @@ pub(super) async fn about(ToRead(agent): ToRead, Named(name): Named) -> Result<J
         suspicions: suspicions.into_iter().map(held).collect(),
         events: entries[entries.len().saturating_sub(EVENTS_MAX)..]
             .iter()
-            .map(|entry| noted(entry))
+            .map(|entry| described(entry))
             .collect(),
         metadata: listed.map_or_else(BTreeMap::new, |member| member.metadata),
         node: id,
     }))
 }
 
-fn noted(entry: &Entry) -> Noted {
-    Noted { happening: entry.happening.clone(), text: entry.text.clone() }
+fn described(entry: &Entry) -> DescribedEvent {
+    DescribedEvent { record: entry.record.clone(), text: entry.text.clone() }
 }
 
 /// The last life of a former member that is on record.
-fn last_life(view: &View, id: &NodeId) -> Option<Incarnation> {
+fn last_incarnation(view: &View, id: &NodeId) -> Option<Incarnation> {
     let view = report::View::from(view);
     view.dead.iter().chain(&view.left).find(|life| life.node == *id).map(|life| life.incarnation)
 }
@@ -85,14 +85,14 @@ fn last_life(view: &View, id: &NodeId) -> Option<Incarnation> {
 /// When an observer came to its opinion, if its latest change is that.
 fn since(entries: &[Arc<Entry>], own: &NodeId, said: &Suspicion) -> Option<f64> {
     let latest = entries.iter().rev().find_map(|entry| {
-        let (observer, opinion) = match &entry.happening.line.report {
+        let (observer, opinion) = match &entry.record.line.report {
             Report::Suspected { .. } => (own, report::Opinion::Suspect),
             Report::Trusted { .. } => (own, report::Opinion::Trust),
             Report::Unsure { .. } => (own, report::Opinion::Unsure),
             Report::Opinion { observer, opinion, .. } => (observer, *opinion),
             _ => return None,
         };
-        (*observer == said.observer).then_some((opinion, entry.happening.time))
+        (*observer == said.observer).then_some((opinion, entry.record.time))
     });
     latest.filter(|(opinion, _)| *opinion == said.opinion.into()).map(|(_, time)| time)
 }

@@ -8,10 +8,10 @@ use axum::routing::{get, post, put};
 use axum::{Json, Router};
 use gossip::report::Report;
 
-use super::request::{Given, Named, Text};
+use super::request::{JsonBody, Named, Text};
+use crate::access::{AppState, ToManage, ToRead, ToUse};
 use crate::answer::{Changed, Length, Problem, Voters};
 use crate::args::value::duration;
-use crate::door::{Lobby, ToManage, ToRead, ToUse};
 
 /// It has been asked for, and may take a while.
 const ASKED: (StatusCode, Json<Changed>) = (StatusCode::ACCEPTED, Json(Changed { changed: true }));
@@ -21,7 +21,7 @@ const PAUSE_MAX: Duration = Duration::from_secs(3600);
 
 type Asked = Result<(StatusCode, Json<Changed>), Problem>;
 
-pub(super) fn routes() -> Router<Lobby> {
+pub(super) fn routes() -> Router<AppState> {
     Router::new()
         .route("/v1/metadata/{key}", put(set_metadata).delete(remove_metadata))
         .route("/v1/voters", put(change_voters))
@@ -46,7 +46,7 @@ async fn remove_metadata(ToUse(agent): ToUse, Named(key): Named) -> Result<Json<
     Ok(Json(Changed { changed: agent.node().remove_metadata(key).await? }))
 }
 
-async fn change_voters(ToManage(agent): ToManage, Given(Voters { voters }): Given<Voters>) -> Asked {
+async fn change_voters(ToManage(agent): ToManage, JsonBody(Voters { voters }): JsonBody<Voters>) -> Asked {
     agent.refuse_if_leaving()?;
     let mut named = BTreeSet::new();
     if let Some(twice) = voters.iter().find(|name| !named.insert(*name)) {
@@ -56,7 +56,10 @@ async fn change_voters(ToManage(agent): ToManage, Given(Voters { voters }): Give
     Ok(ASKED)
 }
 
-async fn change_lease_length(ToManage(agent): ToManage, Given(Length { length }): Given<Length>) -> Asked {
+async fn change_lease_length(
+    ToManage(agent): ToManage,
+    JsonBody(Length { length }): JsonBody<Length>,
+) -> Asked {
     agent.refuse_if_leaving()?;
     agent.node().change_lease_length(duration(&length).map_err(Problem::invalid)?).await?;
     Ok(ASKED)
@@ -72,7 +75,7 @@ async fn raise_level(ToManage(agent): ToManage) -> Asked {
     Ok(ASKED)
 }
 
-async fn pause(ToManage(agent): ToManage, Given(Length { length }): Given<Length>) -> Asked {
+async fn pause(ToManage(agent): ToManage, JsonBody(Length { length }): JsonBody<Length>) -> Asked {
     agent.refuse_if_leaving()?;
     let longest = duration(&length).map_err(Problem::invalid)?;
     if longest > PAUSE_MAX {

@@ -10,12 +10,12 @@ use serde::Deserialize;
 
 use super::request::{Flag, Params};
 use super::stream;
-use crate::answer::{EventId, Happening, Problem};
-use crate::door::{Lobby, ToRead};
-use crate::journal::{Entry, Read};
+use crate::access::{AppState, ToRead};
+use crate::answer::{EventId, EventRecord, Problem};
+use crate::event_log::{Entry, Read};
 use crate::print::time;
 
-pub(super) fn routes() -> Router<Lobby> {
+pub(super) fn routes() -> Router<AppState> {
     Router::new().route("/v1/events", get(events))
 }
 
@@ -44,14 +44,14 @@ async fn events(
     let last = text(header::HeaderName::from_static("last-event-id")).filter(|id| !id.is_empty());
     let last = last.map(str::parse).transpose().map_err(Problem::invalid)?;
     let form = Form::accepted(text(header::ACCEPT).unwrap_or_default());
-    let journal = agent.journal();
+    let event_log = agent.event_log();
     if wanted.past.0 {
         let entries =
-            journal.entries().into_iter().filter(|entry| wanted.opinions.0 || !is_of_another(entry));
+            event_log.entries().into_iter().filter(|entry| wanted.opinions.0 || !is_of_another(entry));
         let past: Vec<u8> = entries.flat_map(|entry| form.write(&entry)).collect();
         return Ok(([(header::CONTENT_TYPE, form.content_type())], past).into_response());
     }
-    let mut reader = if wanted.all.0 { journal.read_all() } else { journal.read(wanted.after.or(last)) };
+    let mut reader = if wanted.all.0 { event_log.read_all() } else { event_log.read(wanted.after.or(last)) };
     stream::answer(&agent, form.content_type(), move |out| async move {
         loop {
             let read = tokio::select! {
@@ -72,7 +72,7 @@ async fn events(
 }
 
 fn is_of_another(entry: &Entry) -> bool {
-    matches!(entry.happening.line.report, Report::Opinion { .. })
+    matches!(entry.record.line.report, Report::Opinion { .. })
 }
 
 /// Stands for events that are no longer kept. Whoever comes back with its id gets the next one.
@@ -83,7 +83,7 @@ fn lost(count: u64, before: EventId) -> Entry {
         _ => format!("{count} events are missing here, as they are no longer kept"),
     };
     let line = Line::new(std::time::Duration::ZERO, Report::lagged(count));
-    Entry::new(Happening { id, time: time::now(), line }, text)
+    Entry::new(EventRecord { id, time: time::now(), line }, text)
 }
 
 /// How events are written.
@@ -118,11 +118,11 @@ impl Form {
         let json = &entry.json;
         match self {
             Self::ServerSent => {
-                let id = entry.happening.id.to_string();
+                let id = entry.record.id.to_string();
                 [b"id: ", id.as_bytes(), b"\ndata: ", json, b"\n\n"].concat().into()
             }
             Self::Json => [&json[..], b"\n"].concat().into(),
-            Self::Words => format!("{}  {}\n", time::show(entry.happening.time), entry.text).into(),
+            Self::Words => format!("{}  {}\n", time::show(entry.record.time), entry.text).into(),
         }
     }
 }

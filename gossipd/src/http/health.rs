@@ -12,10 +12,10 @@ use serde::Deserialize;
 
 use super::request::{Flag, Params};
 use super::state::{has_quorum, is_ready};
+use crate::access::{AppState, ToProbe};
 use crate::answer::Problem;
-use crate::door::{Lobby, ToProbe};
 
-pub(super) fn routes() -> Router<Lobby> {
+pub(super) fn routes() -> Router<AppState> {
     Router::new().route("/metrics", get(metrics)).route("/livez", get(live)).route("/readyz", get(ready))
 }
 

@@ -12,16 +12,16 @@ use tokio::time::timeout;
 
 use super::request::{Flag, Named, Params};
 use super::stream;
+use crate::access::{AppState, ToRead, ToUse};
 use crate::agent::Agent;
 use crate::answer::{Lease, Leases, Problem, Released};
 use crate::args::value::duration;
-use crate::door::{Lobby, ToRead, ToUse};
 use crate::holds::{self, Holder};
 
 /// The longest word by which a program can call itself.
 const ID_MAX: usize = 64;
 
-pub(super) fn routes() -> Router<Lobby> {
+pub(super) fn routes() -> Router<AppState> {
     // Names may have slashes.
     Router::new()
         .route("/v1/leases", get(leases))

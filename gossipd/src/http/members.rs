@@ -7,14 +7,14 @@ use gossip::{HeldOpinion, Node, NodeId, Opinion, Stopped};
 
 use super::about::about;
 use super::request::Params;
+use crate::access::{AppState, ToRead};
 use crate::answer::{Member, Members, Problem};
-use crate::door::{Lobby, ToRead};
 
 /// Up to so many members, all opinions are told; beyond that only what is not trust, and of so many members at most. The node does
 /// nothing else while it collects them.
 const MATRIX_MAX: usize = 64;
 
-pub(super) fn routes() -> Router<Lobby> {
+pub(super) fn routes() -> Router<AppState> {
     Router::new()
         .route("/v1/members", get(members))
         .route("/v1/members/{name}", get(about))

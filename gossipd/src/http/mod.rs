@@ -2,16 +2,16 @@
 
 mod about;
 mod changes;
+mod connection;
 mod events;
 mod health;
 pub(crate) mod leases;
 mod members;
-mod picture;
+mod overview;
 mod request;
 pub(crate) mod serve;
 mod state;
 pub(crate) mod stream;
-mod timid;
 
 use axum::extract::DefaultBodyLimit;
 use axum::http::{StatusCode, Uri, header};
@@ -19,8 +19,8 @@ use axum::middleware;
 use axum::response::{IntoResponse, Response};
 use axum::{Json, Router};
 
+use crate::access::{self, AppState};
 use crate::answer::Problem;
-use crate::door::{self, Lobby};
 
 /// The longest request: its head, and its body.
 const REQUEST_MAX: usize = 16 << 10;
@@ -29,20 +29,20 @@ const ROUTES: &str = "GET /, /v1/overview, /v1/members, /v1/members/NAME, /v1/su
                       /v1/clocks, /v1/keys, /v1/counters, /v1/settings, /v1/level, /metrics, /livez, /readyz";
 
 /// All routes.
-pub(crate) fn router(lobby: Lobby) -> Router {
+pub(crate) fn router(state: AppState) -> Router {
     Router::new()
         .merge(members::routes())
         .merge(state::routes())
         .merge(events::routes())
         .merge(changes::routes())
         .merge(leases::routes())
-        .merge(picture::routes())
+        .merge(overview::routes())
         .merge(health::routes())
         .fallback(nowhere)
         .method_not_allowed_fallback(no_such_method)
-        .layer(middleware::from_fn(door::refuse_foreign_pages))
+        .layer(middleware::from_fn(access::refuse_foreign_pages))
         .layer(DefaultBodyLimit::max(REQUEST_MAX))
-        .with_state(lobby)
+        .with_state(state)
 }
 
 async fn nowhere(uri: Uri) -> Problem {

@@ -13,7 +13,7 @@ use tokio::time::timeout;
 use crate::answer::Problem;
 
 /// How long the body of a request may take to arrive.
-const BODY_WAIT: Duration = Duration::from_secs(5);
+const BODY_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The parameters after the question mark.
 #[derive(Debug)]
@@ -57,9 +57,9 @@ impl<S: Send + Sync> FromRequestParts<S> for Named {
 
 /// The body, as JSON.
 #[derive(Debug)]
-pub(super) struct Given<T>(pub(super) T);
+pub(super) struct JsonBody<T>(pub(super) T);
 
-impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for Given<T> {
+impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for JsonBody<T> {
     type Rejection = Problem;
 
     async fn from_request(request: Request, state: &S) -> Result<Self, Problem> {
@@ -84,7 +84,7 @@ impl<S: Send + Sync> FromRequest<S> for Text {
 }
 
 async fn in_time<T>(read: impl Future<Output = T>) -> Result<T, Problem> {
-    timeout(BODY_WAIT, read).await.map_err(|_| {
+    timeout(BODY_TIMEOUT, read).await.map_err(|_| {
         let message = "the rest of the request did not arrive in time: send all that Content-Length promises";
         Problem::new(StatusCode::REQUEST_TIMEOUT, "slow", message)
     })

@@ -1,4 +1,4 @@
-//! Connections: how many, for how long, and which door each one is.
+//! Connections: how many, for how long, and which caller each one is.
 
 use std::convert::Infallible;
 use std::io;
@@ -20,26 +20,26 @@ use tokio::time::{sleep, timeout};
 use tower_service::Service as _;
 
 use super::REQUEST_MAX;
-use super::timid::Timid;
+use super::connection::Connection;
+use crate::access::Caller;
 use crate::answer::Problem;
-use crate::door::Door;
 
 /// How many connections a listener has open at a time. Each has its own, so that readers over TCP cannot lock out the owner.
 const CONNECTIONS_MAX: usize = 256;
 /// How many more are told that there are too many. Beyond that they are closed without a word.
 const REFUSALS_MAX: usize = 32;
 /// How long the head of a request may take to arrive, and how long a connection may be idle.
-const HEAD_WAIT: Duration = Duration::from_secs(5);
+const HEAD_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long the last answers may take once the agent ends.
-const END_WAIT: Duration = Duration::from_secs(2);
+const END_TIMEOUT: Duration = Duration::from_secs(2);
 /// How long to wait if the system has no room for another connection.
-const ROOM_WAIT: Duration = Duration::from_millis(100);
+const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);
 
 /// Where connections come from.
 #[derive(Debug)]
 pub(crate) enum Listener {
     Unix(UnixListener),
-    Http(TcpListener, Door),
+    Http(TcpListener, Caller),
 }
 
 /// Serves connections until dropped or ended.
@@ -54,14 +54,14 @@ impl Server {
     pub(crate) fn start(router: &Router, listeners: impl IntoIterator<Item = Listener>) -> Self {
         let (ending, served) = (watch::Sender::new(false), watch::Sender::new(()));
         for listener in listeners {
-            let room = Room {
+            let acceptor = Acceptor {
                 router: router.clone(),
                 ending: ending.subscribe(),
                 _served: served.subscribe(),
-                places: Arc::new(Semaphore::new(CONNECTIONS_MAX)),
+                permits: Arc::new(Semaphore::new(CONNECTIONS_MAX)),
                 refusals: Arc::new(Semaphore::new(REFUSALS_MAX)),
             };
-            tokio::spawn(room.accept_all(listener));
+            tokio::spawn(acceptor.accept_all(listener));
         }
         Self { ending, served }
     }
@@ -69,21 +69,21 @@ impl Server {
     /// Accepts nothing more, and waits for the last answers. Streams must have been told to end.
     pub(crate) async fn end(self) {
         self.ending.send_replace(true);
-        _ = timeout(END_WAIT, self.served.closed()).await;
+        _ = timeout(END_TIMEOUT, self.served.closed()).await;
     }
 }
 
 /// What the connections of one listener share.
 #[derive(Clone)]
-struct Room {
+struct Acceptor {
     router: Router,
     ending: watch::Receiver<bool>,
     _served: watch::Receiver<()>,
-    places: Arc<Semaphore>,
+    permits: Arc<Semaphore>,
     refusals: Arc<Semaphore>,
 }
 
-impl Room {
+impl Acceptor {
     async fn accept_all(mut self, listener: Listener) {
         let mut ending = self.ending.clone();
         loop {
@@ -93,7 +93,7 @@ impl Room {
             };
             if let Err(error) = accepted {
                 tracing::warn!(%error, "a connection cannot be accepted");
-                sleep(ROOM_WAIT).await;
+                sleep(ACCEPT_RETRY_DELAY).await;
             }
         }
     }
@@ -104,33 +104,33 @@ impl Room {
                 let (stream, _) = listener.accept().await?;
                 // Whoever has gone already needs no answer.
                 if let Ok(user) = stream.peer_cred() {
-                    self.admit(stream, Door::of_user(user.uid()));
+                    self.admit(stream, Caller::of_user(user.uid()));
                 }
             }
-            Listener::Http(listener, door) => {
+            Listener::Http(listener, caller) => {
                 let (stream, _) = listener.accept().await?;
-                self.admit(stream, *door);
+                self.admit(stream, *caller);
             }
         }
         Ok(())
     }
 
-    fn admit(&self, stream: impl AsyncRead + AsyncWrite + Unpin + Send + 'static, door: Door) {
-        let (room, refused) = (self.clone(), self.places.available_permits() == 0);
-        let places = if refused { &self.refusals } else { &self.places };
-        let Ok(place) = places.clone().try_acquire_owned() else { return };
+    fn admit(&self, stream: impl AsyncRead + AsyncWrite + Unpin + Send + 'static, caller: Caller) {
+        let (acceptor, refused) = (self.clone(), self.permits.available_permits() == 0);
+        let permits = if refused { &self.refusals } else { &self.permits };
+        let Ok(permit) = permits.clone().try_acquire_owned() else { return };
         tokio::spawn(async move {
             if refused {
-                room.serve(stream, |_| async { Ok(full()) }).await;
+                acceptor.serve(stream, |_| async { Ok(full()) }).await;
             } else {
-                let router = room.router.clone();
+                let router = acceptor.router.clone();
                 let answer = move |mut request: Request<Incoming>| {
-                    request.extensions_mut().insert(door);
+                    request.extensions_mut().insert(caller);
                     router.clone().call(request)
                 };
-                room.serve(stream, answer).await;
+                acceptor.serve(stream, answer).await;
             }
-            drop(place);
+            drop(permit);
         });
     }
 
@@ -143,9 +143,9 @@ impl Room {
     {
         let connection = http1::Builder::new()
             .timer(TokioTimer::new())
-            .header_read_timeout(HEAD_WAIT)
+            .header_read_timeout(HEAD_TIMEOUT)
             .max_buf_size(REQUEST_MAX)
-            .serve_connection(TokioIo::new(Timid::new(stream)), service_fn(answer));
+            .serve_connection(TokioIo::new(Connection::new(stream)), service_fn(answer));
         tokio::pin!(connection);
         tokio::select! {
             // Whatever went wrong is the other side's affair.

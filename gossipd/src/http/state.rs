@@ -6,12 +6,12 @@ use gossip::report::{Report, View};
 use gossip::{Node, Standing, Stopped, VoterCondition};
 use tokio::time::timeout;
 
+use crate::access::{AppState, ToRead};
 use crate::agent::Agent;
 use crate::answer::{Own, Problem};
-use crate::door::{Lobby, ToRead};
 use crate::settings::Settings;
 
-pub(super) fn routes() -> Router<Lobby> {
+pub(super) fn routes() -> Router<AppState> {
     Router::new()
         .route("/v1/self", get(own))
         .route("/v1/view", get(view))

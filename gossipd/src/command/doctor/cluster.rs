@@ -2,23 +2,23 @@
 
 use gossip::report::{Report, Standing, VoterCondition};
 
-use super::{Chart, Finding};
+use super::{AgentState, Finding};
 use crate::print::time;
 
 /// Events are reported for so many seconds: what is older may have been mended.
 const RECENT: f64 = 600.0;
 
-pub(super) fn check(chart: &Chart) -> Vec<Finding> {
-    let mut findings = vec![standing(chart), voters(chart), clock(chart), keys(chart)];
-    findings.extend(leases(chart));
-    findings.extend(list_of_founders(chart));
-    findings.extend(events(chart));
+pub(super) fn check(state: &AgentState) -> Vec<Finding> {
+    let mut findings = vec![standing(state), voters(state), clock(state), keys(state)];
+    findings.extend(leases(state));
+    findings.extend(list_of_founders(state));
+    findings.extend(events(state));
     findings
 }
 
-fn standing(chart: &Chart) -> Finding {
+fn standing(state: &AgentState) -> Finding {
     const CHECK: &str = "standing";
-    match chart.own.standing {
+    match state.own.standing {
         Standing::Isolated => Finding::wrong(
             CHECK,
             "no majority of the voters hears this member: look at its network, and at the voters",
@@ -27,7 +27,7 @@ fn standing(chart: &Chart) -> Finding {
             CHECK,
             "this member was declared dead, and is coming back: see what stopped it before",
         ),
-        _ if !chart.own.ready => {
+        _ if !state.own.ready => {
             Finding::wrong(CHECK, "this member has not met the cluster yet: see the seeds")
         }
         Standing::InQuorum => Finding::good(CHECK, "a majority of the voters vouches for this member"),
@@ -35,9 +35,9 @@ fn standing(chart: &Chart) -> Finding {
     }
 }
 
-fn voters(chart: &Chart) -> Finding {
+fn voters(state: &AgentState) -> Finding {
     const CHECK: &str = "voters";
-    let Some(Report::Votes { voters, may_fail, message, .. }) = &chart.votes else { return founders(chart) };
+    let Some(Report::Votes { voters, may_fail, message, .. }) = &state.votes else { return founders(state) };
     let well = voters.iter().filter(|voter| voter.condition == VoterCondition::Well).count();
     match (may_fail, voters.len()) {
         (None, _) => Finding::wrong(CHECK, message.clone()),
@@ -58,9 +58,9 @@ fn voters(chart: &Chart) -> Finding {
 }
 
 /// Why there are no voters yet.
-fn founders(chart: &Chart) -> Finding {
+fn founders(state: &AgentState) -> Finding {
     const CHECK: &str = "voters";
-    let told = chart.events.iter().rev().find_map(|event| match &event.line.report {
+    let told = state.events.iter().rev().find_map(|event| match &event.line.report {
         Report::FoundersMissing { names, .. } if names.is_empty() => None,
         Report::FoundersMissing { names, message, .. } => {
             let names: Vec<_> = names.iter().map(gossip::NodeId::as_str).collect();
@@ -71,7 +71,7 @@ fn founders(chart: &Chart) -> Finding {
         }
         _ => None,
     });
-    match (told, chart.setting("voters")) {
+    match (told, state.setting("voters")) {
         (Some(told), _) => Finding::wrong(CHECK, told),
         (None, Some(voters)) => {
             Finding::wrong(CHECK, format!("none yet: {voters} must all run at once, with the same --voters"))
@@ -84,18 +84,18 @@ fn founders(chart: &Chart) -> Finding {
 }
 
 /// The list that is dangerous once it has served.
-fn list_of_founders(chart: &Chart) -> Option<Finding> {
-    chart.view.as_ref()?;
-    chart.setting("voters")?;
+fn list_of_founders(state: &AgentState) -> Option<Finding> {
+    state.view.as_ref()?;
+    state.setting("voters")?;
     let advice = "the cluster is founded: take --voters out of the start scripts. With it, founders that lose all their disks begin a second history";
     Some(Finding::note("settings", advice))
 }
 
-fn leases(chart: &Chart) -> Option<Finding> {
+fn leases(state: &AgentState) -> Option<Finding> {
     const CHECK: &str = "leases";
-    let length = chart.view.as_ref()?.lease;
-    let interval = crate::args::value::duration(chart.setting("interval")?).ok()?.as_secs_f64();
-    let lost = chart.counters.leases_lost;
+    let length = state.view.as_ref()?.lease;
+    let interval = crate::args::value::duration(state.setting("interval")?).ok()?.as_secs_f64();
+    let lost = state.counters.leases_lost;
     Some(if length < 5.0 * interval {
         let message = format!(
             "they last {length} s, too short for heartbeats every {interval} s: `gossipd lease length` changes that"
@@ -108,11 +108,11 @@ fn leases(chart: &Chart) -> Option<Finding> {
     })
 }
 
-fn clock(chart: &Chart) -> Finding {
+fn clock(state: &AgentState) -> Finding {
     const CHECK: &str = "clock";
-    let limit = chart.setting("clock-offset-max").and_then(|text| crate::args::value::duration(text).ok());
+    let limit = state.setting("clock-offset-max").and_then(|text| crate::args::value::duration(text).ok());
     let limit = limit.map_or(0.25, |limit| limit.as_secs_f64());
-    match chart.own.clock_ahead {
+    match state.own.clock_ahead {
         Some([least, most]) if least > limit || most < -limit => Finding::wrong(
             CHECK,
             format!("this host's is {least:+.3} to {most:+.3} s off the voters' median: see its time daemon"),
@@ -127,9 +127,9 @@ fn clock(chart: &Chart) -> Finding {
     }
 }
 
-fn keys(chart: &Chart) -> Finding {
+fn keys(state: &AgentState) -> Finding {
     const CHECK: &str = "keys";
-    match &chart.keys {
+    match &state.keys {
         Some(Report::Keys { problem: Some(problem), .. }) => Finding::wrong(CHECK, problem.clone()),
         Some(Report::Keys { keys, .. }) if keys.len() > 1 => {
             let message = format!(
@@ -139,7 +139,7 @@ fn keys(chart: &Chart) -> Finding {
             Finding::note(CHECK, message)
         }
         Some(_) => Finding::good(CHECK, "only members can join, read or speak"),
-        None if chart.own.addr.ip().is_loopback() => Finding::good(CHECK, "none are needed on loopback"),
+        None if state.own.addr.ip().is_loopback() => Finding::good(CHECK, "none are needed on loopback"),
         None => Finding::note(
             CHECK,
             "none, so whoever reaches the port can join and forge: `gossipd keys new` makes one for --keys",
@@ -148,10 +148,10 @@ fn keys(chart: &Chart) -> Finding {
 }
 
 /// What somebody has to mend, and has not been said yet.
-fn events(chart: &Chart) -> Vec<Finding> {
-    let recent = chart.events.iter().filter(|event| time::now() - event.time < RECENT);
+fn events(state: &AgentState) -> Vec<Finding> {
+    let recent = state.events.iter().filter(|event| time::now() - event.time < RECENT);
     let recent = recent.filter(|event| {
-        let mut later = chart.events.iter().filter(|later| later.id.number > event.id.number);
+        let mut later = state.events.iter().filter(|later| later.id.number > event.id.number);
         !later.any(|later| settles(&later.line.report, &event.line.report))
     });
     let told = recent.filter_map(|event| {

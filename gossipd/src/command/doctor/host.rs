@@ -7,26 +7,26 @@ use std::time::{Duration, Instant};
 
 use rustix::fs::statvfs;
 
-use super::{Chart, Finding};
+use super::{AgentState, Finding};
 
 /// Longer than this share of the time, a process that is to run does not.
 const PAUSED_MAX: f64 = 0.01;
 /// A voter writes a few kilobytes at a time. Below this, something else will soon fill the disk.
-const ROOM_MIN: u64 = 16 << 20;
+const FREE_BYTES_MIN: u64 = 16 << 20;
 const SYNCS: usize = 3;
 
-pub(super) fn check(chart: &Chart) -> Vec<Finding> {
-    let mut findings = vec![processor(chart)];
-    findings.extend(disk(chart));
-    findings.extend(datagrams(chart));
+pub(super) fn check(state: &AgentState) -> Vec<Finding> {
+    let mut findings = vec![cpu(state)];
+    findings.extend(disk(state));
+    findings.extend(datagrams(state));
     findings
 }
 
-fn processor(chart: &Chart) -> Finding {
+fn cpu(state: &AgentState) -> Finding {
     const CHECK: &str = "processor";
-    let paused = chart.counters.paused_us as f64 / 1e6;
-    let share = paused / chart.own.uptime.max(1.0);
-    match throttled(chart.own.pid) {
+    let paused = state.counters.paused_us as f64 / 1e6;
+    let share = paused / state.own.uptime.max(1.0);
+    match throttled(state.own.pid) {
         Some(times) if times > 0 => Finding::wrong(
             CHECK,
             format!("a limit has stopped the agent {times} times: remove the CPU limit of its cgroup"),
@@ -49,13 +49,13 @@ fn throttled(pid: u32) -> Option<u64> {
     counts.lines().find_map(|line| line.strip_prefix("nr_throttled "))?.parse().ok()
 }
 
-fn disk(chart: &Chart) -> Option<Finding> {
+fn disk(state: &AgentState) -> Option<Finding> {
     const CHECK: &str = "disk";
-    let dir = chart.setting("data")?;
+    let dir = state.setting("data")?;
     let unknown = |error: io::Error| {
         Finding::note(CHECK, format!("{dir} cannot be tried: {error}: run this as the agent's user"))
     };
-    Some(match (kind(dir), room(Path::new(dir)), sync_time(Path::new(dir))) {
+    Some(match (kind(dir), free_bytes(Path::new(dir)), sync_time(Path::new(dir))) {
         (Some(kind), ..) if REMOTE.contains(&&*kind) => {
             let message = format!(
                 "{dir} is on a network file system ({kind}), where promises may get lost: use a local disk"
@@ -68,8 +68,8 @@ fn disk(chart: &Chart) -> Option<Finding> {
                 "{dir} is in memory, and a voter that forgets is a danger: use a disk that outlives the host"
             ),
         ),
-        (_, Ok(room), _) if room < ROOM_MIN => {
-            Finding::wrong(CHECK, format!("{dir} has {} MB left: free some space", room >> 20))
+        (_, Ok(free_bytes), _) if free_bytes < FREE_BYTES_MIN => {
+            Finding::wrong(CHECK, format!("{dir} has {} MB left: free some space", free_bytes >> 20))
         }
         (_, Err(error), _) | (_, _, Err(error)) => unknown(error),
         (_, _, Ok(time)) if time > Duration::from_millis(200) => Finding::note(
@@ -78,9 +78,10 @@ fn disk(chart: &Chart) -> Option<Finding> {
                 "a write to {dir} takes {time:.1?}: decisions wait for it, so use a faster disk for voters"
             ),
         ),
-        (_, Ok(room), Ok(time)) => {
-            Finding::good(CHECK, format!("{dir} has {} MB left, and a write takes {time:.1?}", room >> 20))
-        }
+        (_, Ok(free_bytes), Ok(time)) => Finding::good(
+            CHECK,
+            format!("{dir} has {} MB left, and a write takes {time:.1?}", free_bytes >> 20),
+        ),
     })
 }
 
@@ -99,7 +100,7 @@ fn kind(dir: &str) -> Option<String> {
     holding.max_by_key(|(place, _)| place.len()).map(|(_, kind)| kind.to_owned())
 }
 
-fn room(dir: &Path) -> io::Result<u64> {
+fn free_bytes(dir: &Path) -> io::Result<u64> {
     let disk = statvfs(dir)?;
     Ok(disk.f_bavail.saturating_mul(disk.f_frsize))
 }
@@ -122,12 +123,12 @@ fn write(mut file: &File) -> io::Result<Duration> {
     Ok(began.elapsed())
 }
 
-fn datagrams(chart: &Chart) -> Option<Finding> {
+fn datagrams(state: &AgentState) -> Option<Finding> {
     const CHECK: &str = "datagrams";
-    let table = if chart.own.addr.is_ipv4() { "udp" } else { "udp6" };
-    let table = fs::read_to_string(format!("/proc/{}/net/{table}", chart.own.pid)).ok()?;
-    let lost = lost(&table, chart.own.addr.port())?;
-    let buffer = chart.setting("socket-buffer").unwrap_or("4194304");
+    let table = if state.own.addr.is_ipv4() { "udp" } else { "udp6" };
+    let table = fs::read_to_string(format!("/proc/{}/net/{table}", state.own.pid)).ok()?;
+    let lost = lost(&table, state.own.addr.port())?;
+    let buffer = state.setting("socket-buffer").unwrap_or("4194304");
     Some(if lost > 0 {
         let message = format!(
             "{lost} were lost as the socket's buffer was full: `sysctl net.core.rmem_max={buffer}`, and start the agent anew"
@@ -161,7 +162,7 @@ mod tests {
         let dir = tempfile::tempdir().expect("a directory");
         let path = dir.path().to_str().expect("UTF-8");
         assert!(kind(path).is_some_and(|kind| !kind.is_empty()));
-        assert!(room(dir.path()).is_ok_and(|room| room > 0));
+        assert!(free_bytes(dir.path()).is_ok_and(|free| free > 0));
         assert!(sync_time(dir.path()).is_ok());
         assert_eq!(fs::read_dir(dir.path()).expect("readable").count(), 0, "nothing is left");
     }

@@ -10,7 +10,7 @@ use gossip::report::Report;
 use serde::Serialize;
 
 use super::Shell;
-use crate::answer::{Happening, Own};
+use crate::answer::{EventRecord, Own};
 use crate::client::{Answer, Client};
 use crate::failure::Failure;
 use crate::print::{self, plain};
@@ -52,11 +52,11 @@ impl Finding {
 
 /// What the agent says of itself, for all checks.
 #[derive(Debug)]
-struct Chart {
+struct AgentState {
     own: Own,
     settings: Settings,
     /// All events that the agent still has, the oldest first.
-    events: Vec<Happening>,
+    events: Vec<EventRecord>,
     counters: gossip::report::Counters,
     /// None before there are any.
     votes: Option<Report>,
@@ -64,7 +64,7 @@ struct Chart {
     keys: Option<Report>,
 }
 
-impl Chart {
+impl AgentState {
     async fn read(agent: &mut Client) -> Result<Self, Failure> {
         let events = agent.get("/v1/events?past").await?;
         let events = events.0.split(|&byte| byte == b'\n').filter(|line| !line.is_empty());
@@ -97,10 +97,10 @@ fn if_any<T: serde::de::DeserializeOwned>(answer: Result<Answer, Failure>) -> Re
 /// Status 1 if anything is wrong.
 pub(super) async fn run(shell: &Shell) -> Result<ExitCode, Failure> {
     let mut agent = shell.agent().await?;
-    let chart = Chart::read(&mut agent).await?;
-    let mut findings = seeds::check(&chart).await;
-    findings.extend(host::check(&chart));
-    findings.extend(cluster::check(&chart));
+    let state = AgentState::read(&mut agent).await?;
+    let mut findings = seeds::check(&state).await;
+    findings.extend(host::check(&state));
+    findings.extend(cluster::check(&state));
     findings.sort_by_key(|finding| finding.state);
     if shell.json {
         let json =

@@ -18,15 +18,15 @@ use tokio::net::{UdpSocket, lookup_host};
 use tokio::task::JoinSet;
 use tokio::time::timeout;
 
-use super::{Chart, Finding};
+use super::{AgentState, Finding};
 
 const CHECK: &str = "seeds";
 /// How often a seed is called, and how long it has each time: a datagram may get lost.
-const CALLS: usize = 3;
-const ANSWER_WAIT: Duration = Duration::from_millis(700);
+const ATTEMPTS: usize = 3;
+const ANSWER_TIMEOUT: Duration = Duration::from_millis(700);
 
-pub(super) async fn check(chart: &Chart) -> Vec<Finding> {
-    let seeds = chart.setting("seeds").unwrap_or_default();
+pub(super) async fn check(state: &AgentState) -> Vec<Finding> {
+    let seeds = state.setting("seeds").unwrap_or_default();
     let seeds: Vec<&str> = seeds.split(',').map(str::trim).filter(|seed| !seed.is_empty()).collect();
     if seeds.is_empty() {
         return vec![Finding::note(
@@ -34,20 +34,20 @@ pub(super) async fn check(chart: &Chart) -> Vec<Finding> {
             "none, so this member finds nobody by itself: give all members the same --seeds",
         )];
     }
-    let caller = match Caller::new(chart) {
-        Ok(caller) => Arc::new(caller),
+    let prober = match Prober::new(state) {
+        Ok(prober) => Arc::new(prober),
         Err(why) => return vec![Finding::note(CHECK, why)],
     };
-    let mut calls = JoinSet::new();
+    let mut probes = JoinSet::new();
     for seed in seeds {
-        let (caller, seed) = (caller.clone(), seed.to_owned());
-        calls.spawn(async move { caller.call(&seed).await });
+        let (prober, seed) = (prober.clone(), seed.to_owned());
+        probes.spawn(async move { prober.probe(&seed).await });
     }
-    calls.join_all().await.into_iter().flatten().collect()
+    probes.join_all().await.into_iter().flatten().collect()
 }
 
 /// Speaks as a node of the cluster that nobody has met.
-struct Caller {
+struct Prober {
     /// Where the agent's own member listens.
     own: SocketAddr,
     config: Config,
@@ -57,29 +57,29 @@ struct Caller {
 /// What a seed makes of a call.
 #[derive(Debug, PartialEq)]
 enum Answer {
-    Well,
-    Nobody,
-    Silence,
+    Member,
+    PortClosed,
+    Timeout,
     Other(Reject),
 }
 
-impl Caller {
-    fn new(chart: &Chart) -> Result<Self, String> {
-        let keys = match chart.setting("keys") {
+impl Prober {
+    fn new(state: &AgentState) -> Result<Self, String> {
+        let keys = match state.setting("keys") {
             None => None,
             Some(path) => {
                 let refuse = |error: &dyn std::fmt::Display| {
                     format!("not called, as {path} cannot be read: {error}: run this as the agent's user")
                 };
                 let bytes = fs::read(path).map_err(|error| refuse(&error))?;
-                Some(Keys::parse(&bytes, &chart.own.cluster).map_err(|error| refuse(&error))?)
+                Some(Keys::parse(&bytes, &state.own.cluster).map_err(|error| refuse(&error))?)
             }
         };
-        let config = Config::builder(&chart.own.cluster).sealed(keys.is_some()).build();
-        Ok(Self { own: chart.own.addr, config: config.map_err(|error| error.to_string())?, keys })
+        let config = Config::builder(&state.own.cluster).sealed(keys.is_some()).build();
+        Ok(Self { own: state.own.addr, config: config.map_err(|error| error.to_string())?, keys })
     }
 
-    async fn call(&self, seed: &str) -> Option<Finding> {
+    async fn probe(&self, seed: &str) -> Option<Finding> {
         let own = self.own;
         let found = match lookup_host(seed).await {
             Ok(found) => found.filter(|addr| addr.is_ipv4() == own.is_ipv4()).collect::<Vec<_>>(),
@@ -102,16 +102,16 @@ impl Caller {
         }
         let message = match self.ask(addr, false).await {
             Err(error) => return Some(Finding::note(CHECK, format!("{seed} cannot be called: {error}"))),
-            Ok(Answer::Well) => return Some(self.try_large(addr, seed).await),
-            Ok(Answer::Nobody) => {
+            Ok(Answer::Member) => return Some(self.try_large(addr, seed).await),
+            Ok(Answer::PortClosed) => {
                 format!("nobody listens at {seed}: start that member, or correct the address")
             }
-            Ok(Answer::Silence) if self.keys.is_some() => {
+            Ok(Answer::Timeout) if self.keys.is_some() => {
                 format!(
                     "{seed} does not answer: see whether it runs and UDP passes, and whether it has the same --keys and --cluster"
                 )
             }
-            Ok(Answer::Silence) => {
+            Ok(Answer::Timeout) => {
                 format!(
                     "{seed} does not answer: see whether it runs without --keys, and whether UDP passes in both directions"
                 )
@@ -132,7 +132,7 @@ impl Caller {
 
     async fn try_large(&self, addr: SocketAddr, seed: &str) -> Finding {
         match self.ask(addr, true).await {
-            Ok(Answer::Well) => {
+            Ok(Answer::Member) => {
                 Finding::good(CHECK, format!("{seed} answers, also to datagrams of {DATAGRAM_MAX} bytes"))
             }
             _ => {
@@ -148,26 +148,28 @@ impl Caller {
         let explain = |error: std::io::Error| error.to_string();
         let socket = UdpSocket::bind((self.own.ip(), 0)).await.map_err(explain)?;
         socket.connect(addr).await.map_err(explain)?;
-        let mut answer = Answer::Silence;
-        for _ in 0..CALLS {
+        let mut answer = Answer::Timeout;
+        for _ in 0..ATTEMPTS {
             // Nobody is asked twice by the same member in an interval, so each call is from another life.
             let (mut sealer, datagrams) = self.write(large)?;
             for datagram in &datagrams {
                 if let Err(error) = socket.send(datagram).await {
                     return if error.kind() == ErrorKind::ConnectionRefused {
-                        Ok(Answer::Nobody)
+                        Ok(Answer::PortClosed)
                     } else {
                         Err(explain(error))
                     };
                 }
             }
             let mut bytes = [0; DATAGRAM_MAX];
-            match timeout(ANSWER_WAIT, socket.recv(&mut bytes)).await {
+            match timeout(ANSWER_TIMEOUT, socket.recv(&mut bytes)).await {
                 Ok(Ok(len)) => match self.read(sealer.as_mut(), &mut bytes[..len]) {
-                    Answer::Well => return Ok(Answer::Well),
+                    Answer::Member => return Ok(Answer::Member),
                     other => answer = other,
                 },
-                Ok(Err(error)) if error.kind() == ErrorKind::ConnectionRefused => return Ok(Answer::Nobody),
+                Ok(Err(error)) if error.kind() == ErrorKind::ConnectionRefused => {
+                    return Ok(Answer::PortClosed);
+                }
                 Ok(Err(error)) => return Err(explain(error)),
                 Err(_) => {}
             }
@@ -177,7 +179,7 @@ impl Caller {
 
     /// A heartbeat, in each of the keys.
     fn write(&self, large: bool) -> Result<(Option<Sealer>, Vec<Vec<u8>>), String> {
-        let identity = stranger()?;
+        let identity = random_identity()?;
         let heartbeat = Heartbeat {
             seq: Count::clamped(1),
             sent: Micros::of(Duration::ZERO),
@@ -215,14 +217,14 @@ impl Caller {
             None => bytes.len(),
         };
         match wire::decode(&self.config, &bytes[..len], &mut Vec::new()) {
-            Ok(_) => Answer::Well,
+            Ok(_) => Answer::Member,
             Err(reject) => Answer::Other(reject),
         }
     }
 }
 
 /// A life that nobody has met.
-fn stranger() -> Result<Identity, String> {
+fn random_identity() -> Result<Identity, String> {
     let mut random = [0; 11];
     getrandom(&mut random, GetRandomFlags::empty()).map_err(|error| error.to_string())?;
     Ok(Identity {

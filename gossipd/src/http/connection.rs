@@ -9,16 +9,16 @@ use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::time::{Sleep, sleep};
 
 /// How long bytes may wait for a peer that does not read.
-const UNREAD_MAX: Duration = Duration::from_secs(10);
+const WRITE_TIMEOUT: Duration = Duration::from_secs(10);
 
 #[derive(Debug)]
-pub(super) struct Timid<S> {
+pub(super) struct Connection<S> {
     stream: S,
     /// When to give up, while bytes wait.
     until: Option<Pin<Box<Sleep>>>,
 }
 
-impl<S> Timid<S> {
+impl<S> Connection<S> {
     pub(super) fn new(stream: S) -> Self {
         Self { stream, until: None }
     }
@@ -28,12 +28,12 @@ impl<S> Timid<S> {
             self.until = None;
             return outcome;
         }
-        let until = self.until.get_or_insert_with(|| Box::pin(sleep(UNREAD_MAX)));
+        let until = self.until.get_or_insert_with(|| Box::pin(sleep(WRITE_TIMEOUT)));
         until.as_mut().poll(cx).map(|()| Err(io::ErrorKind::TimedOut.into()))
     }
 }
 
-impl<S: AsyncRead + Unpin> AsyncRead for Timid<S> {
+impl<S: AsyncRead + Unpin> AsyncRead for Connection<S> {
     fn poll_read(
         mut self: Pin<&mut Self>,
         cx: &mut Context<'_>,
@@ -43,7 +43,7 @@ impl<S: AsyncRead + Unpin> AsyncRead for Timid<S> {
     }
 }
 
-impl<S: AsyncWrite + Unpin> AsyncWrite for Timid<S> {
+impl<S: AsyncWrite + Unpin> AsyncWrite for Connection<S> {
     fn poll_write(mut self: Pin<&mut Self>, cx: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
         let outcome = Pin::new(&mut self.stream).poll_write(cx, bytes);
         self.wait(cx, outcome)
@@ -68,10 +68,10 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn who_reads_slowly_is_served_and_who_does_not_read_is_cut_off() {
         let (ours, mut theirs) = tokio::io::duplex(16);
-        let mut ours = Timid::new(ours);
+        let mut ours = Connection::new(ours);
         let reads = async {
             for _ in 0..4 {
-                sleep(UNREAD_MAX * 9 / 10).await;
+                sleep(WRITE_TIMEOUT * 9 / 10).await;
                 theirs.read_exact(&mut [0; 16]).await.expect("there is more");
             }
         };

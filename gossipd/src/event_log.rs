@@ -1,6 +1,6 @@
 //! The latest events, for whoever reads them now or comes back later.
 //!
-//! Readers have a place in the journal and no queue of their own, so a slow one costs nothing, and a hundred cost hardly more than one.
+//! Readers have a place in the event log and no queue of their own, so a slow one costs nothing, and a hundred cost hardly more than one.
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -11,7 +11,7 @@ use gossip::report::{Line, Report};
 use gossip::{Event, Node, NodeId};
 use tokio::sync::watch;
 
-use crate::answer::{EventId, Happening};
+use crate::answer::{EventId, EventRecord};
 use crate::print::time;
 
 /// How many events are kept, and about how many bytes: a view of a large cluster alone may take some ten kilobytes.
@@ -20,7 +20,7 @@ const BYTES_MAX: usize = 4 << 20;
 
 /// The latest events. Clones are handles to the same ones.
 #[derive(Debug, Clone)]
-pub(crate) struct Journal(Arc<Shared>);
+pub(crate) struct EventLog(Arc<Shared>);
 
 #[derive(Debug)]
 struct Shared {
@@ -48,7 +48,7 @@ struct Progress {
 #[derive(Debug)]
 pub(crate) struct Entry {
     /// The event, with its time.
-    pub(crate) happening: Happening,
+    pub(crate) record: EventRecord,
     /// The same in words, for people. Names in it are escaped.
     pub(crate) text: String,
     /// The same as JSON, on one line.
@@ -56,9 +56,9 @@ pub(crate) struct Entry {
 }
 
 impl Entry {
-    pub(crate) fn new(happening: Happening, text: String) -> Self {
-        let json = serde_json::to_vec(&happening).unwrap_or_default().into();
-        Self { happening, text, json }
+    pub(crate) fn new(record: EventRecord, text: String) -> Self {
+        let json = serde_json::to_vec(&record).unwrap_or_default().into();
+        Self { record, text, json }
     }
 
     /// About how much memory it takes. The typed event is about as large as its JSON.
@@ -67,7 +67,7 @@ impl Entry {
     }
 }
 
-impl Journal {
+impl EventLog {
     fn new() -> Self {
         let boot = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_micros() as u64;
         Self(Arc::new(Shared { boot, kept: Mutex::default(), progress: watch::Sender::default() }))
@@ -75,17 +75,17 @@ impl Journal {
 
     /// Notes all events of a node, until it has stopped.
     pub(crate) fn follow(node: &Node) -> Self {
-        let journal = Self::new();
-        tokio::spawn(journal.clone().note_all(node.clone()));
-        journal
+        let event_log = Self::new();
+        tokio::spawn(event_log.clone().append_all(node.clone()));
+        event_log
     }
 
-    async fn note_all(self, node: Node) {
+    async fn append_all(self, node: Node) {
         let (started, mut events) = (Instant::now(), node.events());
         while let Some(event) = events.next().await {
             log(&event);
             if let Ok(Some(report)) = node.report(&event).await {
-                self.note(Line::new(started.elapsed(), report), event.to_string());
+                self.append(Line::new(started.elapsed(), report), event.to_string());
             }
         }
         let report = Report::stopped(node.id(), &node.stopped().await);
@@ -93,15 +93,15 @@ impl Journal {
             Report::Stopped { reason, .. } => format!("this node has stopped: {reason}"),
             _ => String::new(),
         };
-        self.note(Line::new(started.elapsed(), report), text);
+        self.append(Line::new(started.elapsed(), report), text);
         self.0.progress.send_modify(|progress| progress.over = true);
     }
 
-    fn note(&self, line: Line, text: String) {
+    fn append(&self, line: Line, text: String) {
         let number = self.0.progress.borrow().newest + 1;
         let time = time::now();
         let id = EventId { boot: self.0.boot, number };
-        let entry = Entry::new(Happening { id, time, line }, text);
+        let entry = Entry::new(EventRecord { id, time, line }, text);
         let mut kept = self.kept();
         kept.bytes += entry.bytes();
         kept.entries.push_back(Arc::new(entry));
@@ -123,8 +123,8 @@ impl Journal {
 
     /// Reads all that is kept, and then what happens.
     pub(crate) fn read_all(&self) -> Reader {
-        let next = self.kept().entries.front().map_or(1, |oldest| oldest.happening.id.number);
-        Reader { journal: self.clone(), progress: self.0.progress.subscribe(), next }
+        let next = self.kept().entries.front().map_or(1, |oldest| oldest.record.id.number);
+        Reader { event_log: self.clone(), progress: self.0.progress.subscribe(), next }
     }
 
     /// Reads what happens from now on, or what has happened after an event that was read earlier.
@@ -137,7 +137,7 @@ impl Journal {
             // It was read from an earlier process, or another agent.
             Some(_) => 0,
         };
-        Reader { journal: self.clone(), progress, next }
+        Reader { event_log: self.clone(), progress, next }
     }
 }
 
@@ -172,10 +172,10 @@ pub(crate) fn subject(report: &Report) -> Option<&NodeId> {
     }
 }
 
-/// A place in the journal.
+/// A place in the event log.
 #[derive(Debug)]
 pub(crate) struct Reader {
-    journal: Journal,
+    event_log: EventLog,
     progress: watch::Receiver<Progress>,
     /// The number of the next event. 0 if there are events that nobody can number, since they happened to another process.
     next: u64,
@@ -198,8 +198,8 @@ impl Reader {
         if progress.newest < needed {
             return None;
         }
-        let kept = self.journal.kept();
-        let oldest = kept.entries.front()?.happening.id;
+        let kept = self.event_log.kept();
+        let oldest = kept.entries.front()?.record.id;
         if next < oldest.number {
             self.next = oldest.number;
             let count = if next == 0 { 0 } else { oldest.number - next };
@@ -237,9 +237,9 @@ mod tests {
 
     use super::*;
 
-    fn note(journal: &Journal, count: u64, text: &str) {
+    fn append(event_log: &EventLog, count: u64, text: &str) {
         for _ in 0..count {
-            journal.note(Line::new(Duration::ZERO, Report::error(text)), String::new());
+            event_log.append(Line::new(Duration::ZERO, Report::error(text)), String::new());
         }
     }
 
@@ -248,9 +248,9 @@ mod tests {
         let mut numbers = Vec::new();
         while numbers.len() < count {
             match reader.next().await.expect("there is more") {
-                Read::Event(entry) => numbers.push(entry.happening.id.number),
+                Read::Event(entry) => numbers.push(entry.record.id.number),
                 Read::Lost { count, before } => {
-                    assert_eq!(before.number, journal_start(&reader));
+                    assert_eq!(before.number, event_log_start(&reader));
                     numbers.push(1000 * 1000 + count);
                 }
             }
@@ -258,40 +258,38 @@ mod tests {
         numbers
     }
 
-    fn journal_start(reader: &Reader) -> u64 {
-        reader.journal.entries()[0].happening.id.number
+    fn event_log_start(reader: &Reader) -> u64 {
+        reader.event_log.entries()[0].record.id.number
     }
 
     #[tokio::test]
     async fn whoever_comes_back_gets_what_he_has_missed_once_or_is_told_that_it_is_gone() {
         const LOST: u64 = 1000 * 1000;
-        let journal = Journal::new();
-        note(&journal, 5, "");
-        let id = |number| EventId { boot: journal.0.boot, number };
-        assert_eq!(read(journal.read(Some(id(3))), 2).await, [4, 5]);
-        assert_eq!(read(journal.read_all(), 5).await, [1, 2, 3, 4, 5]);
-        let (mut now, mut ahead) = (journal.read(None), journal.read(Some(id(99))));
-        note(&journal, 1, "");
+        let event_log = EventLog::new();
+        append(&event_log, 5, "");
+        let id = |number| EventId { boot: event_log.0.boot, number };
+        assert_eq!(read(event_log.read(Some(id(3))), 2).await, [4, 5]);
+        assert_eq!(read(event_log.read_all(), 5).await, [1, 2, 3, 4, 5]);
+        let (mut now, mut ahead) = (event_log.read(None), event_log.read(Some(id(99))));
+        append(&event_log, 1, "");
         for reader in [&mut now, &mut ahead] {
-            assert!(
-                matches!(reader.next().await, Some(Read::Event(entry)) if entry.happening.id.number == 6)
-            );
+            assert!(matches!(reader.next().await, Some(Read::Event(entry)) if entry.record.id.number == 6));
         }
         let of_another_process = EventId { boot: 7, number: 3 };
-        assert_eq!(read(journal.read(Some(of_another_process)), 2).await, [LOST, 1]);
+        assert_eq!(read(event_log.read(Some(of_another_process)), 2).await, [LOST, 1]);
 
-        note(&journal, EVENTS_MAX as u64, "");
-        assert_eq!(read(journal.read(Some(id(4))), 2).await, [LOST + 2, 7]);
-        journal.0.progress.send_modify(|progress| progress.over = true);
+        append(&event_log, EVENTS_MAX as u64, "");
+        assert_eq!(read(event_log.read(Some(id(4))), 2).await, [LOST + 2, 7]);
+        event_log.0.progress.send_modify(|progress| progress.over = true);
         assert!(now.next().await.is_some());
-        assert!(journal.read(None).next().await.is_none(), "nothing more will come");
+        assert!(event_log.read(None).next().await.is_none(), "nothing more will come");
     }
 
     #[test]
     fn long_events_take_no_more_memory_than_many_short_ones() {
-        let journal = Journal::new();
-        note(&journal, 50, &"x".repeat(100_000));
-        let kept = journal.kept();
+        let event_log = EventLog::new();
+        append(&event_log, 50, &"x".repeat(100_000));
+        let kept = event_log.kept();
         assert!(kept.bytes <= BYTES_MAX && kept.entries.len() > 10);
         assert_eq!(kept.bytes, kept.entries.iter().map(|entry| entry.bytes()).sum::<usize>());
     }

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use gossip::report::{Opinion, Status, Verdict};
 
 use super::Shell;
-use crate::answer::{About, Noted, Said};
+use crate::answer::{About, DescribedEvent, ObserverOpinion};
 use crate::client::in_path;
 use crate::failure::Failure;
 use crate::print::{Table, plain, time};
@@ -57,8 +57,8 @@ fn describe(about: &About) -> String {
     if !about.events.is_empty() {
         say("\nWhat happened:".to_owned());
     }
-    for Noted { happening, text } in &about.events {
-        say(format!("  {}  {}", time::show(happening.time), plain(text)));
+    for DescribedEvent { record, text } in &about.events {
+        say(format!("  {}  {}", time::show(record.time), plain(text)));
     }
     text
 }
@@ -94,9 +94,9 @@ fn why_unusable(about: &About) -> String {
 }
 
 /// Whoever doubts comes first.
-fn opinions(suspicions: &[Said]) -> Table {
+fn opinions(suspicions: &[ObserverOpinion]) -> Table {
     let mut table = Table::new(&["observer", "opinion", "φ", "since"]);
-    let mut sorted: Vec<&Said> = suspicions.iter().collect();
+    let mut sorted: Vec<&ObserverOpinion> = suspicions.iter().collect();
     sorted.sort_by_key(|said| (said.opinion == Opinion::Trust, &said.observer));
     for said in sorted {
         let since =
@@ -130,13 +130,13 @@ mod tests {
             clock: None,
             vote: None,
             suspicions: vec![
-                Said {
+                ObserverOpinion {
                     observer: NodeId::new("a").expect("a name"),
                     opinion: Opinion::Trust,
                     phi: 0.0,
                     since: None,
                 },
-                Said {
+                ObserverOpinion {
                     observer: NodeId::new("b").expect("a name"),
                     opinion: Opinion::Suspect,
                     phi: 5.25,

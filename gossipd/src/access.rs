@@ -1,4 +1,4 @@
-//! Who may do what. That depends on nothing but the door through which somebody comes in: there are no passwords and no tokens.
+//! Who may do what. That depends on nothing but the caller through which somebody comes in: there are no passwords and no tokens.
 //!
 //! A handler says what it is going to do, and gets the agent in return: [`ToRead`], [`ToUse`], [`ToManage`]. There is no other way to
 //! the agent, so no route can forget to ask.
@@ -17,7 +17,7 @@ use crate::answer::Problem;
 
 /// Where a request came in.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Door {
+pub(crate) enum Caller {
     /// The Unix socket, from root or from the agent's own user.
     Owner,
     /// The Unix socket, from another user whom its permissions let in.
@@ -30,7 +30,7 @@ pub(crate) enum Door {
 
 /// What a request is going to do, the least first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Deed {
+enum Permission {
     /// Ask for health and metrics.
     Probe,
     /// Read anything.
@@ -41,7 +41,7 @@ enum Deed {
     Manage,
 }
 
-impl Door {
+impl Caller {
     pub(crate) fn of_http(listener: SocketAddr) -> Self {
         if listener.ip().is_loopback() { Self::Loopback } else { Self::Outside }
     }
@@ -50,17 +50,17 @@ impl Door {
         if user == 0 || user == rustix::process::geteuid().as_raw() { Self::Owner } else { Self::Group }
     }
 
-    fn allows(self) -> Deed {
+    fn allows(self) -> Permission {
         match self {
-            Self::Owner => Deed::Manage,
-            Self::Group => Deed::Use,
-            Self::Loopback => Deed::Read,
-            Self::Outside => Deed::Probe,
+            Self::Owner => Permission::Manage,
+            Self::Group => Permission::Use,
+            Self::Loopback => Permission::Read,
+            Self::Outside => Permission::Probe,
         }
     }
 
-    fn admit(self, deed: Deed) -> Result<(), Problem> {
-        if deed <= self.allows() {
+    fn admit(self, permission: Permission) -> Result<(), Problem> {
+        if permission <= self.allows() {
             return Ok(());
         }
         let message = match self {
@@ -78,9 +78,9 @@ impl Door {
 
 /// Where requests wait until the member has started.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Lobby(Arc<OnceLock<Agent>>);
+pub(crate) struct AppState(Arc<OnceLock<Agent>>);
 
-impl Lobby {
+impl AppState {
     /// Lets requests through to the agent.
     pub(crate) fn open(&self, agent: Agent) {
         // It is called once.
@@ -96,38 +96,38 @@ impl Lobby {
         self.0.get().cloned().ok_or_else(starting)
     }
 
-    fn admit(&self, parts: &Parts, deed: Deed) -> Result<Agent, Problem> {
+    fn admit(&self, parts: &Parts, permission: Permission) -> Result<Agent, Problem> {
         // Whoever comes from nowhere may do the least.
-        parts.extensions.get().copied().unwrap_or(Door::Outside).admit(deed)?;
+        parts.extensions.get().copied().unwrap_or(Caller::Outside).admit(permission)?;
         self.agent()
     }
 }
 
-macro_rules! deeds {
-    ($($(#[$about:meta])* $name:ident: $deed:expr,)*) => {$(
+macro_rules! permissions {
+    ($($(#[$about:meta])* $name:ident: $permission:expr,)*) => {$(
         $(#[$about])*
         #[derive(Debug)]
         pub(crate) struct $name(pub(crate) Agent);
 
-        impl FromRequestParts<Lobby> for $name {
+        impl FromRequestParts<AppState> for $name {
             type Rejection = Problem;
 
-            async fn from_request_parts(parts: &mut Parts, lobby: &Lobby) -> Result<Self, Problem> {
-                lobby.admit(parts, $deed).map(Self)
+            async fn from_request_parts(parts: &mut Parts, state: &AppState) -> Result<Self, Problem> {
+                state.admit(parts, $permission).map(Self)
             }
         }
     )*};
 }
 
-deeds! {
+permissions! {
     /// The agent, for health and metrics. All doors lead there.
-    ToProbe: Deed::Probe,
+    ToProbe: Permission::Probe,
     /// The agent, for reading.
-    ToRead: Deed::Read,
+    ToRead: Permission::Read,
     /// The agent, for setting metadata and holding leases.
-    ToUse: Deed::Use,
+    ToUse: Permission::Use,
     /// The agent, for changing the cluster.
-    ToManage: Deed::Manage,
+    ToManage: Permission::Manage,
 }
 
 /// Refuses what a browser sends because a foreign page told it to.
@@ -135,16 +135,16 @@ deeds! {
 /// Such a page can point a name of its own at this host, so `Host` must be no name. And browsers add `Origin` to whatever could change
 /// something; programs do not. Both also protect a socket that ssh forwards to somebody's desk.
 pub(crate) async fn refuse_foreign_pages(request: Request, next: Next) -> Response {
-    let door = request.extensions().get().copied().unwrap_or(Door::Outside);
-    match check_origin(door, request.method(), request.headers()) {
+    let caller = request.extensions().get().copied().unwrap_or(Caller::Outside);
+    match check_origin(caller, request.method(), request.headers()) {
         Ok(()) => next.run(request).await,
         Err(problem) => problem.into_response(),
     }
 }
 
-fn check_origin(door: Door, method: &Method, headers: &HeaderMap) -> Result<(), Problem> {
+fn check_origin(caller: Caller, method: &Method, headers: &HeaderMap) -> Result<(), Problem> {
     let text = |name| headers.get(name).and_then(|value| value.to_str().ok());
-    if door != Door::Outside && !text(header::HOST).is_some_and(is_here) {
+    if caller != Caller::Outside && !text(header::HOST).is_some_and(is_here) {
         let message = "the Host of a request must be localhost or an IP address, for instance http://localhost/v1/members";
         return Err(Problem::new(StatusCode::FORBIDDEN, "host", message));
     }
@@ -175,26 +175,30 @@ mod tests {
 
     #[test]
     fn each_door_opens_what_the_one_before_opens_and_more() {
-        use Deed::{Manage, Probe, Read, Use};
-        for (door, opens) in [
-            (Door::Outside, &[Probe][..]),
-            (Door::Loopback, &[Probe, Read]),
-            (Door::Group, &[Probe, Read, Use]),
-            (Door::Owner, &[Probe, Read, Use, Manage]),
+        use Permission::{Manage, Probe, Read, Use};
+        for (caller, opens) in [
+            (Caller::Outside, &[Probe][..]),
+            (Caller::Loopback, &[Probe, Read]),
+            (Caller::Group, &[Probe, Read, Use]),
+            (Caller::Owner, &[Probe, Read, Use, Manage]),
         ] {
-            for deed in [Probe, Read, Use, Manage] {
-                assert_eq!(door.admit(deed).is_ok(), opens.contains(&deed), "{door:?} {deed:?}");
+            for permission in [Probe, Read, Use, Manage] {
+                assert_eq!(
+                    caller.admit(permission).is_ok(),
+                    opens.contains(&permission),
+                    "{caller:?} {permission:?}"
+                );
             }
         }
-        assert_eq!(Door::of_user(0), Door::Owner);
-        assert_eq!(Door::of_user(u32::MAX), Door::Group);
-        for (addr, door) in [
-            ("127.0.0.1:80", Door::Loopback),
-            ("[::1]:80", Door::Loopback),
-            ("0.0.0.0:80", Door::Outside),
-            ("10.0.0.1:80", Door::Outside),
+        assert_eq!(Caller::of_user(0), Caller::Owner);
+        assert_eq!(Caller::of_user(u32::MAX), Caller::Group);
+        for (addr, caller) in [
+            ("127.0.0.1:80", Caller::Loopback),
+            ("[::1]:80", Caller::Loopback),
+            ("0.0.0.0:80", Caller::Outside),
+            ("10.0.0.1:80", Caller::Outside),
         ] {
-            assert_eq!(Door::of_http(addr.parse().expect(addr)), door, "{addr}");
+            assert_eq!(Caller::of_http(addr.parse().expect(addr)), caller, "{addr}");
         }
     }
 
@@ -216,14 +220,14 @@ mod tests {
             assert!(!is_here(host), "{host}");
         }
         let mut headers = HeaderMap::new();
-        assert!(check_origin(Door::Owner, &Method::GET, &headers).is_err(), "no host at all");
-        assert!(check_origin(Door::Outside, &Method::GET, &headers).is_ok(), "probes come by any name");
+        assert!(check_origin(Caller::Owner, &Method::GET, &headers).is_err(), "no host at all");
+        assert!(check_origin(Caller::Outside, &Method::GET, &headers).is_ok(), "probes come by any name");
         headers.insert(header::HOST, HeaderValue::from_static("localhost"));
-        assert!(check_origin(Door::Owner, &Method::POST, &headers).is_ok());
+        assert!(check_origin(Caller::Owner, &Method::POST, &headers).is_ok());
         headers.insert(header::ORIGIN, HeaderValue::from_static("http://localhost"));
-        assert!(check_origin(Door::Owner, &Method::GET, &headers).is_ok());
+        assert!(check_origin(Caller::Owner, &Method::GET, &headers).is_ok());
         for method in [Method::POST, Method::PUT, Method::DELETE, Method::PATCH] {
-            assert!(check_origin(Door::Owner, &method, &headers).is_err(), "{method}");
+            assert!(check_origin(Caller::Owner, &method, &headers).is_err(), "{method}");
         }
     }
 }

@@ -1,0 +1,149 @@
+//! The page, and the overviews of the cluster that it draws.
+//!
+//! Overviews are made only while somebody looks, and once for all who do.
+
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
+use std::time::Duration;
+
+use axum::Router;
+use axum::body::Bytes;
+use axum::http::header;
+use axum::response::{AppendHeaders, IntoResponse, Response};
+use axum::routing::get;
+use gossip::Stopped;
+use gossip_page::{FILES, File, HEADERS, STREAM, Story};
+use tokio::sync::watch;
+use tokio::time::{Instant, sleep_until};
+
+use super::stream;
+use crate::access::{AppState, ToRead};
+use crate::agent::Agent;
+use crate::answer::Problem;
+use crate::event_log::Read;
+
+/// How often there is a new overview while nothing happens.
+const IDLE_INTERVAL: Duration = Duration::from_secs(1);
+/// In a large cluster an overview takes the node a while, and comes less often: it takes at most this part of the node's time.
+const INTERVAL_PER_COST: u32 = 50;
+/// After an event the next overview comes this soon, with all that happens together.
+const EVENT_DELAY: Duration = Duration::from_millis(50);
+/// Two overviews are at least so far apart, whatever happens.
+const INTERVAL_MIN: Duration = Duration::from_millis(250);
+
+pub(super) fn routes() -> Router<AppState> {
+    let overviews = Overviews::default();
+    let page = FILES.iter().fold(Router::new(), |router, file| {
+        router.route(&format!("/{}", file.path), get(move |_: ToRead| async move { serve(file) }))
+    });
+    page.route(
+        &format!("/{STREAM}"),
+        get(move |ToRead(agent): ToRead| async move { overviews.stream(&agent) }),
+    )
+}
+
+fn serve(file: &'static File) -> impl IntoResponse {
+    (AppendHeaders(HEADERS), [(header::CONTENT_TYPE, file.media_type)], file.text)
+}
+
+/// The newest overview, for all who look.
+#[derive(Debug, Clone, Default)]
+struct Overviews(Arc<Mutex<Weak<watch::Sender<Bytes>>>>);
+
+impl Overviews {
+    fn stream(&self, agent: &Agent) -> Result<Response, Problem> {
+        let mut newest = self.subscribe(agent);
+        stream::answer(agent, "text/event-stream", |out| async move {
+            loop {
+                tokio::select! {
+                    // The producer ends with the node.
+                    changed = newest.changed() => if changed.is_err() { return },
+                    () = out.closed() => return,
+                }
+                let overview = newest.borrow_and_update().clone();
+                if !out.send(overview).await {
+                    return;
+                }
+            }
+        })
+    }
+
+    /// Gives the overviews that are made from now on, and the newest one, if there is one. Begins to make them if nobody has looked before.
+    fn subscribe(&self, agent: &Agent) -> watch::Receiver<Bytes> {
+        let mut producer = self.producer();
+        if let Some(overviews) = producer.upgrade() {
+            let mut newest = overviews.subscribe();
+            if !newest.borrow().is_empty() {
+                newest.mark_changed();
+            }
+            return newest;
+        }
+        let (overviews, newest) = watch::channel(Bytes::new());
+        let overviews = Arc::new(overviews);
+        *producer = Arc::downgrade(&overviews);
+        let (all, agent) = (self.clone(), agent.clone());
+        tokio::spawn(async move {
+            // Once the node has stopped there is nothing to produce.
+            _ = all.produce(&agent, &overviews).await;
+        });
+        newest
+    }
+
+    fn producer(&self) -> MutexGuard<'_, Weak<watch::Sender<Bytes>>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Makes overviews until nobody looks any more.
+    async fn produce(&self, agent: &Agent, overviews: &watch::Sender<Bytes>) -> Result<(), Stopped> {
+        let node = agent.node();
+        let mut story = Story::new(cluster(agent), node.id().clone());
+        // What happened before anybody looked.
+        let past = agent.event_log().entries();
+        for entry in &past {
+            story.hear(since_start(entry.record.line.t), &entry.record.line.report);
+        }
+        let mut events = agent.event_log().read(past.last().map(|entry| entry.record.id));
+        drop(past);
+        loop {
+            let began = Instant::now();
+            let now = agent.started().elapsed();
+            story.ask(now, node).await?;
+            let interval = (INTERVAL_PER_COST * began.elapsed()).max(IDLE_INTERVAL);
+            let mut overview = story.picture(now);
+            overview.next_in = interval.as_secs_f64();
+            let overview = serde_json::to_string(&overview).unwrap_or_default();
+            overviews.send_replace(format!("data: {overview}\n\n").into());
+            let mut next = began + interval;
+            loop {
+                tokio::select! {
+                    () = sleep_until(next) => break,
+                    event = events.next() => match event {
+                        Some(Read::Event(entry)) => {
+                            story.hear(since_start(entry.record.line.t), &entry.record.line.report);
+                            next = next.min((Instant::now() + EVENT_DELAY).max(began + INTERVAL_MIN));
+                        }
+                        Some(Read::Lost { .. }) => {}
+                        // The node has stopped.
+                        None => return Ok(()),
+                    },
+                    () = overviews.closed() => {
+                        let mut producer = self.producer();
+                        // Nobody can begin to look while this is locked.
+                        if overviews.receiver_count() == 0 {
+                            *producer = Weak::new();
+                            return Ok(());
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn cluster(agent: &Agent) -> String {
+    let setting = agent.settings().settings.iter().find(|setting| setting.name == "cluster");
+    setting.and_then(|setting| setting.value.clone()).unwrap_or_default()
+}
+
+fn since_start(t: f64) -> Duration {
+    Duration::try_from_secs_f64(t).unwrap_or_default()
+}
