@@ -9,9 +9,9 @@ use tokio::sync::{Semaphore, watch};
 use crate::answer::Problem;
 use crate::event_log::EventLog;
 use crate::holds::Holds;
-use crate::http::stream::STREAMS_MAX;
 use crate::pulse::Pulse;
 use crate::settings::Settings;
+use crate::stream::STREAMS_MAX;
 
 /// A running agent. Clones are handles to the same one.
 ///

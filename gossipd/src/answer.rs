@@ -9,7 +9,9 @@ mod own;
 use std::fmt;
 use std::str::FromStr;
 
-use axum::http::StatusCode;
+use axum::Json;
+use axum::http::{StatusCode, header};
+use axum::response::{IntoResponse, Response};
 use gossip::report::{self, Line};
 use gossip::{NodeError, Stopped};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
@@ -63,6 +65,12 @@ impl Problem {
     pub(crate) fn leaving() -> Self {
         let message = "this agent is leaving the cluster: ask again once it has been started anew";
         Self::new(StatusCode::SERVICE_UNAVAILABLE, "leaving", message)
+    }
+}
+
+impl IntoResponse for Problem {
+    fn into_response(self) -> Response {
+        (self.status, [(header::CACHE_CONTROL, "no-store")], Json(self)).into_response()
     }
 }
 

@@ -76,7 +76,7 @@ impl Failure {
             message = format!("{message}: {error}");
             source = error.source();
         }
-        eprintln!("error: {}", crate::print::plain(&message));
+        eprintln!("error: {}", crate::escape::plain(&message));
     }
 
     /// The exit status, as the manual lists them. "Could not ask" (69) is never reported as "no" (1).

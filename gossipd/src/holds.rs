@@ -17,7 +17,7 @@ use tokio::time::{Instant, sleep};
 use crate::agent::Agent;
 use crate::answer::{Held, HeldState, Problem};
 use crate::hold::clock::Moment;
-use crate::http::stream::Out;
+use crate::stream::Out;
 
 /// The least time that the agent keeps a lease whose holder has gone without a word: what it started may die a little later.
 const KEEP_MIN: Duration = Duration::from_secs(2);

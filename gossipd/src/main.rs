@@ -3,7 +3,7 @@
 //! | to change | see |
 //! | --- | --- |
 //! | options of `run`, and their variables | `args`, `settings` |
-//! | a command | `command`, a file each; `client` calls the agent, `print` writes for people |
+//! | a command | `cli`; `command`, a file each; `client` calls the agent, `print` writes for people |
 //! | what the agent answers | `http`, a file for each group of routes; `answer` has the JSON that both sides share |
 //! | who may do what | `access` |
 //! | leases: their commands, and what the agent does for them | `hold`, `holds` |
@@ -16,8 +16,10 @@ mod access;
 mod agent;
 mod answer;
 mod args;
+mod cli;
 mod client;
 mod command;
+mod escape;
 mod event_log;
 mod failure;
 mod hold;
@@ -29,23 +31,24 @@ mod run;
 mod settings;
 mod signals;
 mod socket;
+mod stream;
 mod systemd;
 
 use std::process::ExitCode;
 
 use clap::FromArgMatches as _;
 
-use crate::args::Args;
+use crate::cli::Args;
 use crate::settings::Settings;
 
 fn main() -> ExitCode {
-    let matches = settings::command().get_matches();
+    let matches = cli::command().get_matches();
     let args = match Args::from_arg_matches(&matches) {
         Ok(args) => args,
         Err(error) => error.exit(),
     };
     let settings = matches.subcommand().map(|(_, matches)| Settings::read(matches)).unwrap_or_default();
-    match command::dispatch(args, settings) {
+    match cli::dispatch(args, settings) {
         Ok(status) => status,
         Err(failure) => {
             failure.tell();

@@ -5,11 +5,11 @@ use std::path::{Path, absolute};
 
 use clap::builder::BoolishValueParser;
 use clap::parser::ValueSource;
-use clap::{Arg, ArgAction, ArgMatches, Command, CommandFactory as _};
+use clap::{Arg, ArgAction, ArgMatches, Args as _, Command};
 use gossip::Config;
 use serde::{Deserialize, Serialize};
 
-use crate::args::Args;
+use crate::args::Run;
 use crate::failure::Failure;
 
 const PREFIX: &str = "GOSSIP_";
@@ -33,25 +33,17 @@ pub(crate) struct Setting {
     pub(crate) from: String,
 }
 
-/// The command line, with a variable for each option of `run`, and the host's name as that of the member.
-pub(crate) fn command() -> Command {
-    let host = rustix::system::uname().nodename().to_string_lossy().into_owned();
-    let run = |command: Command| {
-        let named = |name: Arg| name.required(false).default_value(host.clone());
-        // Whoever wraps this command can add to it.
-        command.args_override_self(true).mut_arg("name", named).mut_args(with_variable)
-    };
-    // Without any options, this is a question to the agent.
-    let settings = |command| run(command).mut_arg("cluster", |cluster| cluster.required(false));
-    let command = Args::command().mut_arg("socket", with_variable);
-    command.mut_subcommand("run", run).mut_subcommand("settings", settings)
+/// The options of `run`, and `--socket`.
+fn options() -> Vec<Arg> {
+    let run = Run::augment_args(Command::new("run"));
+    run.get_arguments().cloned().chain([Arg::new("socket").long("socket")]).collect()
 }
 
 fn variable(option: &str) -> String {
     format!("{PREFIX}{}", option.replace('-', "_").to_uppercase())
 }
 
-fn with_variable(arg: Arg) -> Arg {
+pub(crate) fn with_variable(arg: Arg) -> Arg {
     let Some(variable) = arg.get_long().map(variable) else { return arg };
     // Whoever passes on a variable that he does not have, as compose files do, means none.
     if env::var_os(&variable).is_some_and(|value| value.is_empty()) {
@@ -81,14 +73,9 @@ impl Settings {
             });
             Some(Setting { name, value, from })
         };
-        let command = Args::command();
-        let run = command.find_subcommand("run").into_iter().flat_map(Command::get_arguments);
-        let socket = command.get_arguments().filter(|arg| arg.get_id() == "socket");
-        Self { settings: run.chain(socket).filter_map(of).collect() }
+        Self { settings: options().iter().filter_map(of).collect() }
     }
-}
 
-impl Settings {
     /// The value of an option.
     pub(crate) fn value(&self, name: &str) -> Option<&str> {
         self.settings.iter().find(|setting| setting.name == name)?.value.as_deref()
@@ -124,10 +111,7 @@ impl Settings {
 
 /// Refuses variables that look like settings and are none, since a misspelt one would count for nothing.
 pub(crate) fn refuse_unknown() -> Result<(), Failure> {
-    let command = command();
-    let options = command.find_subcommand("run").into_iter().flat_map(Command::get_arguments);
-    let mut known: Vec<String> = options.filter_map(Arg::get_long).map(variable).collect();
-    known.push(variable("socket"));
+    let known: Vec<String> = options().iter().filter_map(Arg::get_long).map(variable).collect();
     for (name, _) in env::vars_os() {
         let Some(name) = name.to_str().filter(|name| name.starts_with(PREFIX)) else { continue };
         if !known.iter().any(|known| known == name) && !HELD.contains(&name) && !is_of_kubernetes(name) {
@@ -158,10 +142,7 @@ mod tests {
 
     #[test]
     fn no_option_has_the_name_of_a_variable_that_kubernetes_sets() {
-        let command = command();
-        command.clone().debug_assert();
-        let run = command.find_subcommand("run").expect("there is one");
-        let options: Vec<_> = run.get_arguments().filter_map(Arg::get_long).map(variable).collect();
+        let options: Vec<_> = options().iter().filter_map(Arg::get_long).map(variable).collect();
         assert!(options.contains(&"GOSSIP_LEASE_LENGTH".to_owned()));
         assert!(
             options.iter().all(|name| !is_of_kubernetes(name) && !HELD.contains(&&**name)),

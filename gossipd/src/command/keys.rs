@@ -18,7 +18,7 @@ pub(crate) enum Keys {
 }
 
 impl Keys {
-    pub(super) async fn run(self, shell: &Shell) -> Result<(), Failure> {
+    pub(crate) async fn run(self, shell: &Shell) -> Result<(), Failure> {
         if matches!(self, Self::New) {
             // In base64, nothing has to be escaped.
             let key = new()?;

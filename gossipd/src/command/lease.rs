@@ -80,7 +80,7 @@ fn lease(name: &str) -> Result<LeaseName, String> {
 }
 
 impl Lease {
-    pub(super) async fn run(self, shell: &Shell) -> Result<ExitCode, Failure> {
+    pub(crate) async fn run(self, shell: &Shell) -> Result<ExitCode, Failure> {
         match self {
             Self::Hold(Hold { begin: Some(guard), command, .. }) => {
                 return hold::start::become_command(guard, &command);

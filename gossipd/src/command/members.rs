@@ -20,7 +20,7 @@ pub(crate) struct Members {
 }
 
 impl Members {
-    pub(super) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
+    pub(crate) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
         let mut path = "/v1/members?".to_owned();
         if self.usable {
             path.push_str("usable&");

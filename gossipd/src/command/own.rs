@@ -22,7 +22,7 @@ pub(crate) enum Meta {
 }
 
 impl Meta {
-    pub(super) async fn run(self, shell: &Shell) -> Result<(), Failure> {
+    pub(crate) async fn run(self, shell: &Shell) -> Result<(), Failure> {
         let mut agent = shell.agent().await?;
         let (Self::Set { key, .. } | Self::Remove { key }) = &self;
         let path = format!("/v1/metadata/{}", in_path(key));
@@ -44,18 +44,18 @@ pub(crate) struct Pause {
 }
 
 impl Pause {
-    pub(super) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
+    pub(crate) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
         let length = Length { length: format!("{}ms", self.length.as_millis()) };
         shell.done(&shell.agent().await?.call(Method::POST, "/v1/pause", Some(&length)).await?)
     }
 }
 
-pub(super) async fn resume(shell: &Shell) -> Result<(), Failure> {
+pub(crate) async fn resume(shell: &Shell) -> Result<(), Failure> {
     shell.done(&shell.agent().await?.call(Method::DELETE, "/v1/pause", None::<&()>).await?)
 }
 
 /// Asks the agent to leave, and waits until it has.
-pub(super) async fn leave(shell: &Shell) -> Result<(), Failure> {
+pub(crate) async fn leave(shell: &Shell) -> Result<(), Failure> {
     let mut events = shell.agent().await?.lines("/v1/events", "application/x-ndjson").await?;
     let Leases { leases, .. } = shell.agent().await?.get("/v1/leases").await?.parse()?;
     for held in leases.iter().filter(|lease| lease.held_here) {

@@ -15,7 +15,7 @@ pub(crate) struct Of {
 }
 
 impl Of {
-    pub(super) async fn run(&self, shell: &Shell, mut settings: Settings) -> Result<(), Failure> {
+    pub(crate) async fn run(&self, shell: &Shell, mut settings: Settings) -> Result<(), Failure> {
         let answer = match &self.run {
             Some(run) => {
                 settings::refuse_unknown()?;

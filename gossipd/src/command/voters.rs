@@ -25,7 +25,7 @@ pub(crate) struct Voters {
 }
 
 impl Voters {
-    pub(super) async fn run(self, shell: &Shell) -> Result<(), Failure> {
+    pub(crate) async fn run(self, shell: &Shell) -> Result<(), Failure> {
         if !self.names.is_empty() {
             change(shell, names(&self.names)).await?;
             wait_until_heard(shell).await?;
@@ -116,7 +116,7 @@ pub(crate) enum Level {
     Raise,
 }
 
-pub(super) async fn level(raise: Option<Level>, shell: &Shell) -> Result<(), Failure> {
+pub(crate) async fn level(raise: Option<Level>, shell: &Shell) -> Result<(), Failure> {
     let mut agent = shell.agent().await?;
     if let Some(Level::Raise) = raise {
         return shell.done(&agent.call(Method::PUT, "/v1/level", None::<&()>).await?);

@@ -37,7 +37,7 @@ enum Until {
 }
 
 impl Wait {
-    pub(super) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
+    pub(crate) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
         let deadline = Deadline::after(self.timeout);
         let mut announced = false;
         loop {

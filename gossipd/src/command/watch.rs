@@ -18,7 +18,7 @@ pub(crate) struct Watch {
 }
 
 impl Watch {
-    pub(super) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
+    pub(crate) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
         let path = format!("/v1/events?all={}&past={}&opinions={}", self.all, self.past, self.opinions);
         let accept = if shell.json { "application/x-ndjson" } else { "text/plain" };
         let mut lines = shell.agent().await?.lines(&path, accept).await?;

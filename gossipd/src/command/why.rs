@@ -17,7 +17,7 @@ pub(crate) struct Why {
 }
 
 impl Why {
-    pub(super) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
+    pub(crate) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
         let path = format!("/v1/members/{}", in_path(&self.name));
         let answer = shell.agent().await?.get(&path).await?;
         shell.print(&answer, |about: About| describe(&about))

@@ -3,13 +3,12 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use axum::Json;
 use axum::http::StatusCode;
-use axum::routing::{get, post, put};
-use axum::{Json, Router};
 use gossip::report::Report;
 
 use super::request::{JsonBody, Named, Text};
-use crate::access::{AppState, ToManage, ToRead, ToUse};
+use crate::access::{ToManage, ToRead, ToUse};
 use crate::answer::{Changed, Length, Problem, Voters};
 use crate::args::value::duration;
 
@@ -21,18 +20,8 @@ const PAUSE_MAX: Duration = Duration::from_secs(3600);
 
 type Asked = Result<(StatusCode, Json<Changed>), Problem>;
 
-pub(super) fn routes() -> Router<AppState> {
-    Router::new()
-        .route("/v1/metadata/{key}", put(set_metadata).delete(remove_metadata))
-        .route("/v1/voters", put(change_voters))
-        .route("/v1/lease-length", put(change_lease_length))
-        .route("/v1/level", get(level).put(raise_level))
-        .route("/v1/pause", post(pause).delete(resume))
-        .route("/v1/leave", post(leave))
-}
-
 /// The body is the value.
-async fn set_metadata(
+pub(super) async fn set_metadata(
     ToUse(agent): ToUse,
     Named(key): Named,
     Text(value): Text,
@@ -41,12 +30,18 @@ async fn set_metadata(
     Ok(Json(Changed { changed: agent.node().set_metadata(key, value).await? }))
 }
 
-async fn remove_metadata(ToUse(agent): ToUse, Named(key): Named) -> Result<Json<Changed>, Problem> {
+pub(super) async fn remove_metadata(
+    ToUse(agent): ToUse,
+    Named(key): Named,
+) -> Result<Json<Changed>, Problem> {
     agent.refuse_if_leaving()?;
     Ok(Json(Changed { changed: agent.node().remove_metadata(key).await? }))
 }
 
-async fn change_voters(ToManage(agent): ToManage, JsonBody(Voters { voters }): JsonBody<Voters>) -> Asked {
+pub(super) async fn change_voters(
+    ToManage(agent): ToManage,
+    JsonBody(Voters { voters }): JsonBody<Voters>,
+) -> Asked {
     agent.refuse_if_leaving()?;
     let mut named = BTreeSet::new();
     if let Some(twice) = voters.iter().find(|name| !named.insert(*name)) {
@@ -56,7 +51,7 @@ async fn change_voters(ToManage(agent): ToManage, JsonBody(Voters { voters }): J
     Ok(ASKED)
 }
 
-async fn change_lease_length(
+pub(super) async fn change_lease_length(
     ToManage(agent): ToManage,
     JsonBody(Length { length }): JsonBody<Length>,
 ) -> Asked {
@@ -65,17 +60,17 @@ async fn change_lease_length(
     Ok(ASKED)
 }
 
-async fn level(ToRead(agent): ToRead) -> Result<Json<Report>, Problem> {
+pub(super) async fn level(ToRead(agent): ToRead) -> Result<Json<Report>, Problem> {
     agent.node().level().await?.map(|level| Json(Report::level(&level))).ok_or_else(Problem::no_voters)
 }
 
-async fn raise_level(ToManage(agent): ToManage) -> Asked {
+pub(super) async fn raise_level(ToManage(agent): ToManage) -> Asked {
     agent.refuse_if_leaving()?;
     agent.node().raise_level().await?;
     Ok(ASKED)
 }
 
-async fn pause(ToManage(agent): ToManage, JsonBody(Length { length }): JsonBody<Length>) -> Asked {
+pub(super) async fn pause(ToManage(agent): ToManage, JsonBody(Length { length }): JsonBody<Length>) -> Asked {
     agent.refuse_if_leaving()?;
     let longest = duration(&length).map_err(Problem::invalid)?;
     if longest > PAUSE_MAX {
@@ -87,12 +82,12 @@ async fn pause(ToManage(agent): ToManage, JsonBody(Length { length }): JsonBody<
     Ok(ASKED)
 }
 
-async fn resume(ToManage(agent): ToManage) -> Asked {
+pub(super) async fn resume(ToManage(agent): ToManage) -> Asked {
     agent.node().resume().await?;
     Ok(ASKED)
 }
 
-async fn leave(ToManage(agent): ToManage) -> Asked {
+pub(super) async fn leave(ToManage(agent): ToManage) -> Asked {
     agent.leave();
     Ok(ASKED)
 }

@@ -1,27 +1,21 @@
 //! What happens, as it happens: server-sent events, JSON lines, or words.
 
-use axum::Router;
 use axum::body::Bytes;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse as _, Response};
-use axum::routing::get;
 use gossip::report::{Line, Report};
 use serde::Deserialize;
 
 use super::request::{Flag, Params};
-use super::stream;
-use crate::access::{AppState, ToRead};
+use crate::access::ToRead;
 use crate::answer::{EventId, EventRecord, Problem};
 use crate::event_log::{Entry, Read};
 use crate::print::time;
-
-pub(super) fn routes() -> Router<AppState> {
-    Router::new().route("/v1/events", get(events))
-}
+use crate::stream;
 
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Wanted {
+pub(super) struct Wanted {
     /// Those after this one. `Last-Event-ID` says the same.
     after: Option<EventId>,
     /// All that are kept, before those to come.
@@ -35,7 +29,7 @@ struct Wanted {
     opinions: Flag,
 }
 
-async fn events(
+pub(super) async fn events(
     ToRead(agent): ToRead,
     Params(wanted): Params<Wanted>,
     headers: HeaderMap,
@@ -52,7 +46,7 @@ async fn events(
         return Ok(([(header::CONTENT_TYPE, form.content_type())], past).into_response());
     }
     let mut reader = if wanted.all.0 { event_log.read_all() } else { event_log.read(wanted.after.or(last)) };
-    stream::answer(&agent, form.content_type(), move |out| async move {
+    stream::answer(agent.streams(), form.content_type(), move |out| async move {
         loop {
             let read = tokio::select! {
                 read = reader.next() => read,

@@ -3,29 +3,23 @@
 //! A lost majority is no reason to restart anybody: that would take away the voters that are left. So no probe fails for it, unless it
 //! asks for `?quorum`.
 
-use axum::Router;
 use axum::http::{StatusCode, header};
 use axum::response::IntoResponse;
-use axum::routing::get;
 use gossip::{Standing, StorageState, VoterCondition};
 use serde::Deserialize;
 
 use super::request::{Flag, Params};
 use super::state::{has_quorum, is_ready};
-use crate::access::{AppState, ToProbe};
+use crate::access::ToProbe;
 use crate::answer::Problem;
 
-pub(super) fn routes() -> Router<AppState> {
-    Router::new().route("/metrics", get(metrics)).route("/livez", get(live)).route("/readyz", get(ready))
-}
-
-async fn metrics(ToProbe(agent): ToProbe) -> Result<impl IntoResponse, Problem> {
+pub(super) async fn metrics(ToProbe(agent): ToProbe) -> Result<impl IntoResponse, Problem> {
     let metrics = agent.node().metrics().await?.to_string();
     Ok(([(header::CONTENT_TYPE, "text/plain; version=0.0.4; charset=utf-8")], metrics))
 }
 
 /// Fails when the thread of the member has not answered for some seconds: only a restart helps then.
-async fn live(agent: Result<ToProbe, Problem>) -> Result<&'static str, Problem> {
+pub(super) async fn live(agent: Result<ToProbe, Problem>) -> Result<&'static str, Problem> {
     // A member that waits for DNS is well.
     let Ok(ToProbe(agent)) = agent else { return Ok("starting\n") };
     if agent.pulse().beats(agent.node()).await {
@@ -37,13 +31,16 @@ async fn live(agent: Result<ToProbe, Problem>) -> Result<&'static str, Problem> 
 
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Demands {
+pub(super) struct Demands {
     /// Also whether leases can be held here. For voters, of whom a rolling update is to stop one at a time.
     #[serde(default)]
     quorum: Flag,
 }
 
-async fn ready(ToProbe(agent): ToProbe, Params(demands): Params<Demands>) -> Result<&'static str, Problem> {
+pub(super) async fn ready(
+    ToProbe(agent): ToProbe,
+    Params(demands): Params<Demands>,
+) -> Result<&'static str, Problem> {
     let node = agent.node();
     agent.refuse_if_leaving()?;
     let not = |word, message: &str| Err(Problem::new(StatusCode::SERVICE_UNAVAILABLE, word, message));

@@ -2,33 +2,25 @@
 
 use std::time::Duration;
 
+use axum::Json;
 use axum::http::StatusCode;
 use axum::response::Response;
-use axum::routing::get;
-use axum::{Json, Router};
 use gossip::{LeaseName, View};
 use serde::Deserialize;
 use tokio::time::timeout;
 
 use super::request::{Flag, Named, Params};
-use super::stream;
-use crate::access::{AppState, ToRead, ToUse};
+use crate::access::{ToRead, ToUse};
 use crate::agent::Agent;
 use crate::answer::{Lease, Leases, Problem, Released};
 use crate::args::value::duration;
 use crate::holds::{self, Holder};
+use crate::stream;
 
 /// The longest word by which a program can call itself.
 const ID_MAX: usize = 64;
 
-pub(super) fn routes() -> Router<AppState> {
-    // Names may have slashes.
-    Router::new()
-        .route("/v1/leases", get(leases))
-        .route("/v1/leases/{*name}", get(lease).post(hold).delete(give_back))
-}
-
-async fn leases(ToRead(agent): ToRead) -> Result<Json<Leases>, Problem> {
+pub(super) async fn leases(ToRead(agent): ToRead) -> Result<Json<Leases>, Problem> {
     let Some(view) = agent.node().view().await? else {
         return Ok(Json(Leases { leases: Vec::new(), length: None }));
     };
@@ -36,7 +28,7 @@ async fn leases(ToRead(agent): ToRead) -> Result<Json<Leases>, Problem> {
     Ok(Json(Leases { leases, length: Some(holds::length(&view).as_secs_f64()) }))
 }
 
-async fn lease(ToRead(agent): ToRead, Named(name): Named) -> Result<Json<Lease>, Problem> {
+pub(super) async fn lease(ToRead(agent): ToRead, Named(name): Named) -> Result<Json<Lease>, Problem> {
     let name = parse(&name)?;
     let view = agent.node().view().await?;
     view.and_then(|view| describe(&agent, &view, &name)).map(Json).ok_or_else(|| nobody(&name))
@@ -62,7 +54,7 @@ fn describe(agent: &Agent, view: &View, name: &LeaseName) -> Option<Lease> {
 /// How a lease is asked for, or given back.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Ask {
+pub(super) struct Ask {
     /// What the program calls itself.
     id: Option<String>,
     /// How long to wait for others.
@@ -81,7 +73,7 @@ impl Ask {
 }
 
 /// Answers once the lease is granted. It is held until the connection ends.
-async fn hold(
+pub(super) async fn hold(
     ToUse(agent): ToUse,
     Named(name): Named,
     Params(ask): Params<Ask>,
@@ -99,7 +91,7 @@ async fn hold(
 }
 
 /// With the id of the holder, gives the lease back. Without one, asks the holder to do so, and waits until it has.
-async fn give_back(
+pub(super) async fn give_back(
     ToUse(agent): ToUse,
     Named(name): Named,
     Params(ask): Params<Ask>,

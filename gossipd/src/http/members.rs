@@ -1,28 +1,19 @@
 //! Who is there, and what is thought of them.
 
-use axum::routing::get;
-use axum::{Json, Router};
+use axum::Json;
 use gossip::report::Report;
 use gossip::{HeldOpinion, Node, NodeId, Opinion, Stopped};
 
-use super::about::about;
 use super::request::Params;
-use crate::access::{AppState, ToRead};
+use crate::access::ToRead;
 use crate::answer::{Member, Members, Problem};
 
 /// Up to so many members, all opinions are told; beyond that only what is not trust, and of so many members at most. The node does
 /// nothing else while it collects them.
 const MATRIX_MAX: usize = 64;
 
-pub(super) fn routes() -> Router<AppState> {
-    Router::new()
-        .route("/v1/members", get(members))
-        .route("/v1/members/{name}", get(about))
-        .route("/v1/suspicions", get(suspicions))
-}
-
 /// `?usable`, and `meta.KEY=VALUE` any number of times.
-async fn members(
+pub(super) async fn members(
     ToRead(agent): ToRead,
     Params(params): Params<Vec<(String, String)>>,
 ) -> Result<Json<Members>, Problem> {
@@ -44,7 +35,7 @@ async fn members(
     Ok(Json(Members { members }))
 }
 
-async fn suspicions(ToRead(agent): ToRead) -> Result<Json<Report>, Problem> {
+pub(super) async fn suspicions(ToRead(agent): ToRead) -> Result<Json<Report>, Problem> {
     Ok(Json(Report::suspicions(&opinions(agent.node()).await?)))
 }
 

@@ -5,21 +5,18 @@
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use std::time::Duration;
 
-use axum::Router;
 use axum::body::Bytes;
 use axum::http::header;
 use axum::response::{AppendHeaders, IntoResponse, Response};
-use axum::routing::get;
 use gossip::Stopped;
-use gossip_page::{FILES, File, HEADERS, STREAM, Story};
+use gossip_page::{File, HEADERS, Story};
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep_until};
 
-use super::stream;
-use crate::access::{AppState, ToRead};
 use crate::agent::Agent;
 use crate::answer::Problem;
 use crate::event_log::Read;
+use crate::stream;
 
 /// How often there is a new overview while nothing happens.
 const IDLE_INTERVAL: Duration = Duration::from_secs(1);
@@ -30,29 +27,18 @@ const EVENT_DELAY: Duration = Duration::from_millis(50);
 /// Two overviews are at least so far apart, whatever happens.
 const INTERVAL_MIN: Duration = Duration::from_millis(250);
 
-pub(super) fn routes() -> Router<AppState> {
-    let overviews = Overviews::default();
-    let page = FILES.iter().fold(Router::new(), |router, file| {
-        router.route(&format!("/{}", file.path), get(move |_: ToRead| async move { serve(file) }))
-    });
-    page.route(
-        &format!("/{STREAM}"),
-        get(move |ToRead(agent): ToRead| async move { overviews.stream(&agent) }),
-    )
-}
-
-fn serve(file: &'static File) -> impl IntoResponse {
+pub(super) fn serve(file: &'static File) -> impl IntoResponse {
     (AppendHeaders(HEADERS), [(header::CONTENT_TYPE, file.media_type)], file.text)
 }
 
 /// The newest overview, for all who look.
 #[derive(Debug, Clone, Default)]
-struct Overviews(Arc<Mutex<Weak<watch::Sender<Bytes>>>>);
+pub(super) struct Overviews(Arc<Mutex<Weak<watch::Sender<Bytes>>>>);
 
 impl Overviews {
-    fn stream(&self, agent: &Agent) -> Result<Response, Problem> {
+    pub(super) fn stream(&self, agent: &Agent) -> Result<Response, Problem> {
         let mut newest = self.subscribe(agent);
-        stream::answer(agent, "text/event-stream", |out| async move {
+        stream::answer(agent.streams(), "text/event-stream", |out| async move {
             loop {
                 tokio::select! {
                     // The producer ends with the node.

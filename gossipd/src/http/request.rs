@@ -12,6 +12,8 @@ use tokio::time::timeout;
 
 use crate::answer::Problem;
 
+/// The size limit of a request's head, and of its body, in bytes.
+pub(super) const REQUEST_MAX: usize = 16 << 10;
 /// How long the body of a request may take to arrive.
 const BODY_TIMEOUT: Duration = Duration::from_secs(5);
 

@@ -19,8 +19,8 @@ use tokio::sync::{Semaphore, watch};
 use tokio::time::{sleep, timeout};
 use tower_service::Service as _;
 
-use super::REQUEST_MAX;
 use super::connection::Connection;
+use super::request::REQUEST_MAX;
 use crate::access::Caller;
 use crate::answer::Problem;
 

@@ -1,28 +1,16 @@
 //! How this member is, and what the voters have decided. Most answers are those of `docs/node-events.md`.
 
-use axum::routing::get;
-use axum::{Json, Router};
+use axum::Json;
 use gossip::report::{Report, View};
 use gossip::{Node, Standing, Stopped, VoterCondition};
 use tokio::time::timeout;
 
-use crate::access::{AppState, ToRead};
+use crate::access::ToRead;
 use crate::agent::Agent;
 use crate::answer::{Own, Problem};
 use crate::settings::Settings;
 
-pub(super) fn routes() -> Router<AppState> {
-    Router::new()
-        .route("/v1/self", get(own))
-        .route("/v1/view", get(view))
-        .route("/v1/votes", get(votes))
-        .route("/v1/keys", get(keys))
-        .route("/v1/clocks", get(clocks))
-        .route("/v1/counters", get(counters))
-        .route("/v1/settings", get(settings))
-}
-
-async fn own(ToRead(agent): ToRead) -> Result<Json<Own>, Problem> {
+pub(super) async fn own(ToRead(agent): ToRead) -> Result<Json<Own>, Problem> {
     let node = agent.node();
     let identity = node.identity().await?;
     let seconds = |[least, most]: [i64; 2]| [least as f64 / 1e6, most as f64 / 1e6];
@@ -61,31 +49,31 @@ pub(super) async fn has_quorum(agent: &Agent) -> Result<bool, Stopped> {
     Ok(may && votes.may_fail().is_some())
 }
 
-async fn view(ToRead(agent): ToRead) -> Result<Json<View>, Problem> {
+pub(super) async fn view(ToRead(agent): ToRead) -> Result<Json<View>, Problem> {
     agent.node().view().await?.map(|view| Json(View::from(&*view))).ok_or_else(Problem::no_voters)
 }
 
-async fn votes(ToRead(agent): ToRead) -> Result<Json<Report>, Problem> {
+pub(super) async fn votes(ToRead(agent): ToRead) -> Result<Json<Report>, Problem> {
     agent.node().votes().await?.map(|votes| Json(Report::votes(&votes))).ok_or_else(Problem::no_voters)
 }
 
-async fn keys(ToRead(agent): ToRead) -> Result<Json<Report>, Problem> {
+pub(super) async fn keys(ToRead(agent): ToRead) -> Result<Json<Report>, Problem> {
     let keys = agent.node().keys().await?;
     let none =
         || Problem::not_found("this member has no keys, so anybody can read and forge: start it with --keys");
     keys.map(|keys| Json(Report::keys(&keys))).ok_or_else(none)
 }
 
-async fn clocks(ToRead(agent): ToRead) -> Result<Json<Report>, Problem> {
+pub(super) async fn clocks(ToRead(agent): ToRead) -> Result<Json<Report>, Problem> {
     let clock = agent.node().clock();
     let members = clock.members().await?;
     Ok(Json(Report::clocks(&clock, &members)))
 }
 
-async fn counters(ToRead(agent): ToRead) -> Result<Json<Report>, Problem> {
+pub(super) async fn counters(ToRead(agent): ToRead) -> Result<Json<Report>, Problem> {
     Ok(Json(Report::counters(&agent.node().counters().await?)))
 }
 
-async fn settings(ToRead(agent): ToRead) -> Json<Settings> {
+pub(super) async fn settings(ToRead(agent): ToRead) -> Json<Settings> {
     Json(agent.settings().clone())
 }

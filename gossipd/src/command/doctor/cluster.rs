@@ -2,7 +2,8 @@
 
 use gossip::report::{Report, Standing, VoterCondition};
 
-use super::{AgentState, Finding};
+use super::finding::Finding;
+use super::state::AgentState;
 use crate::print::time;
 
 /// Events are reported for so many seconds: what is older may have been mended.

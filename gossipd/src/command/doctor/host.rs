@@ -7,7 +7,8 @@ use std::time::{Duration, Instant};
 
 use rustix::fs::statvfs;
 
-use super::{AgentState, Finding};
+use super::finding::Finding;
+use super::state::AgentState;
 
 /// Longer than this share of the time, a process that is to run does not.
 const PAUSED_MAX: f64 = 0.01;

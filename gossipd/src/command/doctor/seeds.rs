@@ -18,14 +18,15 @@ use tokio::net::{UdpSocket, lookup_host};
 use tokio::task::JoinSet;
 use tokio::time::timeout;
 
-use super::{AgentState, Finding};
+use super::finding::Finding;
+use super::state::AgentState;
 
 const CHECK: &str = "seeds";
 /// How often a seed is called, and how long it has each time: a datagram may get lost.
 const ATTEMPTS: usize = 3;
 const ANSWER_TIMEOUT: Duration = Duration::from_millis(700);
 
-pub(super) async fn check(state: &AgentState) -> Vec<Finding> {
+pub(crate) async fn check(state: &AgentState) -> Vec<Finding> {
     let seeds = state.setting("seeds").unwrap_or_default();
     let seeds: Vec<&str> = seeds.split(',').map(str::trim).filter(|seed| !seed.is_empty()).collect();
     if seeds.is_empty() {

@@ -2,15 +2,15 @@
 
 use std::convert::Infallible;
 use std::pin::Pin;
+use std::sync::Arc;
 use std::task::{Context, Poll};
 
 use axum::body::{Body, Bytes};
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse as _, Response};
 use hyper::body::Frame;
-use tokio::sync::mpsc;
+use tokio::sync::{Semaphore, mpsc};
 
-use crate::agent::Agent;
 use crate::answer::Problem;
 
 /// How many readers there may be at a time.
@@ -37,12 +37,16 @@ impl Out {
 /// # Errors
 ///
 /// If there are too many readers already.
-pub(crate) fn answer<W, F>(agent: &Agent, content_type: &'static str, write: W) -> Result<Response, Problem>
+pub(crate) fn answer<W, F>(
+    streams: &Arc<Semaphore>,
+    content_type: &'static str,
+    write: W,
+) -> Result<Response, Problem>
 where
     W: FnOnce(Out) -> F,
     F: Future<Output = ()> + Send + 'static,
 {
-    let permit = agent.streams().clone().try_acquire_owned().map_err(|_| {
+    let permit = streams.clone().try_acquire_owned().map_err(|_| {
         let message =
             format!("{STREAMS_MAX} streams are open already: close some, or let one reader tell the others");
         Problem::new(StatusCode::SERVICE_UNAVAILABLE, "streams", message)

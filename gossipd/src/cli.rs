@@ -1,0 +1,133 @@
+//! The command line: its commands, and the dispatch to them. Each command has its own arguments in `command`.
+
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+use clap::{Arg, CommandFactory as _, Parser, Subcommand};
+
+use crate::args::Run;
+use crate::command::{self, Shell, doctor, keys, lease, members, own, voters, wait, watch, why};
+use crate::failure::Failure;
+use crate::settings::{Settings, with_variable};
+use crate::{run, socket};
+
+/// A member of a gossip cluster, and the commands that ask it
+///
+/// DURATION is a number with a unit: us, ms, s, m or h.
+#[derive(Debug, Parser)]
+#[command(
+    name = "gossipd",
+    version,
+    after_help = "Exit status: 0 done, 1 no or failed, 2 wrong arguments, 69 the agent could not be asked, 75 out of time."
+)]
+pub(crate) struct Args {
+    #[command(flatten)]
+    pub(crate) common: Common,
+    #[command(subcommand)]
+    pub(crate) command: Command,
+}
+
+/// What all commands understand.
+#[derive(Debug, clap::Args)]
+pub(crate) struct Common {
+    /// Unix socket of the agent [default: /run/gossipd/api.sock, else $XDG_RUNTIME_DIR/gossipd/api.sock]
+    #[arg(long, global = true, value_name = "PATH")]
+    pub(crate) socket: Option<PathBuf>,
+    /// Print JSON, for programs
+    #[arg(long, global = true)]
+    pub(crate) json: bool,
+}
+
+#[derive(Debug, Subcommand)]
+pub(crate) enum Command {
+    /// Run a member of a cluster
+    Run(Box<Run>),
+    /// Print what `run` goes by, and where each value comes from
+    Settings(Box<command::settings::Of>),
+    /// List the members
+    Members(members::Members),
+    /// Explain what is thought of a node and what was decided about it: who suspects it, since when and how strongly
+    Why(why::Why),
+    /// Look for what is wrong, and say what to do about it: seeds, voters, disk, processor, clocks, keys. Status 1 if anything is
+    Doctor,
+    /// Print events as they happen
+    Watch(watch::Watch),
+    /// Wait until something is so, for scripts
+    Wait(wait::Wait),
+    /// Hold a lease, or see who does
+    #[command(subcommand)]
+    Lease(lease::Lease),
+    /// Show how the voters are, or name other ones
+    Voters(voters::Voters),
+    /// Make a key for the cluster, or see who uses which
+    #[command(subcommand)]
+    Keys(keys::Keys),
+    /// Change what this member tells the others of itself
+    #[command(subcommand)]
+    Meta(own::Meta),
+    /// Tell the others that this member will be silent on purpose
+    Pause(own::Pause),
+    /// End such a pause
+    Resume,
+    /// Leave the cluster, and end the agent. Commands that hold leases here are ended first
+    Leave,
+    /// Show who keeps the voters from relying on this release
+    Level {
+        #[command(subcommand)]
+        raise: Option<voters::Level>,
+    },
+}
+
+/// The command line, with a variable for each option of `run`, and the host's name as that of the member.
+pub(crate) fn command() -> clap::Command {
+    let host = rustix::system::uname().nodename().to_string_lossy().into_owned();
+    let run = |command: clap::Command| {
+        let named = |name: Arg| name.required(false).default_value(host.clone());
+        // Whoever wraps this command can add to it.
+        command.args_override_self(true).mut_arg("name", named).mut_args(with_variable)
+    };
+    // Without any options, this is a question to the agent.
+    let settings = |command| run(command).mut_arg("cluster", |cluster| cluster.required(false));
+    let command = Args::command().mut_arg("socket", with_variable);
+    command.mut_subcommand("run", run).mut_subcommand("settings", settings)
+}
+
+/// Does what the command line says, and returns the exit status.
+pub(crate) fn dispatch(args: Args, settings: Settings) -> Result<ExitCode, Failure> {
+    // One thread is enough, and idle ones have a cost. The member has its own.
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
+    let runtime = runtime.map_err(Failure::system("cannot start the tokio runtime"))?;
+    runtime.block_on(async {
+        let given = args.common.socket;
+        if let Command::Run(run) = args.command {
+            return run::run(&run, given, settings).await.map(|()| ExitCode::SUCCESS);
+        }
+        let shell = Shell { socket: socket::to_ask(given), json: args.common.json };
+        match args.command {
+            Command::Run(_) => {}
+            Command::Settings(of) => of.run(&shell, settings).await?,
+            Command::Members(members) => members.run(&shell).await?,
+            Command::Why(why) => why.run(&shell).await?,
+            Command::Doctor => return doctor::run(&shell).await,
+            Command::Watch(watch) => watch.run(&shell).await?,
+            Command::Wait(wait) => wait.run(&shell).await?,
+            Command::Lease(lease) => return lease.run(&shell).await,
+            Command::Voters(voters) => voters.run(&shell).await?,
+            Command::Keys(keys) => keys.run(&shell).await?,
+            Command::Meta(meta) => meta.run(&shell).await?,
+            Command::Pause(pause) => pause.run(&shell).await?,
+            Command::Resume => own::resume(&shell).await?,
+            Command::Leave => own::leave(&shell).await?,
+            Command::Level { raise } => voters::level(raise, &shell).await?,
+        }
+        Ok(ExitCode::SUCCESS)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn the_definitions_are_consistent() {
+        super::command().debug_assert();
+    }
+}

@@ -1,0 +1,52 @@
+//! The input of the checks.
+
+use gossip::report::Report;
+
+use crate::answer::{EventRecord, Own};
+use crate::client::{Answer, Client};
+use crate::failure::Failure;
+use crate::settings::Settings;
+
+/// What the agent says of itself, for all checks.
+#[derive(Debug)]
+pub(super) struct AgentState {
+    pub(super) own: Own,
+    pub(super) settings: Settings,
+    /// All events that the agent still has, the oldest first.
+    pub(super) events: Vec<EventRecord>,
+    pub(super) counters: gossip::report::Counters,
+    /// None before there are any.
+    pub(super) votes: Option<Report>,
+    pub(super) view: Option<gossip::report::View>,
+    pub(super) keys: Option<Report>,
+}
+
+impl AgentState {
+    pub(super) async fn read(agent: &mut Client) -> Result<Self, Failure> {
+        let events = agent.get("/v1/events?past").await?;
+        let events = events.0.split(|&byte| byte == b'\n').filter(|line| !line.is_empty());
+        Ok(Self {
+            own: agent.get("/v1/self").await?.parse()?,
+            settings: agent.get("/v1/settings").await?.parse()?,
+            events: events.filter_map(|line| serde_json::from_slice(line).ok()).collect(),
+            counters: agent.get("/v1/counters").await?.parse()?,
+            votes: if_any(agent.get("/v1/votes").await)?,
+            view: if_any(agent.get("/v1/view").await)?,
+            keys: if_any(agent.get("/v1/keys").await)?,
+        })
+    }
+
+    /// The value of an option that the agent was started with.
+    pub(super) fn setting(&self, name: &str) -> Option<&str> {
+        self.settings.value(name)
+    }
+}
+
+/// The answer, unless there is nothing to tell yet.
+fn if_any<T: serde::de::DeserializeOwned>(answer: Result<Answer, Failure>) -> Result<Option<T>, Failure> {
+    match answer {
+        Ok(answer) => answer.parse().map(Some),
+        Err(Failure::Refused(problem)) if problem.is_not_found() => Ok(None),
+        Err(failure) => Err(failure),
+    }
+}

@@ -1,0 +1,63 @@
+//! The table of all routes. The router and the answer to an unknown path are made from it.
+
+use axum::extract::DefaultBodyLimit;
+use axum::http::{StatusCode, Uri};
+use axum::routing::{MethodRouter, get, post, put};
+use axum::{Router, middleware};
+use gossip_page::{FILES, STREAM};
+
+use super::overview::{self, Overviews};
+use super::request::REQUEST_MAX;
+use super::{about, changes, events, health, leases, members, state};
+use crate::access::{self, AppState, ToRead};
+use crate::answer::Problem;
+
+fn table() -> Vec<(String, MethodRouter<AppState>)> {
+    let overviews = Overviews::default();
+    let api = [
+        (STREAM, get(async move |ToRead(agent): ToRead| overviews.stream(&agent))),
+        ("v1/members", get(members::members)),
+        ("v1/members/{name}", get(about::about)),
+        ("v1/suspicions", get(members::suspicions)),
+        ("v1/self", get(state::own)),
+        ("v1/view", get(state::view)),
+        ("v1/votes", get(state::votes)),
+        ("v1/keys", get(state::keys)),
+        ("v1/clocks", get(state::clocks)),
+        ("v1/counters", get(state::counters)),
+        ("v1/settings", get(state::settings)),
+        ("v1/events", get(events::events)),
+        ("v1/leases", get(leases::leases)),
+        // Names of leases may contain slashes.
+        ("v1/leases/{*name}", get(leases::lease).post(leases::hold).delete(leases::give_back)),
+        ("v1/metadata/{key}", put(changes::set_metadata).delete(changes::remove_metadata)),
+        ("v1/voters", put(changes::change_voters)),
+        ("v1/lease-length", put(changes::change_lease_length)),
+        ("v1/level", get(changes::level).put(changes::raise_level)),
+        ("v1/pause", post(changes::pause).delete(changes::resume)),
+        ("v1/leave", post(changes::leave)),
+        ("metrics", get(health::metrics)),
+        ("livez", get(health::live)),
+        ("readyz", get(health::ready)),
+    ];
+    let page = FILES.iter().map(|file| (file.path, get(async move |_: ToRead| overview::serve(file))));
+    api.into_iter().chain(page).map(|(path, methods)| (format!("/{path}"), methods)).collect()
+}
+
+pub(crate) fn router(state: AppState) -> Router {
+    let table = table();
+    let paths = table.iter().map(|(path, _)| path.replace('*', "")).collect::<Vec<_>>().join(", ");
+    table
+        .into_iter()
+        .fold(Router::new(), |router, (path, methods)| router.route(&path, methods))
+        .fallback(async move |uri: Uri| {
+            Problem::not_found(format!("there is nothing at {}: see {paths}", uri.path()))
+        })
+        .method_not_allowed_fallback(async |uri: Uri| {
+            let message = format!("{} does not support this method: see `Allow`", uri.path());
+            Problem::new(StatusCode::METHOD_NOT_ALLOWED, "method", message)
+        })
+        .layer(middleware::from_fn(access::refuse_foreign_pages))
+        .layer(DefaultBodyLimit::max(REQUEST_MAX))
+        .with_state(state)
+}
