@@ -135,6 +135,10 @@ pub mod report;
 pub mod seal;
 pub mod wire;
 
+/// Another name of [`seal`]: authenticated encryption of datagrams.
+#[cfg(feature = "seal")]
+pub use seal as crypto;
+
 pub use config::{Config, ConfigBuilder};
 pub use error::{CommandError, ConfigError, IdError, MetadataError, SetError, TellError};
 
