@@ -4,7 +4,7 @@ use std::fmt;
 
 use crate::core::Node as Core;
 use crate::pool::Peer;
-use crate::{Epoch, GenesisId, Identity, LeaseName, NodeId, Standing};
+use crate::{Epoch, GenesisId, Identity, LeaseName, NodeId, Now};
 
 /// The holder of a lease, according to the newest view that the local node has.
 ///
@@ -86,8 +86,8 @@ impl Core {
         Some(Holder { identity: grant.owner.clone(), token: grant.token, genesis: view.genesis, peer })
     }
 
-    /// Why a request of this node for a lease has to wait. `None` if this node holds the lease or knows of no obstacle.
-    pub fn why_waiting(&self, lease: &LeaseName) -> Option<LeaseWait> {
+    /// Why a request of this node for a lease has to wait at `now`. `None` if this node holds the lease or knows of no obstacle.
+    pub fn why_waiting(&self, now: Now, lease: &LeaseName) -> Option<LeaseWait> {
         if self.quorum().view().is_none() {
             return Some(match self.config().founders() {
                 _ if !self.is_ready() => LeaseWait::Joining,
@@ -96,7 +96,7 @@ impl Core {
             });
         }
         // In a large cluster, the voters vouch only for nodes that vote or want a lease.
-        if self.quorum().relies_on_vouchers() && self.quorum().standing() != Standing::InQuorum {
+        if self.quorum().relies_on_vouchers() && self.quorum().lease_until().passed_on_either(now.into()) {
             return Some(LeaseWait::NoQuorum);
         }
         self.holder(lease).filter(|holder| holder.identity != *self.identity()).map(LeaseWait::Held)

@@ -2,6 +2,9 @@
 #![cfg(feature = "tokio")]
 #![allow(clippy::expect_used, reason = "a test that cannot go on has failed")]
 
+#[path = "driver/pool.rs"]
+mod pool;
+
 use std::future::Future;
 use std::net::SocketAddr;
 use std::time::Duration;

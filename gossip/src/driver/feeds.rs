@@ -279,7 +279,8 @@ mod tests {
         let (mut warning, mut core) = (NoVotersWarning::default(), core(1));
         assert!(!warning.check(&core, || panic!("the clock was read")));
         core.acquire(MS.into(), &LeaseName::new("db").expect("a name")).expect("runs");
-        let warned: Vec<u32> = (0..3000).filter(|&step| warning.check(&core, || step * MS)).collect();
+        let warned: Vec<u32> =
+            (0..3000).filter(|&step| warning.check(&core, || (step * MS).into())).collect();
         assert_eq!(warned, [1000]);
     }
 }

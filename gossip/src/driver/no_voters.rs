@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use crate::LeaseWait;
 use crate::core::Node as Core;
+use crate::{LeaseWait, Now};
 
 /// In heartbeat intervals: a node that has just joined a cluster with voters has received a view by then.
 const DELAY_INTERVALS: u32 = 10;
@@ -17,15 +17,14 @@ pub(super) struct NoVotersWarning {
 
 impl NoVotersWarning {
     /// Returns true if it has logged the warning now.
-    pub(super) fn check(&mut self, core: &Core, clock: impl FnOnce() -> Duration) -> bool {
+    pub(super) fn check(&mut self, core: &Core, clock: impl FnOnce() -> Now) -> bool {
         let wanted = core.quorum().leases().next().filter(|_| core.quorum().view().is_none());
-        let Some((lease, _)) =
-            wanted.filter(|(lease, _)| core.why_waiting(lease) == Some(LeaseWait::NoVoters))
-        else {
+        let wanted = wanted.map(|(lease, _)| (lease, clock()));
+        let waits = wanted.filter(|&(lease, now)| core.why_waiting(now, lease) == Some(LeaseWait::NoVoters));
+        let Some((lease, Now { boot: now, .. })) = waits else {
             *self = Self::default();
             return false;
         };
-        let now = clock();
         if self.logged || now < *self.since.get_or_insert(now) + DELAY_INTERVALS * core.config().interval() {
             return false;
         }

@@ -438,7 +438,7 @@ impl Task {
         self.sealing.iter_mut().for_each(Sealing::answered);
         self.link.flush();
         self.feeds.refresh(&self.core, || self.clocks.boot());
-        self.no_voters.check(&self.core, || self.clocks.boot());
+        self.no_voters.check(&self.core, || self.clocks.now());
         while let Some(event) = self.core.poll_event() {
             self.publish(event);
         }

@@ -51,6 +51,8 @@ impl Node {
 
     /// Why [`acquire`](Self::acquire) waits for this lease, or would. `None` if this node holds it or knows of no obstacle.
     ///
+    /// A wait that [`on_wrong_clock`](crate::Builder::on_wrong_clock) imposes is reported by [`Event::ClockOff`](crate::Event::ClockOff).
+    ///
     /// ```
     /// use gossip::{LeaseWait, Node};
     ///
@@ -67,7 +69,7 @@ impl Node {
     /// [`NodeError`] if the name cannot be used, or if the node no longer runs.
     pub async fn why_waiting(&self, name: impl AsRef<str>) -> Result<Option<LeaseWait>, NodeError> {
         let lease = LeaseName::new(name)?;
-        Ok(self.ask(move |core, _| core.why_waiting(&lease)).await?)
+        Ok(self.ask(move |core, now| core.why_waiting(now, &lease)).await?)
     }
 }
 

@@ -1,0 +1,234 @@
+//! Pools, readiness and lease holders of running nodes.
+
+use std::time::Duration;
+
+use gossip::pool::Change;
+use gossip::{Changes, LeaseWait, Metadata, MetadataError, Node, NodeError, Pool, StopReason};
+
+use super::{builder, id, soon, start};
+
+/// Longer than any test, so that a busy machine removes no member.
+const LONG: Duration = Duration::from_secs(3600);
+
+async fn pool(node: &Node) -> Pool {
+    node.pool().hold(LONG).build().await.expect("runs")
+}
+
+async fn sized(pool: &Pool, len: usize) {
+    soon("the pool", pool.wait_for(|members| members.len() == len)).await.expect("runs");
+}
+
+async fn next(changes: &mut Changes) -> String {
+    match soon("a change", changes.next()).await {
+        Some(Change::Added(peer)) => format!("added {}", peer.id()),
+        Some(Change::Updated { after, .. }) => format!("updated {}", after.id()),
+        Some(Change::Removed(peer)) => format!("removed {}", peer.id()),
+        None => "end".into(),
+    }
+}
+
+#[tokio::test]
+async fn a_pool_follows_readiness_metadata_draining_and_leaving() {
+    let one = start("one", &[]).await;
+    let mut changes = pool(&one).await.changes();
+    assert_eq!(next(&mut changes).await, "added one");
+
+    let two = builder("two", &[one.addr()]).ready(false).zone("b").weight(3).start().await.expect("starts");
+    let own = pool(&two).await;
+    let all = one.pool().include_unready().in_zone("b").hold(LONG).build().await.expect("runs");
+    sized(&all, 1).await;
+    assert_eq!(all.snapshot().get(two.id()).map(|peer| peer.metadata().weight()), Some(3));
+    assert_eq!((own.snapshot().rank(), pool(&one).await.snapshot().len()), (None, 1));
+
+    assert!(two.set_ready(true).await.expect("runs"));
+    assert!(own.snapshot().rank().is_some(), "the node's own pool shows the change at once");
+    assert_eq!(next(&mut changes).await, "added two");
+    two.set_weight(1).await.expect("runs");
+    assert_eq!(next(&mut changes).await, "updated two");
+
+    two.set_draining(true).await.expect("fits");
+    assert!(!two.set_ready(true).await.expect("runs"));
+    assert_eq!(own.snapshot().rank(), None, "readiness does not undo draining");
+    assert_eq!(next(&mut changes).await, "removed two");
+    two.set_draining(false).await.expect("runs");
+    assert_eq!(next(&mut changes).await, "added two");
+
+    soon("leaving", two.leave()).await.expect("leaves");
+    assert_eq!(next(&mut changes).await, "removed two");
+}
+
+#[tokio::test]
+async fn a_crashed_member_is_removed_when_its_hold_time_ends() {
+    let one = start("one", &[]).await;
+    let two = start("two", &[one.addr()]).await;
+    let (patient, usual) = (pool(&one).await, one.pool().build().await.expect("runs"));
+    sized(&patient, 2).await;
+    sized(&usual, 2).await;
+    two.shutdown().await;
+    sized(&usual, 1).await;
+    assert_eq!(patient.snapshot().len(), 2);
+}
+
+#[tokio::test]
+async fn the_pool_of_a_stopped_node_is_empty_and_its_changes_end() {
+    let one = start("one", &[]).await;
+    let pool = pool(&one).await;
+    let mut changes = pool.changes();
+    assert_eq!(next(&mut changes).await, "added one");
+    one.shutdown().await;
+    assert!(pool.snapshot().is_empty());
+    for expected in ["removed one", "end", "end"] {
+        assert_eq!(next(&mut changes).await, expected);
+    }
+    assert_eq!(next(&mut pool.changes()).await, "end");
+    let stopped = pool.wait_for(|members| !members.is_empty()).await.expect_err("stopped");
+    assert!(matches!(stopped.0, StopReason::Shutdown));
+    assert!(matches!(one.pool().build().await, Err(NodeError::Stopped(_))));
+}
+
+#[tokio::test]
+async fn a_node_with_full_metadata_is_in_the_pool_and_is_told_that_it_cannot_drain() {
+    let full = builder("one", &[]).metadata("zone", "x".repeat(252)).metadata("ready", "x".repeat(251));
+    let one = full.ready(false).ready(true).weight(1).start().await.expect("starts");
+    let pool = pool(&one).await;
+    assert!(!one.set_ready(true).await.expect("needs no room"));
+    let refused = one.set_draining(true).await;
+    assert!(
+        matches!(refused, Err(NodeError::Metadata(MetadataError::Total { len })) if len == Metadata::TOTAL_LEN_MAX + 19)
+    );
+    assert!(pool.snapshot().owns("key"));
+    assert!(matches!(one.pool().with_key("").build().await, Err(NodeError::Metadata(_))));
+}
+
+#[tokio::test]
+async fn reading_a_snapshot_and_placing_a_key_allocate_nothing() {
+    let one = start("one", &[]).await;
+    let mut others = Vec::new();
+    for name in ["two", "three", "four"] {
+        others.push(start(name, &[one.addr()]).await);
+    }
+    let pool = pool(&one).await;
+    sized(&pool, 4).await;
+    let allocated = allocation_counter::measure(|| {
+        let members = pool.snapshot();
+        assert!(members.owner("key").is_some() && members.get(one.id()).is_some());
+        assert_eq!(members.replicas("key").take(3).count(), 3);
+    });
+    assert_eq!(allocated.count_total, 0);
+}
+
+#[tokio::test]
+async fn the_holder_of_a_lease_is_known_to_others_and_explains_their_wait() {
+    let disk = tempfile::tempdir().expect("a directory");
+    let voter = builder("one", &[]).founders(["one"]).lease(Duration::from_secs(60)).data_dir(disk.path());
+    let one = voter.start().await.expect("starts");
+    let two = start("two", &[one.addr()]).await;
+    let mut leader = two.watch_holder("leader").await.expect("runs");
+    assert_eq!(leader.next().await.expect("runs"), None);
+
+    let lease = soon("the lease", one.acquire("leader")).await.expect("granted");
+    one.set_metadata("url", "here").await.expect("fits");
+    let holder = loop {
+        let holder = soon("the holder", leader.next()).await.expect("runs").expect("held");
+        if holder.peer.as_ref().is_some_and(|peer| peer.value("url") == Some("here")) {
+            break holder;
+        }
+    };
+    assert_eq!((holder.id(), holder.token), (&id("one"), lease.token()));
+    assert_eq!(two.holder("leader").await.expect("runs").as_ref(), Some(&holder));
+    assert_eq!(one.why_waiting("leader").await.expect("runs"), None);
+
+    // Once a node has been granted a lease, it is in quorum.
+    let _other = soon("another lease", two.acquire("other")).await.expect("granted");
+    assert_eq!(two.why_waiting("leader").await.expect("runs"), Some(LeaseWait::Held(holder)));
+    lease.release().await;
+    assert_eq!(soon("the release", leader.next()).await.expect("runs"), None);
+
+    let mut other = two.watch_holder("other").await.expect("runs");
+    assert!(other.current().is_some());
+    two.shutdown().await;
+    assert_eq!((other.current(), other.next().await.expect("the last change")), (None, None));
+    assert!(other.next().await.is_err());
+}
+
+#[tokio::test]
+async fn a_node_without_a_view_or_a_majority_says_why_a_lease_waits() {
+    let why = async |node: &Node| node.why_waiting("leader").await.expect("runs");
+    assert_eq!(why(&start("one", &[]).await).await, Some(LeaseWait::NoVoters));
+    let silent = std::net::UdpSocket::bind("127.0.0.1:0").expect("a socket");
+    assert_eq!(
+        why(&start("one", &[silent.local_addr().expect("bound")]).await).await,
+        Some(LeaseWait::Joining)
+    );
+
+    let disks = tempfile::tempdir().expect("a directory");
+    let voter =
+        |name, seeds: &[_]| builder(name, seeds).founders(["a", "b"]).data_dir(disks.path().join(name));
+    let a = voter("a", &[]).start().await.expect("starts");
+    assert_eq!(why(&a).await, Some(LeaseWait::Bootstrapping { founders: vec![id("a"), id("b")] }));
+    let b = voter("b", &[a.addr()]).start().await.expect("starts");
+    let lease = soon("the lease", a.acquire("leader")).await.expect("granted");
+    b.shutdown().await;
+    soon("the end of the lease", lease.expired()).await;
+    assert_eq!(why(&a).await, Some(LeaseWait::NoQuorum));
+}
+
+#[cfg(feature = "faults")]
+#[tokio::test]
+async fn a_pool_keeps_its_members_when_its_node_is_declared_dead_and_rejoins() {
+    use gossip::faults::{Direction, Fault, LinkFaults};
+
+    let disk = tempfile::tempdir().expect("a directory");
+    let one = builder("one", &[]).founders(["one"]).data_dir(disk.path()).start().await.expect("starts");
+    let faults = LinkFaults::new(1);
+    let two = builder("two", &[one.addr()]).faults(faults.clone()).start().await.expect("starts");
+    let (theirs, own) = (pool(&one).await, pool(&two).await);
+    soon("a view", two.genesis()).await.expect("runs");
+    sized(&theirs, 2).await;
+    sized(&own, 2).await;
+    let before = two.identity().await.expect("runs").incarnation;
+
+    faults.set(Direction::In, None, Fault::CUT);
+    faults.set(Direction::Out, None, Fault::CUT);
+    sized(&theirs, 1).await;
+    faults.heal();
+    let rejoined = own.wait_for(|members| {
+        assert!(members.get(one.id()).is_some(), "{members:?}");
+        members.get(two.id()).is_some_and(|own| own.identity().incarnation > before)
+    });
+    soon("the new incarnation", rejoined).await.expect("runs");
+    one.set_draining(true).await.expect("fits");
+    sized(&own, 1).await;
+}
+
+#[cfg(feature = "tower")]
+#[tokio::test]
+async fn a_balancer_sends_requests_to_the_pool_and_fails_once_the_node_has_stopped() {
+    use tower::balance::p2c::Balance;
+    use tower::load::Constant;
+    use tower::{BoxError, Service as _, ServiceExt as _, service_fn};
+
+    let client = start("client", &[]).await;
+    let server =
+        async |name| builder(name, &[client.addr()]).metadata("url", name).start().await.expect("starts");
+    let pool = client.pool().with_key("url").hold(LONG).build().await.expect("runs");
+    let services = pool.discover(|peer| {
+        let url = peer.value("url").expect("filtered").to_owned();
+        service_fn(move |()| std::future::ready(Ok::<_, BoxError>(url.clone())))
+    });
+    let mut balancer = Balance::new(Constant::new(services, 0));
+    let mut request = async || soon("a service", balancer.ready()).await?.call(()).await;
+
+    let a = server("a").await;
+    assert_eq!(request().await.expect("served"), "a");
+    let b = server("b").await;
+    b.set_metadata("url", "moved").await.expect("fits");
+    a.set_draining(true).await.expect("fits");
+    let only_b = pool.wait_for(|members| members.iter().map(|peer| peer.value("url")).eq([Some("moved")]));
+    soon("the pool", only_b).await.expect("runs");
+    for _ in 0..10 {
+        assert_eq!(request().await.expect("served"), "moved");
+    }
+    client.shutdown().await;
+    assert!(request().await.is_err());
+}
