@@ -5,6 +5,7 @@ mod builder;
 mod clock;
 #[cfg(feature = "tower")]
 mod discover;
+mod handover;
 mod holder;
 mod keys;
 mod lease;

@@ -145,6 +145,8 @@ pub use error::{CommandError, ConfigError, IdError, MetadataError, SetError, Tel
 #[cfg(feature = "tokio")]
 pub use driver::error::{KeyFileError, StartError, StopReason, Stopped, StorageError};
 #[cfg(feature = "tokio")]
+pub use driver::handover::{Handover, HandoverError};
+#[cfg(feature = "tokio")]
 pub use driver::sealing::KeysInUse;
 #[cfg(feature = "tokio")]
 pub use driver::{OnEviction, OnWrongClock};

@@ -29,7 +29,7 @@ pub(super) struct Hints {
     passing: VecDeque<Passing>,
     heard: BTreeMap<Key, Heard>,
     /// How many messages this life has begun, and when the last of them.
-    count: u32,
+    pub(super) count: u32,
     begun: VecDeque<Duration>,
 }
 

@@ -66,6 +66,7 @@ pub use self::clocks::Clock;
 pub use self::comebacks::Comebacks;
 pub use self::directory::roster::Roster;
 pub use self::life::{End, Over, Why};
+pub use self::node::handover::Handover;
 pub use self::node::member::{Link, Member};
 pub use self::node::{Node, Setup};
 pub use self::outbox::Transmit;

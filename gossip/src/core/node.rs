@@ -6,6 +6,7 @@
 
 pub(super) mod commands;
 mod datagrams;
+pub(super) mod handover;
 mod heartbeats;
 mod introductions;
 pub(super) mod member;

@@ -33,11 +33,22 @@ impl Clocks {
     const ATTEMPTS: u32 = 8;
 
     pub(crate) fn start() -> Self {
+        let Reading { boot, raw } = Reading::take();
+        Self::since(Moment { boot, raw })
+    }
+
+    /// Counts from the [`origin`](Self::origin) of another process.
+    pub(super) fn since(Moment { boot, raw }: Moment) -> Self {
         Self {
-            origin: Reading::take(),
+            origin: Reading { boot, raw },
             #[cfg(feature = "faults")]
             faults: None,
         }
+    }
+
+    /// The moment from which these clocks count, where other processes read the same clocks.
+    pub(super) fn origin(&self) -> Option<Moment> {
+        cfg!(target_os = "linux").then_some(Moment { boot: self.origin.boot, raw: self.origin.raw })
     }
 
     /// Sets the wall clock wrong whenever these faults say so.

@@ -1,10 +1,12 @@
 //! What handles ask of the task, and how they wait for the answer.
 
 use std::net::SocketAddr;
+use std::time::Duration;
 
 use tokio::sync::{mpsc, oneshot};
 
-use super::leases::Answer;
+use super::handover::Handover;
+use super::leases::{Answer, Owned};
 use super::{feeds, sealing};
 use crate::core::Node as Core;
 use crate::{CommandError, LeaseName, Now};
@@ -28,6 +30,10 @@ pub(crate) enum Command {
     Keys(sealing::Ask),
     /// Something about pools or watches on lease holders.
     Feeds(feeds::Request),
+    /// Announce a pause of this length, and stop so that another process can continue.
+    HandOver(Duration, oneshot::Sender<Option<Handover>>),
+    /// Hand out the leases that were taken over from the previous process.
+    Inherited(oneshot::Sender<Vec<Owned>>),
     /// Stop at once. `Handles::ending` says the same at times when commands are not read.
     Shutdown,
 }
@@ -55,8 +61,6 @@ async fn wait<R>(commands: &mpsc::Sender<Command>, mut answered: oneshot::Receiv
 
 #[cfg(test)]
 mod tests {
-    use std::time::Duration;
-
     use super::*;
 
     /// The task may close the channel between the moment at which a handle gets a place in it and the moment at which its

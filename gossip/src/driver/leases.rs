@@ -86,11 +86,27 @@ pub(super) struct Leases {
     grips: BTreeMap<LeaseName, Arc<Grip>>,
     /// Whether this node may have no leases now. Those who ask wait until it may.
     barred: bool,
+    /// The handles of the leases of the previous process, until the user fetches them.
+    pub(super) inherited: Vec<Owned>,
 }
 
 impl Leases {
     pub(super) fn new(board: Arc<Board>, commands: mpsc::WeakSender<Command>) -> Self {
-        Self { board, commands, waiting: BTreeMap::new(), grips: BTreeMap::new(), barred: false }
+        let (waiting, grips) = (BTreeMap::new(), BTreeMap::new());
+        Self { board, commands, waiting, grips, barred: false, inherited: Vec::new() }
+    }
+
+    /// Makes handles for the leases that a new core holds already, because it continues another process.
+    pub(super) fn inherit(mut self, core: &Core) -> Self {
+        for (lease, _) in core.quorum().leases() {
+            if let Some(token) = core.quorum().holds(lease) {
+                let (answer, mut answered) = oneshot::channel();
+                self.waiting.insert(lease.clone(), answer);
+                self.hand_over_one(core, lease.clone(), token);
+                self.inherited.extend(answered.try_recv().into_iter().flatten());
+            }
+        }
+        self
     }
 
     /// Asks for a lease. `answer` gets the handle, or the reason why there is none.

@@ -16,6 +16,7 @@ pub(crate) mod error;
 #[cfg(feature = "faults")]
 pub(crate) mod faults;
 pub(crate) mod feeds;
+pub(crate) mod handover;
 pub(crate) mod keeper;
 pub(crate) mod key_file;
 pub(crate) mod leases;

@@ -9,7 +9,7 @@ use tokio::sync::oneshot;
 use super::error::KeyFileError;
 use super::key_file::{Outcome, Reader};
 use crate::core::Node as Core;
-use crate::seal::{Entry, Keys, Sealer};
+use crate::seal::{Counts, Entry, Keys, Sealer};
 use crate::wire::{Life, Reject};
 use crate::{Config, Event, Identity, NodeId, Now};
 
@@ -69,6 +69,14 @@ impl Sealing {
 
     pub(super) fn begin(&mut self, identity: &Identity) {
         self.sealer.begin(identity);
+    }
+
+    pub(super) fn counts(&self) -> Counts {
+        self.sealer.counts()
+    }
+
+    pub(super) fn continue_after(&mut self, counts: Counts) {
+        self.sealer.continue_after(counts);
     }
 
     /// Opens a datagram in place, and returns the plain one. What is refused is counted, and reported now and then if it is spoken in

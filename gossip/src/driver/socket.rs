@@ -105,12 +105,7 @@ fn set_dscp(socket: &Socket, addr: SocketAddr, dscp: u8) -> io::Result<()> {
     }
     #[cfg(any(target_os = "linux", target_os = "android", target_os = "macos", target_os = "freebsd"))]
     return socket.set_tclass_v6(byte);
-    #[cfg(not(any(
-        target_os = "linux",
-        target_os = "android",
-        target_os = "macos",
-        target_os = "freebsd"
-    )))]
+    #[cfg(not(any(target_os = "linux", target_os = "android", target_os = "macos", target_os = "freebsd")))]
     Err(io::ErrorKind::Unsupported.into())
 }
 

@@ -92,6 +92,11 @@ impl Storage {
         self.state.storage
     }
 
+    /// Whether the latest incarnation that began from this storage is that one.
+    pub(crate) fn is_of(&self, identity: &crate::Identity) -> bool {
+        (self.state.storage, self.state.incarnation) == (identity.storage, identity.incarnation.get())
+    }
+
     /// Gives up a founding that can never be complete, because a disk on its list is lost. This disk gets another id,
     /// and may then agree to another list (I1). Once a history has begun, that is an error.
     pub(crate) fn abandon_founding(&mut self, fresh: StorageId) -> Result<(), StorageError> {

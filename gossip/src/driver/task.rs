@@ -3,6 +3,7 @@
 //! Each round, the task waits for something to happen, receives what has arrived, a flood aside, and runs commands. Only
 //! then does it let time pass, so that what was heard counts before what was not. Finally it sends and publishes.
 
+mod handover;
 mod receive;
 
 use std::future::poll_fn;
@@ -26,6 +27,7 @@ use super::clock::Clocks;
 use super::command::Command;
 use super::error::{StartError, StopReason};
 use super::feeds::Feeds;
+use super::handover::Handover;
 use super::keeper::{Failed, Keeper, Opened};
 use super::key_file::{KeyFile, Reader};
 use super::leases::Leases;
@@ -101,6 +103,8 @@ pub(crate) struct Launch {
     /// The cluster's keys, and the file that they come from.
     pub(crate) keys: Option<(Keys, KeyFile)>,
     pub(crate) storage: Option<Opened>,
+    /// The state of the previous process, which has been checked against all the above.
+    pub(crate) handover: Option<Handover>,
     pub(crate) on_eviction: OnEviction,
     pub(crate) on_wrong_clock: OnWrongClock,
     /// Whether the runtime runs nothing but this node.
@@ -126,7 +130,7 @@ pub(crate) fn start(
     let mut link = Link::new(launch.socket, launch.heartbeats);
     #[cfg(feature = "faults")]
     link.set_emulator(launch.faults.map(super::faults::Emulator::new));
-    let sealing = match launch.keys {
+    let mut sealing = match launch.keys {
         None => None,
         Some((keys, file)) => {
             let fail = |source| StartError::Thread { purpose: "read the key file", source };
@@ -137,18 +141,24 @@ pub(crate) fn start(
     let keeper = Keeper::new(launch.storage);
     let attention = Attention::new(launch.config.interval(), launch.room.least);
     let blocked = (!launch.apart).then(|| Blocked::new(launch.config.interval()));
-    let core = Core::new(
-        clocks.now(),
-        Setup {
-            config: launch.config.clone(),
-            identity: launch.identity,
-            addr: launch.addr,
-            seeds: launch.resolved.clone(),
-            metadata: launch.metadata,
-            durable: keeper.durable(),
-            rng_seed,
-        },
-    );
+    let setup = Setup {
+        config: launch.config.clone(),
+        identity: launch.identity,
+        addr: launch.addr,
+        seeds: launch.resolved.clone(),
+        metadata: launch.metadata,
+        durable: keeper.durable(),
+        rng_seed,
+    };
+    let core = match launch.handover {
+        Some(Handover(parts)) => {
+            sealing.iter_mut().for_each(|sealing| sealing.continue_after(parts.counts.clone()));
+            #[expect(clippy::expect_used, reason = "invariant: `Launch::handover` has been checked")]
+            Core::take_over(clocks.now(), setup, parts.core).expect("the handover fits")
+        }
+        None => Core::new(clocks.now(), setup),
+    };
+    let leases = Leases::new(launch.board, handles.commander.clone()).inherit(&core);
     status.send_modify(|s| s.incarnation = Some(core.identity().incarnation));
     let task = Task {
         clocks,
@@ -163,9 +173,9 @@ pub(crate) fn start(
         wrong_clock: WrongClock::new(launch.on_wrong_clock),
         comebacks: Comebacks::default(),
         comeback: None,
-        leases: Leases::new(launch.board, handles.commander.clone()),
         feeds: Feeds::default(),
         no_voters: NoVotersWarning::default(),
+        leases,
         rng_seed,
         handles,
         events,
@@ -408,6 +418,15 @@ impl Task {
                     None => sealing::refuse(ask),
                 },
                 Command::Feeds(request) => self.feeds.handle(&self.core, self.clocks.boot(), request),
+                Command::HandOver(pause, answer) => {
+                    if let Some(reason) = self.hand_over(pause, answer) {
+                        return Some(reason);
+                    }
+                }
+                Command::Inherited(answer) => {
+                    let inherited = std::mem::take(&mut self.leases.inherited);
+                    self.leases.inherited = answer.send(inherited).err().unwrap_or_default();
+                }
                 Command::Shutdown => return Some(StopReason::Shutdown),
             }
         }

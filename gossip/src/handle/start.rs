@@ -16,6 +16,7 @@ use super::{Builder, Node, Shared};
 use crate::driver::board::Board;
 use crate::driver::clock::Clocks;
 use crate::driver::error::StartError;
+use crate::driver::handover::{Handover, warn_unused};
 use crate::driver::keeper::Opened;
 use crate::driver::key_file::KeyFile;
 use crate::driver::seeds::{Seed, Seeds};
@@ -61,7 +62,7 @@ impl Builder {
     /// no harm. The data directory may stay locked for a moment, until the disk has finished what it was asked to do.
     /// If another start then fails with [`StorageError::Locked`](crate::StorageError::Locked), try again.
     pub async fn start(self) -> Result<Node, StartError> {
-        self.launch(false).await.map(|(node, _)| node)
+        self.launch(false, None).await.map(|(node, _)| node)
     }
 
     /// Starts the node on a thread of its own, so that it goes on whatever the rest of this process does.
@@ -94,10 +95,14 @@ impl Builder {
     ///
     /// [`StartError`], as for [`start`](Self::start), or if the system refuses the thread.
     pub async fn start_apart(self) -> Result<Node, StartError> {
+        self.spawn(None).await
+    }
+
+    pub(super) async fn spawn(self, handover: Option<Handover>) -> Result<Node, StartError> {
         let (tell, told) = oneshot::channel();
         let fail = |source| StartError::Thread { purpose: "run the node", source };
         let live = move || match runtime::Builder::new_current_thread().enable_all().build() {
-            Ok(runtime) => runtime.block_on(self.live_apart(tell)),
+            Ok(runtime) => runtime.block_on(self.live_apart(tell, handover)),
             // The caller may have stopped waiting.
             Err(error) => _ = tell.send(Err(fail(error))),
         };
@@ -106,9 +111,13 @@ impl Builder {
     }
 
     /// Starts the node, hands it over, and returns when it has stopped. Gives up if nobody waits for it any more.
-    async fn live_apart(self, mut tell: oneshot::Sender<Result<Node, StartError>>) {
+    async fn live_apart(
+        self,
+        mut tell: oneshot::Sender<Result<Node, StartError>>,
+        handover: Option<Handover>,
+    ) {
         let started = tokio::select! {
-            started = self.launch(true) => started,
+            started = self.launch(true, handover) => started,
             () = tell.closed() => return,
         };
         let (started, task) = match started {
@@ -123,7 +132,11 @@ impl Builder {
     }
 
     /// Starts the node on this runtime, which runs nothing else if it is `apart`. Returns a handle to its task too.
-    async fn launch(self, apart: bool) -> Result<(Node, JoinHandle<()>), StartError> {
+    async fn launch(
+        self,
+        apart: bool,
+        handover: Option<Handover>,
+    ) -> Result<(Node, JoinHandle<()>), StartError> {
         let runtime = usable_runtime().ok_or(StartError::Runtime)?;
         let config = self.config.sealed(self.key_file.is_some()).build()?;
         let id = NodeId::new(&self.name)?;
@@ -154,11 +167,13 @@ impl Builder {
         let heartbeats = driver::sorter::heartbeats_of(&socket).map(Udp::new).transpose();
         let heartbeats = heartbeats.map_err(fail("hand tokio the"))?;
         let socket = Udp::new(socket).map_err(fail("hand tokio the"))?;
-        let (storage, identity) = identify(
+        let handover = handover.filter(|handover| handover.obstacle(&config, &id).map(warn_unused).is_none());
+        let (storage, identity, handover) = identify(
             self.data_dir,
             (self.abandon_founding, config.abandoned),
             config.cluster().to_owned(),
             id.clone(),
+            handover,
         )
         .await?;
 
@@ -170,7 +185,7 @@ impl Builder {
         let (status_end, status) = watch::channel(Status::default());
         let events = events_end.downgrade();
         #[cfg_attr(not(feature = "faults"), expect(unused_mut, reason = "only faults change them"))]
-        let mut clocks = Clocks::start();
+        let mut clocks = handover.as_ref().map_or_else(Clocks::start, Handover::clocks);
         #[cfg(feature = "faults")]
         clocks.set_faults(self.faults.clone());
         let board = Arc::new(Board::new(apart.then_some(runtime), clocks));
@@ -186,6 +201,7 @@ impl Builder {
             room,
             keys,
             storage,
+            handover,
             on_eviction: self.on_eviction,
             on_wrong_clock: self.on_wrong_clock,
             apart,
@@ -258,17 +274,22 @@ fn advertised(wanted: Option<SocketAddr>, bound: SocketAddr) -> Result<SocketAdd
     Ok(addr)
 }
 
-/// Begins a new life: its incarnation comes from the disk if there is one, and from the wall clock if not.
+/// Continues the incarnation of the handover if that fits the storage, and returns the handover. Otherwise begins a new incarnation,
+/// whose number comes from the disk if there is one, and from the wall clock if not.
 async fn identify(
     data_dir: Option<PathBuf>,
     (abandon_founding, abandoned): (bool, Option<GenesisId>),
     cluster: String,
     id: NodeId,
-) -> Result<(Option<Opened>, Identity), StartError> {
+    handover: Option<Handover>,
+) -> Result<(Option<Opened>, Identity, Option<Handover>), StartError> {
     let boot = Minor::announce(random()?);
     let Some(dir) = data_dir else {
+        if let Some((identity, handover)) = continued(handover, None) {
+            return Ok((None, identity, Some(handover)));
+        }
         let incarnation = incarnation_of_the_clock();
-        return Ok((None, Identity { id, storage: StorageId::default(), incarnation, boot }));
+        return Ok((None, Identity { id, storage: StorageId::default(), incarnation, boot }, None));
     };
     let fresh = StorageId(random()?);
     let fail = |source| StartError::Thread { purpose: "write to the data directory", source };
@@ -281,14 +302,33 @@ async fn identify(
         if let Some(history) = abandoned {
             storage.abandon_history(history, fresh)?;
         }
+        if let Some((identity, handover)) = continued(handover, Some(&storage)) {
+            // As at any start, what was found may not have been synced.
+            storage.keep(storage.durable().clone())?;
+            return Ok((storage, identity, Some(handover)));
+        }
         let incarnation = storage.next_incarnation(0)?;
         let identity = Identity { id, storage: storage.id(), incarnation, boot };
-        Ok::<_, StartError>((storage, identity))
+        Ok::<_, StartError>((storage, identity, None))
     });
     match opened.await {
-        Ok(opened) => opened.map(|(storage, identity)| (Some(Opened { storage, worker }), identity)),
+        Ok(opened) => {
+            opened.map(|(storage, identity, handover)| (Some(Opened { storage, worker }), identity, handover))
+        }
         Err(_) => Err(fail(std::io::Error::other("it has panicked"))),
     }
+}
+
+/// The handover and its identity, if the storage is the one that the previous process has left.
+fn continued(handover: Option<Handover>, storage: Option<&Storage>) -> Option<(Identity, Handover)> {
+    let handover = handover?;
+    let identity = handover.0.core.identity().clone();
+    let same = storage.map_or(identity.storage == StorageId::default(), |storage| storage.is_of(&identity));
+    if same && handover.0.core.continues_from(storage.and_then(|storage| storage.durable().view.as_deref())) {
+        return Some((identity, handover));
+    }
+    warn_unused("the data directory is another one, or has changed since");
+    None
 }
 
 /// Random bytes from the system.

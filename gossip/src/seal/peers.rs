@@ -32,6 +32,8 @@ pub(super) struct Peer {
 pub(super) struct Peers {
     lives: BTreeMap<u64, Peer>,
     heard: u64,
+    /// The highest count that the previous process of this incarnation had from each peer. All counts up to it are replays.
+    pub(super) floors: BTreeMap<u64, u64>,
 }
 
 impl Peers {
@@ -40,7 +42,20 @@ impl Peers {
     pub(super) const MAX: usize = 4096;
 
     pub(super) fn is_new(&self, life: Life, count: u64) -> bool {
-        self.lives.get(&life.0).map_or(count > 0, |peer| peer.seen.is_new(count))
+        count > self.floors.get(&life.0).copied().unwrap_or_default()
+            && self.lives.get(&life.0).is_none_or(|peer| peer.seen.is_new(count))
+    }
+
+    /// The floors for the next process.
+    #[cfg(feature = "tokio")]
+    pub(super) fn next_floors(&self) -> BTreeMap<u64, u64> {
+        let mut floors: BTreeMap<_, _> = self.lives.iter().map(|(&life, peer)| (life, peer.said)).collect();
+        for (&life, &floor) in &self.floors {
+            if floors.len() < Self::MAX || floors.contains_key(&life) {
+                floors.entry(life).and_modify(|said| *said = floor.max(*said)).or_insert(floor);
+            }
+        }
+        floors
     }
 
     /// Notes a datagram that was said to this life. Plain text has no count.

@@ -104,6 +104,25 @@ impl Sealer {
     }
 }
 
+/// What the next process of an incarnation needs so that it repeats no nonce and accepts no replay.
+#[cfg(feature = "tokio")]
+#[derive(Debug, Clone, Default, serde::Serialize, serde::Deserialize)]
+pub(crate) struct Counts {
+    sent: u64,
+    received: BTreeMap<u64, u64>,
+}
+
+#[cfg(feature = "tokio")]
+impl Sealer {
+    pub(crate) fn counts(&self) -> Counts {
+        Counts { sent: self.count, received: self.peers.next_floors() }
+    }
+
+    pub(crate) fn continue_after(&mut self, counts: Counts) {
+        (self.count, self.peers.floors) = (counts.sent, counts.received);
+    }
+}
+
 /// Receiving.
 impl Sealer {
     /// Opens a datagram in place. Returns the length of the plain one that is there afterwards, for

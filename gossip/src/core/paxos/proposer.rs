@@ -42,7 +42,7 @@ pub struct Paxos {
     timeout: Duration,
     phase: Phase,
     /// The highest round seen.
-    round: Round,
+    pub(in crate::core) round: Round,
     /// How many ballots were lost in a row. Each doubles the back-off.
     lost: u32,
     /// How many of them were not answered in time. Each doubles the time that a phase gets.

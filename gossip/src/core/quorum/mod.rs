@@ -25,6 +25,7 @@ mod engine;
 mod evidence;
 mod founding;
 mod gist;
+mod handover;
 mod journal;
 mod lease;
 mod load;
@@ -46,6 +47,7 @@ pub use super::standing::{Denial, LeaseState, Standing};
 pub use crate::core::clock::Moment;
 
 pub use engine::{Desk, Register};
+pub(super) use handover::QuorumHandover;
 pub use journal::{Durable, Journal, StorageState};
 pub use load::Load;
 pub use machine::{Quorum, Start};

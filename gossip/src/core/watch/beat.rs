@@ -129,6 +129,11 @@ impl Beat {
         self.turn < turns(interval)
     }
 
+    /// Numbers heartbeats after those of the previous process. Acknowledgements of its heartbeats count for nothing here.
+    pub(in crate::core) fn continue_after(&mut self, seq: u64) {
+        self.seq = seq;
+    }
+
     /// The number of the newest heartbeat.
     pub(in crate::core) fn seq(&self) -> u64 {
         self.seq

@@ -2,6 +2,7 @@
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
 mod ends;
+mod handover;
 mod names;
 mod rosters;
 mod votes;

@@ -130,6 +130,29 @@ impl Vouched {
 }
 
 impl Vouched {
+    /// The electorates whose vouchers may still count.
+    pub(crate) fn electorates(&self) -> &[Electorate] {
+        &self.electorates
+    }
+
+    /// All vouchers for a handover, each with its end on both clocks and its length.
+    pub(crate) fn export(&self) -> impl Iterator<Item = ((StorageId, Epoch), [Duration; 3])> {
+        self.vouchers.iter().map(|(key, Promise { until, length })| (*key, [until.boot, until.raw, *length]))
+    }
+
+    /// The inverse of [`electorates`](Self::electorates) and [`export`](Self::export).
+    pub(crate) fn import(
+        electorates: Vec<Electorate>,
+        vouchers: Vec<((StorageId, Epoch), [Duration; 3])>,
+    ) -> Self {
+        let promise =
+            |(key, [boot, raw, length]): (_, [_; 3])| (key, Promise { until: Moment { boot, raw }, length });
+        let mut vouched =
+            Self { vouchers: vouchers.into_iter().map(promise).collect(), electorates, ..Self::default() };
+        vouched.renew();
+        vouched
+    }
+
     /// Hashes the vouchers that have not run out.
     pub(crate) fn gist(&self, now: Moment, into: &mut impl Hasher) {
         self.electorates.hash(into);

@@ -1,0 +1,88 @@
+//! Continuing an incarnation in another process, so that its leases survive an upgrade (H1).
+//!
+//! To the other nodes this is a pause of one process. For that to be true, the next process gets every counter that must not repeat
+//! within an incarnation, and the vouchers with their original expiry. It learns the members anew, and a voter waits as after any
+//! start before it certifies anything (V3).
+
+use serde::{Deserialize, Serialize};
+
+use super::{Node, Setup};
+use crate::core::clock::Now;
+use crate::core::identity::{Identity, StorageId, Version};
+use crate::core::quorum::{QuorumHandover, View};
+
+/// The volatile state with which another process continues a node's incarnation. Made by [`Node::handover`].
+///
+/// **Use it at most once.** Two nodes that continue from the same state would repeat heartbeat numbers and ballots.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Handover {
+    identity: Identity,
+    record_version: Version,
+    opinions_version: Option<Version>,
+    heartbeat_seq: u64,
+    broadcast_seq: u32,
+    quorum: QuorumHandover,
+}
+
+impl Handover {
+    /// The identity that the next node must have.
+    pub fn identity(&self) -> &Identity {
+        &self.identity
+    }
+
+    /// Whether a node whose storage holds this view can continue. A node without storage needs none.
+    pub fn continues_from(&self, stored: Option<&View>) -> bool {
+        let view = if self.has_storage() { stored } else { Some(&*self.quorum.view) };
+        view.is_some_and(|view| self.quorum.continues_in(view, &self.identity))
+    }
+
+    fn has_storage(&self) -> bool {
+        self.identity.storage != StorageId::default()
+    }
+}
+
+/// Handing over.
+impl Node {
+    /// The state for [`take_over`](Self::take_over). `None` unless this node holds a lease: only then does a restart lose anything.
+    ///
+    /// **If you use the result, send nothing more from this node.** Finish the write that is under way, if any, and drop the node.
+    pub fn handover(&mut self, now: Now) -> Option<Handover> {
+        self.advance(now);
+        Some(Handover {
+            quorum: self.quorum.handover()?,
+            identity: self.cx.identity.clone(),
+            record_version: self.record().version,
+            opinions_version: self.directory.own_opinions().map(|opinions| opinions.version),
+            heartbeat_seq: self.watch.beat.seq(),
+            broadcast_seq: self.hints.count,
+        })
+    }
+
+    /// Creates a node that continues the incarnation of another, and holds its leases until its vouchers run out or are renewed.
+    ///
+    /// `now` must come from the same clocks as before. Returns `None` if `setup` has another [identity](Handover::identity), abandons
+    /// the cluster, or has storage that the node [cannot continue from](Handover::continues_from). Then start a new incarnation.
+    pub fn take_over(now: Now, mut setup: Setup, handover: Handover) -> Option<Self> {
+        if setup.identity != handover.identity
+            || setup.config.abandoned == Some(handover.quorum.view.genesis)
+            || !handover.continues_from(setup.durable.view.as_deref())
+        {
+            return None;
+        }
+        if !handover.has_storage() {
+            setup.durable.view = Some(handover.quorum.view.clone());
+        }
+        let mut node = Self::new(now, setup);
+        node.watch.beat.continue_after(handover.heartbeat_seq);
+        node.hints.count = handover.broadcast_seq;
+        // Both get the next version, which replaces what the previous process has published.
+        node.directory.rewrite(&mut node.cx, |record| record.version = handover.record_version);
+        if let Some(version) = handover.opinions_version {
+            node.watch.exceed(version);
+            node.publish_opinions();
+        }
+        node.quorum.take_over(handover.quorum);
+        node.drain_quorum();
+        Some(node)
+    }
+}
