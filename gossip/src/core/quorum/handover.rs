@@ -5,8 +5,9 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use super::leases::Wanted;
 use super::machine::Quorum;
-use super::state::{Vouched, Wanted};
+use super::vouchers::Vouched;
 use crate::core::chain::{Electorate, Epoch, LeaseName, View};
 use crate::core::identity::{Identity, StorageId};
 use crate::core::paxos::Round;

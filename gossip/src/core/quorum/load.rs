@@ -1,7 +1,7 @@
 //! How much is under way, for tests that check the limits.
 
-use super::engine::Register;
 use super::machine::Quorum;
+use super::register::Register;
 
 /// How much a node keeps in memory about views and verdicts. All of it is bounded.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

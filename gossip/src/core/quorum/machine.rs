@@ -3,15 +3,19 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use super::engine::{Desk, Register};
-use super::journal::{Durable, Journal, StorageState};
+use super::bootstrap::Founding;
+use super::catchup::Catchup;
+use super::deferred::Early;
+use super::eviction::{Cases, Inquiries};
+use super::hard_state::{Durable, Journal, StorageState};
+use super::leases::{Leases, Requests};
 use super::message::{Envelope, Message, Recipient};
+use super::observations::Witness;
 use super::output::{Output, Outputs};
+use super::reconfig::Changing;
+use super::register::{Desk, Register};
 use super::settings::Settings;
-use super::state::{
-    Cases, Catchup, Changing, Early, Founding, Inquiries, Leases, Requests, Stand, Vouched, Vouching,
-};
-use super::witness::Witness;
+use super::vouchers::{Stand, Vouched, Vouching};
 use crate::core::chain::{Delta, Epoch, GenesisId, View, VouchFor};
 use crate::core::clock::Now;
 use crate::core::event::Event;

@@ -17,26 +17,23 @@
 //!
 //! Comments cite the numbered rules (D, V, I, P, T, E) of `docs/protocol.md`, which also says why each is needed.
 
-mod case;
+mod bootstrap;
 mod catchup;
-mod certify;
-mod electorate;
-mod engine;
-mod evidence;
-mod founding;
-mod gist;
+mod deferred;
+mod eviction;
 mod handover;
-mod journal;
-mod lease;
+mod hard_state;
+mod inspect;
+mod leases;
 mod load;
 mod machine;
 mod message;
+mod observations;
 mod output;
-mod requests;
+mod reconfig;
+mod register;
 mod settings;
-mod standing;
-mod state;
-mod witness;
+mod vouchers;
 
 pub use super::chain::{
     Cause, Delta, Electorate, Epoch, Founders, GONE_MAX, GenesisId, Gone, Grant, Inapplicable, LEASES_MAX,
@@ -46,14 +43,15 @@ pub use super::chain::{
 pub use super::standing::{Denial, LeaseState, Standing};
 pub use crate::core::clock::Moment;
 
-pub use engine::{Desk, Register};
 pub(super) use handover::QuorumHandover;
-pub use journal::{Durable, Journal, StorageState};
+pub use hard_state::{Durable, Journal, StorageState};
+pub use leases::Wanted;
 pub use load::Load;
 pub use machine::{Quorum, Start};
 pub use message::{Envelope, Message, Recipient, Wish};
+pub use observations::{Sighting, Witness};
 pub use output::{Output, Outputs};
+pub use register::{Desk, Register};
 pub(crate) use settings::Demands;
 pub use settings::{Settings, lease_of};
-pub use state::{Vouched, Vouching, Wanted};
-pub use witness::{Sighting, Witness};
+pub use vouchers::{Vouched, Vouching};

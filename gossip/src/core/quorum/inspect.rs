@@ -7,9 +7,9 @@
 use std::hash::{Hash, Hasher};
 use std::time::Duration;
 
-use super::engine::Register;
-use super::journal::Durable;
+use super::hard_state::Durable;
 use super::machine::Quorum;
+use super::register::Register;
 use crate::core::clock::Moment;
 
 impl Moment {

@@ -7,18 +7,18 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use super::engine::Register;
-use super::machine::Quorum;
-use super::message::{Message, Recipient};
-use super::state::{Case, Cases};
-use super::witness::Witness;
+use super::{Case, Cases};
 use crate::core::chain::{Delta, SUSPENDED_MAX, Subject, Subjects, View, majority};
 use crate::core::identity::{Identity, StorageId};
 use crate::core::opinion::Opinion;
+use crate::core::quorum::machine::Quorum;
+use crate::core::quorum::message::{Message, Recipient};
+use crate::core::quorum::observations::Witness;
+use crate::core::quorum::register::Register;
 
 impl<R: Register> Quorum<R> {
     /// Opens cases, asks about those that are open, and closes those that are over.
-    pub(super) fn review_cases(&mut self, witness: &dyn Witness) {
+    pub(crate) fn review_cases(&mut self, witness: &dyn Witness) {
         let Some(view) = self.voting().cloned() else {
             self.cases.open.clear();
             return;
@@ -98,7 +98,7 @@ impl<R: Register> Quorum<R> {
         self.send_voters(view, &Message::Ask { question, subject: subject.clone() });
     }
 
-    pub(super) fn on_ask(
+    pub(crate) fn on_ask(
         &mut self,
         witness: &dyn Witness,
         sender: Recipient,
@@ -139,7 +139,7 @@ impl<R: Register> Quorum<R> {
 
     /// Whether this voter is reacquainting (D6): some voters have only just come back, and there is no majority without
     /// them. Other nodes may not have been heard again yet.
-    pub(super) fn is_reacquainting(&self, view: &View, witness: &dyn Witness) -> bool {
+    pub(crate) fn is_reacquainting(&self, view: &View, witness: &dyn Witness) -> bool {
         let length = Cases::REACQUAINTED * self.settings.interval;
         let voters = &view.electorate.voters;
         let since = |voter: &StorageId| witness.heard_since(voter, voters.get(voter)?);
@@ -155,7 +155,7 @@ impl<R: Register> Quorum<R> {
         if self.is_reacquainting(view, witness) { Opinion::Unsure } else { Opinion::Suspect }
     }
 
-    pub(super) fn on_answer(&mut self, from: StorageId, question: u32, subject: &Subject, opinion: Opinion) {
+    pub(crate) fn on_answer(&mut self, from: StorageId, question: u32, subject: &Subject, opinion: Opinion) {
         let is_own = |view: &View| view.electorate.votes(&from);
         if !self.voting().is_some_and(|view| is_own(view)) {
             return;
@@ -169,7 +169,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// This voter's answer about a subject. `None` if it has to ask the observers first.
-    pub(super) fn opinion(&self, view: &View, witness: &dyn Witness, subject: &Subject) -> Option<Opinion> {
+    pub(crate) fn opinion(&self, view: &View, witness: &dyn Witness, subject: &Subject) -> Option<Opinion> {
         if subject.id == self.identity.id {
             // A node that answers is alive. Without its own word, one of two voters could never be restored. It also
             // knows best that its former lives are over.
@@ -195,7 +195,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// The restoration or suspension that fresh answers from a majority call for, if any.
-    pub(super) fn ripe_case(&mut self, view: &View, witness: &dyn Witness) -> Option<Delta> {
+    pub(crate) fn ripe_case(&mut self, view: &View, witness: &dyn Witness) -> Option<Delta> {
         let since = self.now.boot.saturating_sub(self.settings.answer_max);
         let says = |case: &Case, opinion: Opinion| case.is_answered(view, opinion, since);
         let suspended =
@@ -247,7 +247,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// How long to wait in a crowd for others to join these subjects.
-    pub(super) fn filling(&self, subjects: &Subjects) -> Duration {
+    pub(crate) fn filling(&self, subjects: &Subjects) -> Duration {
         let more = self.cases.is_crowd() && !subjects.is_full();
         if more { self.settings.ballot_timeout / 16 } else { Duration::ZERO }
     }
@@ -256,7 +256,7 @@ impl<R: Register> Quorum<R> {
     ///
     /// An old case does not count unless its subject is suspended: a single broken link may keep such a case open for
     /// good.
-    pub(super) fn verdict_is_pending(&self) -> bool {
+    pub(crate) fn verdict_is_pending(&self) -> bool {
         let Some(view) = self.view() else { return false };
         let recently = self.now.boot.saturating_sub(Cases::OLD * self.settings.interval);
         let pending = |(subject, case): (&Subject, &Case)| {

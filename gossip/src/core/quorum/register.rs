@@ -6,7 +6,7 @@ use std::borrow::Cow;
 use std::fmt::Debug;
 use std::time::Duration;
 
-use super::journal::Journal;
+use super::hard_state::Journal;
 use super::message::{Message, Recipient};
 use super::output::{Output, Outputs};
 use crate::core::chain::{Delta, View};

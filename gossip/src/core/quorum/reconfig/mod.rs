@@ -4,20 +4,22 @@
 //! majority of the new voters has stored the seal, and a majority of the old ones has had it stored for so long that
 //! all vouchers they gave before have run out.
 
-use super::engine::Register;
-use super::machine::Quorum;
-use super::message::{Message, Recipient};
-use super::state::{Changing, Enlisting};
-use super::witness::Witness;
+mod state;
+
+pub(crate) use self::state::*;
 use crate::core::chain::{Delta, Epoch, Names, View, Voters, majority};
 use crate::core::identity::{Identity, NodeId, StorageId};
+use crate::core::quorum::machine::Quorum;
+use crate::core::quorum::message::{Message, Recipient};
+use crate::core::quorum::observations::Witness;
+use crate::core::quorum::register::Register;
 use crate::core::standing::Denial;
 use crate::wire::Minor;
 
 /// Asking for a change.
 impl<R: Register> Quorum<R> {
     /// As a voter: begins to collect the disks of the nodes that are to become voters.
-    pub(super) fn begin_change(&mut self, view: &View, from: Recipient, number: u64, names: &Names) {
+    pub(crate) fn begin_change(&mut self, view: &View, from: Recipient, number: u64, names: &Names) {
         if names.is_empty() {
             self.send(from, Message::Denied { number, reason: Denial::Voters });
             return;
@@ -36,14 +38,14 @@ impl<R: Register> Quorum<R> {
     }
 
     /// As a node that may become a voter: says which disk and name it has. A node without a disk cannot vote.
-    pub(super) fn on_enlist(&mut self, sender: Recipient) {
+    pub(crate) fn on_enlist(&mut self, sender: Recipient) {
         if self.identity.storage != StorageId::default() && !self.is_broken() {
             let name = self.identity.id.clone();
             self.send(sender, Message::Enlisted { name });
         }
     }
 
-    pub(super) fn on_enlisted(&mut self, storage: StorageId, name: &NodeId) {
+    pub(crate) fn on_enlisted(&mut self, storage: StorageId, name: &NodeId) {
         let next = self.view().and_then(|view| view.electorate.next.as_ref());
         if next.is_some_and(|next| next.contains(&storage)) {
             self.changing.present.insert(storage);
@@ -59,7 +61,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// The next step of a change, if it is due.
-    pub(super) fn ripe_change(&mut self, view: &View, witness: &dyn Witness) -> Option<Delta> {
+    pub(crate) fn ripe_change(&mut self, view: &View, witness: &dyn Witness) -> Option<Delta> {
         let now = self.now.boot;
         let Some(next) = &view.electorate.next else {
             self.changing.enlisting = self.changing.enlisting.take().filter(|e| now < e.until);
@@ -133,7 +135,7 @@ impl<R: Register> Quorum<R> {
 /// Waiting for old vouchers to run out.
 impl<R: Register> Quorum<R> {
     /// Starts over if a newly stored view has another electorate.
-    pub(super) fn on_electorate(&mut self, before: Option<&View>, view: &View) {
+    pub(crate) fn on_electorate(&mut self, before: Option<&View>, view: &View) {
         if before.map(|before| before.electorate.since) != Some(view.electorate.since) {
             self.changing = Changing::new(self.now.into(), self.vouching.last());
             self.changing.due = view.electorate.next.is_some().then_some(self.now.boot);
@@ -147,7 +149,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Tells all voters, old and new, which view this node has stored and whether it certifies the seal.
-    pub(super) fn certify_seal(&mut self) {
+    pub(crate) fn certify_seal(&mut self) {
         let now = self.now.boot;
         let Some(view) = self.view().cloned() else { return };
         let Some(next) = &view.electorate.next else {
@@ -172,7 +174,7 @@ impl<R: Register> Quorum<R> {
         }
     }
 
-    pub(super) fn on_sealed(&mut self, from: StorageId, epoch: Epoch, certified: Option<Epoch>) {
+    pub(crate) fn on_sealed(&mut self, from: StorageId, epoch: Epoch, certified: Option<Epoch>) {
         let Some(view) = self.view() else { return };
         if view.electorate.next.is_some() && view.electorate.vouches(&from) {
             // The newer of two messages counts, in whatever order they arrive.

@@ -1,14 +1,16 @@
 //! Founding a history: the same list must be on the disk of every founder before anybody votes (I1).
 
-use super::engine::Register;
-use super::machine::Quorum;
-use super::message::{Envelope, Message, Recipient};
-use super::output::Output;
-use super::state::Missing;
-use super::witness::Witness;
+mod state;
+
+pub(crate) use self::state::*;
 use crate::core::chain::{Founders, GenesisId, Names, Voters, VouchFor};
 use crate::core::event::Event;
 use crate::core::identity::{NodeId, StorageId};
+use crate::core::quorum::machine::Quorum;
+use crate::core::quorum::message::{Envelope, Message, Recipient};
+use crate::core::quorum::observations::Witness;
+use crate::core::quorum::output::Output;
+use crate::core::quorum::register::Register;
 
 impl<R: Register> Quorum<R> {
     /// Sets whether this node waits for its seeds before it founds anything, since they may know of a history.
@@ -17,7 +19,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// While there is no history: puts the list of founders on the disk, and announces it to the others.
-    pub(super) fn found(&mut self, witness: &dyn Witness) {
+    pub(crate) fn found(&mut self, witness: &dyn Witness) {
         let now = self.now.boot;
         let over = self.journal.newest().view.is_some() || self.is_broken() || self.founding.void.is_some();
         if over || self.settings.founders.is_empty() || now < self.founding.next {
@@ -36,7 +38,7 @@ impl<R: Register> Quorum<R> {
 
     /// Tells the user which founders are missing, once they have been missing at two checks in a row, and again when
     /// the names change.
-    pub(super) fn look_for_founders(&mut self, witness: &dyn Witness) {
+    pub(crate) fn look_for_founders(&mut self, witness: &dyn Witness) {
         if self.now.boot < self.founding.missing.next {
             return;
         }
@@ -135,7 +137,7 @@ impl<R: Register> Quorum<R> {
     ///
     /// No disk ever agrees to a second list, so this one can never become complete. Nor was it complete before: a disk
     /// that follows a history without having agreed to its list has agreed to none, or to a void one.
-    pub(super) fn hear_of_origin(&mut self, from: StorageId, envelope: &Envelope) {
+    pub(crate) fn hear_of_origin(&mut self, from: StorageId, envelope: &Envelope) {
         let Some(ours) = &self.journal.newest().founders else { return };
         let bound_to = match &envelope.message {
             Message::Founding { founders, .. } => founders.id(),
@@ -148,12 +150,12 @@ impl<R: Register> Quorum<R> {
 
     /// The history that this node is bound to, if it has agreed to a list: that of the list or, if the list is void,
     /// the one that made it void.
-    pub(super) fn promised(&self) -> Option<GenesisId> {
+    pub(crate) fn promised(&self) -> Option<GenesisId> {
         let founders = self.journal.newest().founders.as_ref()?;
         Some(self.founding.void.unwrap_or_else(|| founders.id()))
     }
 
-    pub(super) fn on_founding(
+    pub(crate) fn on_founding(
         &mut self,
         sender: Recipient,
         from: StorageId,
@@ -252,7 +254,7 @@ impl<R: Register> Quorum<R> {
         }
     }
 
-    pub(super) fn on_misfounded(&mut self, from: StorageId, names: &Names) {
+    pub(crate) fn on_misfounded(&mut self, from: StorageId, names: &Names) {
         if self.view().is_none() {
             self.report_list(from, names.keys().cloned().collect(), None);
         }

@@ -1,17 +1,17 @@
 //! A voter's side of requests: what other nodes have asked it to have decided.
 
-use super::engine::Register;
-use super::machine::Quorum;
-use super::message::{Message, Recipient, Wish};
-use super::state::{Request, Requests};
-use super::witness::Witness;
+use super::{Request, Requests};
 use crate::core::chain::{Delta, Inapplicable, View};
 use crate::core::identity::{Identity, NodeId, StorageId};
+use crate::core::quorum::machine::Quorum;
+use crate::core::quorum::message::{Message, Recipient, Wish};
+use crate::core::quorum::observations::Witness;
+use crate::core::quorum::register::Register;
 use crate::core::standing::Denial;
 use crate::wire::Minor;
 
 impl<R: Register> Quorum<R> {
-    pub(super) fn on_request(
+    pub(crate) fn on_request(
         &mut self,
         witness: &dyn Witness,
         from: Recipient,
@@ -81,7 +81,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// The next request that can be granted, unless it has to wait. Drops those before it, which cannot.
-    pub(super) fn ripe_request(&mut self, view: &View, witness: &dyn Witness) -> Option<Delta> {
+    pub(crate) fn ripe_request(&mut self, view: &View, witness: &dyn Witness) -> Option<Delta> {
         let now = self.now.boot;
         self.requests.waiting.retain(|request| request.until > now);
         self.requests.reserved = None;

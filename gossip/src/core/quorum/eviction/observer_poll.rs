@@ -7,20 +7,20 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::engine::Register;
-use super::machine::Quorum;
-use super::message::{Message, Recipient};
-use super::output::Output;
-use super::state::{Cases, Inquiries, Inquiry};
-use super::witness::Witness;
+use super::{Cases, Inquiries, Inquiry};
 use crate::core::chain::{Subject, VOTERS_MAX, View};
 use crate::core::clock::Now;
 use crate::core::identity::{Incarnation, NodeId};
 use crate::core::opinion::Opinion;
+use crate::core::quorum::machine::Quorum;
+use crate::core::quorum::message::{Message, Recipient};
+use crate::core::quorum::observations::Witness;
+use crate::core::quorum::output::Output;
+use crate::core::quorum::register::Register;
 
 impl<R: Register> Quorum<R> {
     /// Asks the observers of a subject on behalf of a voter.
-    pub(super) fn inquire(&mut self, witness: &dyn Witness, asker: Recipient, asked: u32, subject: &Subject) {
+    pub(crate) fn inquire(&mut self, witness: &dyn Witness, asker: Recipient, asked: u32, subject: &Subject) {
         if let Some(inquiry) = self.inquiries.open.get_mut(subject) {
             // The outcome answers only the first question of each voter. For a later one, the testimony collected so
             // far may be too old (D1).
@@ -66,7 +66,7 @@ impl<R: Register> Quorum<R> {
     ///
     /// If it hears the subject, but the subject has long called itself isolated, the answer is *unsure*. This node
     /// cannot tell whether the voters reach the subject. They find out when they call it (T4).
-    pub(super) fn on_inquire(
+    pub(crate) fn on_inquire(
         &mut self,
         witness: &dyn Witness,
         voter: Recipient,
@@ -90,7 +90,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Takes an observer's answer. The caller has checked who sent it.
-    pub(super) fn on_testimony(
+    pub(crate) fn on_testimony(
         &mut self,
         witness: &dyn Witness,
         from: Recipient,
@@ -145,7 +145,7 @@ impl<R: Register> Quorum<R> {
 
     /// Takes the next step in each inquiry whose time is up: asks the observers again, calls the subject, or concludes.
     /// A subject without observers is called at once.
-    pub(super) fn close_inquiries(&mut self, witness: &dyn Witness) {
+    pub(crate) fn close_inquiries(&mut self, witness: &dyn Witness) {
         let now = self.now.boot;
         let due = |inquiry: &Inquiry| inquiry.until <= now;
         let over: Vec<Subject> =

@@ -5,12 +5,12 @@
 
 use std::time::Duration;
 
-use super::engine::Register;
-use super::machine::Quorum;
-use super::message::{Message, Recipient, Wish};
-use super::state::{Errand, Wanted};
+use super::{Errand, Wanted};
 use crate::core::chain::{Epoch, Grant, LEASES_MAX, LeaseName, Names, View, VouchFor};
 use crate::core::event::Event;
+use crate::core::quorum::machine::Quorum;
+use crate::core::quorum::message::{Message, Recipient, Wish};
+use crate::core::quorum::register::Register;
 use crate::core::standing::{Denial, LeaseState, Standing};
 use crate::error::ConfigError;
 use crate::wire::Minor;
@@ -142,7 +142,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Makes the node ask for what it wants at the next opportunity.
-    pub(super) fn pursue_at_once(&mut self) {
+    pub(crate) fn pursue_at_once(&mut self) {
         self.leases.due = Some(self.now.boot);
     }
 
@@ -165,7 +165,7 @@ impl<R: Register> Quorum<R> {
 
     /// Ends all handles for ever, because no majority vouches for this node any more: by its clocks, or because this life is on
     /// record as dead.
-    pub(super) fn end_leases(&mut self, standing: Standing) {
+    pub(crate) fn end_leases(&mut self, standing: Standing) {
         let how = if standing == Standing::Evicted { LeaseState::Lost } else { LeaseState::Expired };
         let held: Vec<(LeaseName, Epoch)> = self.held().collect();
         for (lease, token) in held {
@@ -175,7 +175,7 @@ impl<R: Register> Quorum<R> {
         self.leases.due = Some(self.now.boot);
     }
 
-    pub(super) fn warn_leases(&mut self, remaining: Duration) {
+    pub(crate) fn warn_leases(&mut self, remaining: Duration) {
         let held: Vec<(LeaseName, Epoch)> = self.held().collect();
         for (lease, token) in held {
             self.lease_event(&lease, Some(token), LeaseState::Endangered { remaining });
@@ -183,7 +183,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Takes a warning back, since a majority is heard again.
-    pub(super) fn give_all_clear(&mut self) {
+    pub(crate) fn give_all_clear(&mut self) {
         let held: Vec<(LeaseName, Epoch)> = self.held().collect();
         for (lease, token) in held {
             self.say(Event::LeaseSafe { lease, token });
@@ -198,7 +198,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Does what a newly stored view means for this node's leases: some are granted, lost or given back.
-    pub(super) fn settle_leases(&mut self, view: &View) {
+    pub(crate) fn settle_leases(&mut self, view: &View) {
         let own = self.identity.clone();
         let owned = |grant: &&Grant| grant.owner == own;
         let granted: Vec<(LeaseName, Grant)> = view
@@ -336,7 +336,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// If it is time, asks a voter for everything that is wanted and can be had.
-    pub(super) fn pursue_leases(&mut self) {
+    pub(crate) fn pursue_leases(&mut self) {
         let now = self.now.boot;
         if self.leases.due.is_none_or(|due| due > now) {
             return;
@@ -392,7 +392,7 @@ impl<R: Register> Quorum<R> {
         errands
     }
 
-    pub(super) fn on_denied(&mut self, number: u64, reason: Denial) {
+    pub(crate) fn on_denied(&mut self, number: u64, reason: Denial) {
         let refused = |wanted: &Wanted| matches!(wanted, Wanted::Grant { request } if *request == number);
         let lease = self.leases.wanted.iter().find(|(_, w)| refused(w)).map(|(lease, _)| lease.clone());
         if let Some(lease) = lease {

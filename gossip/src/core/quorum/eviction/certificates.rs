@@ -3,14 +3,14 @@
 
 use std::time::Duration;
 
-use super::engine::Register;
-use super::machine::Quorum;
-use super::message::{Message, Recipient};
-use super::witness::{Sighting, Witness};
 use crate::core::chain::{Delta, Epoch, Subject, Subjects, View, majority};
 use crate::core::clock::Moment;
 use crate::core::identity::StorageId;
 use crate::core::opinion::Opinion;
+use crate::core::quorum::machine::Quorum;
+use crate::core::quorum::message::{Message, Recipient};
+use crate::core::quorum::observations::{Sighting, Witness};
+use crate::core::quorum::register::Register;
 
 impl<R: Register> Quorum<R> {
     /// Certifies every suspended subject for which these hold:
@@ -18,7 +18,7 @@ impl<R: Register> Quorum<R> {
     /// - this voter still suspects it;
     /// - if silence is the reason, it has lasted for as long as a voucher does (D7);
     /// - every voucher that this voter gave it has run out on both clocks.
-    pub(super) fn certify(&mut self, witness: &dyn Witness) {
+    pub(crate) fn certify(&mut self, witness: &dyn Witness) {
         let Some(view) = self.voting().cloned() else { return };
         let suspended: Vec<(Subject, Epoch)> = view
             .suspended
@@ -56,7 +56,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Certifies a subject, and tells all voters.
-    pub(super) fn issue(&mut self, view: &View, subject: &Subject, since: Epoch) {
+    pub(crate) fn issue(&mut self, view: &View, subject: &Subject, since: Epoch) {
         let now = self.now.boot;
         let case = self.cases.of(subject, now);
         case.certified = Some(since);
@@ -73,13 +73,13 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Repeats this voter's certificate to a voter that asks about the subject, and may have missed it.
-    pub(super) fn repeat_certificate(&mut self, to: Recipient, subject: &Subject) {
+    pub(crate) fn repeat_certificate(&mut self, to: Recipient, subject: &Subject) {
         if let Some(since) = self.cases.open.get(subject).and_then(|case| case.certified) {
             self.send(to, Message::Certificate { subject: subject.clone(), since });
         }
     }
 
-    pub(super) fn on_certificate(&mut self, from: StorageId, subject: &Subject, since: Epoch) {
+    pub(crate) fn on_certificate(&mut self, from: StorageId, subject: &Subject, since: Epoch) {
         let Some(view) = self.voting().cloned() else { return };
         if !view.electorate.votes(&from) {
             return;
@@ -97,7 +97,7 @@ impl<R: Register> Quorum<R> {
 
     /// The eviction of all subjects whose present suspension a majority of the voters has certified, once it is this
     /// voter's turn to propose it.
-    pub(super) fn ripe_eviction(&mut self, view: &View, witness: &dyn Witness) -> Option<Delta> {
+    pub(crate) fn ripe_eviction(&mut self, view: &View, witness: &dyn Witness) -> Option<Delta> {
         let mut dead = Subjects::default();
         for (id, suspension) in view.suspended.iter() {
             let subject = Subject { id: id.clone(), incarnation: suspension.incarnation };

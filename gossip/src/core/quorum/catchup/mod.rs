@@ -1,16 +1,18 @@
 //! Learning what has been decided: step by step, or as a whole view when too far behind.
 
+mod state;
+
 use std::sync::Arc;
 use std::time::Duration;
 
-use super::engine::Register;
-use super::machine::Quorum;
-use super::message::{Message, Recipient};
-use super::output::Output;
-use super::state::{Catchup, Reading, Serving, Step};
+pub(crate) use self::state::*;
 use crate::core::chain::{Delta, Epoch, View};
 use crate::core::event::Event;
 use crate::core::identity::{Identity, Incarnation};
+use crate::core::quorum::machine::Quorum;
+use crate::core::quorum::message::{Message, Recipient};
+use crate::core::quorum::output::Output;
+use crate::core::quorum::register::Register;
 use crate::core::standing::Standing;
 use crate::hash;
 use crate::wire::{self, Bytes, Minor};
@@ -44,7 +46,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Asks for missing views, unless this node has only just asked.
-    pub(super) fn fetch(&mut self, from: Recipient) {
+    pub(crate) fn fetch(&mut self, from: Recipient) {
         let now = self.now.boot;
         if now >= self.catchup.not_before && !self.outgrown {
             self.catchup.not_before = now + self.settings.ballot_timeout / 2;
@@ -55,7 +57,7 @@ impl<R: Register> Quorum<R> {
         }
     }
 
-    pub(super) fn on_decided(&mut self, from: Recipient, epoch: Epoch, before: u64, delta: &Delta) {
+    pub(crate) fn on_decided(&mut self, from: Recipient, epoch: Epoch, before: u64, delta: &Delta) {
         let known = self.journal.newest_epoch();
         match known {
             Some(known) if epoch <= known => {}
@@ -73,7 +75,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Takes in a decision about the newest view.
-    pub(super) fn learn(&mut self, delta: &Delta, decided_here: bool) {
+    pub(crate) fn learn(&mut self, delta: &Delta, decided_here: bool) {
         let Some(newest) = self.journal.newest().view.clone() else { return };
         let Ok(view) = newest.after(delta) else {
             // What was decided can always follow. If it seems not to, the view here must be damaged.
@@ -118,7 +120,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// If another view is stored than `before`, does what follows from that.
-    pub(super) fn on_stored(&mut self, before: Option<&View>) {
+    pub(crate) fn on_stored(&mut self, before: Option<&View>) {
         let Some(view) = self.view().cloned() else { return };
         if before.map(|before| before.epoch) == Some(view.epoch) {
             return;
@@ -147,7 +149,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Whether this node has all steps from `shown` to `until`, and none of them ends the life `whom`.
-    pub(super) fn is_spared_since(&self, shown: Epoch, whom: &Identity, until: Epoch) -> bool {
+    pub(crate) fn is_spared_since(&self, shown: Epoch, whom: &Identity, until: Epoch) -> bool {
         let mut since = self.catchup.steps.iter().filter(|step| step.epoch > shown && step.epoch <= until);
         let known = since.clone().next().is_some_and(|first| first.epoch == shown.next());
         known && !since.any(|step| step.delta.ends(whom))
@@ -156,7 +158,7 @@ impl<R: Register> Quorum<R> {
 
 /// Serving.
 impl<R: Register> Quorum<R> {
-    pub(super) fn on_fetch(&mut self, to: Recipient, after: Option<Epoch>, snapshot: Option<(Epoch, u32)>) {
+    pub(crate) fn on_fetch(&mut self, to: Recipient, after: Option<Epoch>, snapshot: Option<(Epoch, u32)>) {
         let Some(view) = self.view().cloned() else { return };
         let serving = self.catchup.serving.as_ref().map(|serving| serving.epoch);
         match snapshot {
@@ -168,7 +170,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Sends what follows the view `after`: the next steps, or the first part of a snapshot.
-    pub(super) fn serve(&mut self, to: Recipient, after: Option<Epoch>) {
+    pub(crate) fn serve(&mut self, to: Recipient, after: Option<Epoch>) {
         let Some(view) = self.view().cloned() else { return };
         if after >= Some(view.epoch) {
             return;
@@ -220,7 +222,7 @@ impl<R: Register> Quorum<R> {
         self.send(to, Message::Snapshot { epoch, hash, len, at, part });
     }
 
-    pub(super) fn on_snapshot(
+    pub(crate) fn on_snapshot(
         &mut self,
         from: Recipient,
         epoch: Epoch,

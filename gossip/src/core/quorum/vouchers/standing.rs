@@ -2,14 +2,14 @@
 
 use std::time::Duration;
 
-use super::engine::Register;
-use super::machine::Quorum;
-use super::settings::lease_of;
-use super::state::Stand;
+use super::Stand;
 use crate::core::chain::{Cause, Epoch, Gone, View, VouchFor};
 use crate::core::clock::Moment;
 use crate::core::event::Event;
 use crate::core::identity::{Identity, Incarnation, StorageId};
+use crate::core::quorum::machine::Quorum;
+use crate::core::quorum::register::Register;
+use crate::core::quorum::settings::lease_of;
 use crate::core::standing::Standing;
 use crate::wire::Minor;
 
@@ -43,7 +43,7 @@ impl<R: Register> Quorum<R> {
 
     /// Takes note if a view on its way to the disk has this life as dead. A later view may overtake it there, and no
     /// longer have this life on record.
-    pub(super) fn note_own_end(&mut self, view: &View) {
+    pub(crate) fn note_own_end(&mut self, view: &View) {
         let Identity { id, incarnation, .. } = &self.identity;
         let over = |gone: &Gone| gone.cause == Cause::Dead && *incarnation <= gone.incarnation;
         if view.gone.get(id).is_some_and(over) {
@@ -53,7 +53,7 @@ impl<R: Register> Quorum<R> {
 
     /// Ends this life if the stored view, or one before it, has it as dead. Death is for ever, even if its record has
     /// made room since (S2).
-    pub(super) fn heed_own_end(&mut self, view: &View) {
+    pub(crate) fn heed_own_end(&mut self, view: &View) {
         self.ended |= self.ends.is_some_and(|epoch| epoch <= view.epoch);
     }
 
@@ -61,7 +61,7 @@ impl<R: Register> Quorum<R> {
     ///
     /// A life that was in quorum counts itself out. Any other never counts itself in again, and another life has to
     /// begin above the floor. Returns true in that case.
-    pub(super) fn outslept_floor(&mut self) -> bool {
+    pub(crate) fn outslept_floor(&mut self) -> bool {
         self.hear_of_own_end();
         self.below_floor |= !self.ended;
         !self.ended
@@ -69,7 +69,7 @@ impl<R: Register> Quorum<R> {
 
     /// Takes note of the floor of a newly stored view: since when it has been the same, and whether this life is above
     /// it.
-    pub(super) fn note_floor(&mut self, before: Option<&View>, view: &View) {
+    pub(crate) fn note_floor(&mut self, before: Option<&View>, view: &View) {
         if before.is_none_or(|before| before.floor != view.floor) {
             self.floor_since = view.epoch;
         }
@@ -111,13 +111,13 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Whether this node has been in quorum for this long.
-    pub(super) fn in_quorum_for(&self, length: Duration) -> bool {
+    pub(crate) fn in_quorum_for(&self, length: Duration) -> bool {
         self.stand.standing == Standing::InQuorum
             && self.stand.since.plus(length).passed_on_both(self.now.into())
     }
 
     /// How long this node may rely on a voucher of this length.
-    pub(super) fn lease_length(&self, voucher: VouchFor) -> Duration {
+    pub(crate) fn lease_length(&self, voucher: VouchFor) -> Duration {
         lease_of(voucher, self.settings.rho, self.settings.margin)
     }
 
@@ -160,7 +160,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Determines where this node stands now, and reports it if that has changed.
-    pub(super) fn take_stock(&mut self) {
+    pub(crate) fn take_stock(&mut self) {
         let now = Moment::from(self.now);
         let standing = self.standing_at(now);
         let until = self.vouched.until();

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::cases::Cases;
+use super::state::Cases;
 use crate::core::chain::{Subject, View};
 use crate::core::identity::Key;
 use crate::core::opinion::Opinion;

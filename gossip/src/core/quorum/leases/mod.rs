@@ -1,0 +1,11 @@
+//! Leases and other requests to the voters.
+
+mod holder;
+mod queue;
+mod queue_state;
+mod state;
+mod waiters;
+
+pub(crate) use queue_state::{Request, Requests};
+pub use state::Wanted;
+pub(crate) use state::{Errand, Leases};
