@@ -9,9 +9,9 @@ use crate::core::paxos::RegisterMessage;
 
 /// The newest such message of each voter.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub(crate) struct Early(BTreeMap<StorageId, (Epoch, u64, RegisterMessage)>);
+pub(crate) struct DeferredMessages(BTreeMap<StorageId, (Epoch, u64, RegisterMessage)>);
 
-impl Early {
+impl DeferredMessages {
     /// Keeps a message about the view with this epoch and fingerprint, unless a message about a later view is known.
     pub(crate) fn keep(&mut self, from: StorageId, base: Epoch, hash: u64, message: &RegisterMessage) {
         let newer = self.0.get(&from).is_none_or(|(known, ..)| *known <= base);
@@ -29,7 +29,7 @@ impl Early {
     }
 }
 
-impl Early {
+impl DeferredMessages {
     /// Hashes the messages that wait.
     pub(crate) fn gist(&self, into: &mut impl Hasher) {
         self.0.hash(into);

@@ -55,7 +55,7 @@ impl Quorum {
         self.was_in_quorum = true;
         self.vouched = Vouched::import(handover.electorates, handover.vouchers);
         self.vouched.adopt(&view);
-        self.take_stock();
+        self.update_standing();
         if self.standing() == Standing::InQuorum {
             let held = handover.leases.into_iter().map(|(lease, token)| (lease, Wanted::Held { token }));
             self.leases.wanted.extend(held);

@@ -27,19 +27,19 @@ impl<R: Register + Hash> Quorum<R> {
         self.journal.gist(into);
         self.outputs.gist(self.journal.written_version(), into);
         self.register.hash(into);
-        self.early.gist(into);
+        self.deferred.gist(into);
         self.vouching.gist(now, into);
         self.vouched.gist(now, into);
         (self.stand.standing, self.ended, self.ends, self.below_floor, self.above_floor, self.was_in_quorum)
             .hash(into);
         // Without a floor, it does not matter since when the floor has been the same.
         self.view().and_then(|view| view.floor).map(|_| self.floor_since).hash(into);
-        self.founding.gist(into);
+        self.bootstrap.gist(into);
         self.cases.gist(self.now.boot, into);
         self.requests.gist(into);
         // Without a seal, it does not matter how old the electorate is.
         let sealed = self.view().is_some_and(|view| view.electorate.next.is_some());
-        self.changing.gist(now, sealed, into);
+        self.reconfig.gist(now, sealed, into);
         self.leases.gist(into);
     }
 

@@ -3,19 +3,19 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use super::bootstrap::Founding;
+use super::bootstrap::Bootstrap;
 use super::catchup::Catchup;
-use super::deferred::Early;
-use super::eviction::{Cases, Inquiries};
+use super::deferred::DeferredMessages;
+use super::eviction::{Eviction, ObserverPolls};
 use super::hard_state::{Durable, Journal, StorageState};
-use super::leases::{Leases, Requests};
+use super::leases::{Leases, RequestQueue};
 use super::message::{Envelope, Message, Recipient};
 use super::observations::Witness;
 use super::output::{Output, Outputs};
-use super::reconfig::Changing;
+use super::reconfig::Reconfig;
 use super::register::{Desk, Register};
 use super::settings::Settings;
-use super::vouchers::{Stand, Vouched, Vouching};
+use super::vouchers::{StandingState, Vouched, Vouching};
 use crate::core::chain::{Delta, Epoch, GenesisId, View, VouchFor};
 use crate::core::clock::Now;
 use crate::core::event::Event;
@@ -38,16 +38,16 @@ pub struct Quorum<R = Paxos> {
     pub(super) hash: u64,
     pub(super) newest_hash: u64,
     pub(super) register: R,
-    pub(super) early: Early,
+    pub(super) deferred: DeferredMessages,
     pub(super) outputs: Outputs,
     pub(super) vouching: Vouching,
     pub(super) vouched: Vouched,
-    pub(super) stand: Stand,
-    pub(super) founding: Founding,
-    pub(super) cases: Cases,
-    pub(super) inquiries: Inquiries,
-    pub(super) requests: Requests,
-    pub(super) changing: Changing,
+    pub(super) stand: StandingState,
+    pub(super) bootstrap: Bootstrap,
+    pub(super) cases: Eviction,
+    pub(super) inquiries: ObserverPolls,
+    pub(super) requests: RequestQueue,
+    pub(super) reconfig: Reconfig,
     pub(super) leases: Leases,
     pub(super) catchup: Catchup,
     pub(super) rng: Rng,
@@ -74,7 +74,7 @@ pub struct Quorum<R = Paxos> {
     act_due: Option<Duration>,
     /// Whether there are views that this release cannot follow. Then this node stays at the last one that it could, and takes no part
     /// in decisions.
-    pub(super) outgrown: bool,
+    pub(super) outdated: bool,
 }
 
 /// What the quorum's state machine starts from.
@@ -100,7 +100,7 @@ impl<R: Register> Quorum<R> {
         let disk = identity.storage != StorageId::default();
         let vouching = Vouching::new(now.into(), found.vouch_for_max.map(VouchFor::get));
         let hash = found.view.as_ref().map_or(0, |view| view.hash());
-        let outgrown = found.view.as_ref().is_some_and(|view| view.level() > Minor::OURS);
+        let outdated = found.view.as_ref().is_some_and(|view| view.level() > Minor::OURS);
         let mut rng = Rng::new(rng_seed);
         let mut quorum = Self {
             now,
@@ -108,15 +108,15 @@ impl<R: Register> Quorum<R> {
             newest_hash: hash,
             journal: Journal::new(found, disk),
             register,
-            early: Early::default(),
+            deferred: DeferredMessages::default(),
             outputs: Outputs::default(),
             vouched: Vouched::default(),
-            stand: Stand::default(),
-            founding: Founding::default(),
-            cases: Cases::new(rng.word() as u32),
-            inquiries: Inquiries::new(rng.word() as u32),
-            requests: Requests::default(),
-            changing: Changing::new(now.into(), vouching.last()),
+            stand: StandingState::default(),
+            bootstrap: Bootstrap::default(),
+            cases: Eviction::new(rng.word() as u32),
+            inquiries: ObserverPolls::new(rng.word() as u32),
+            requests: RequestQueue::default(),
+            reconfig: Reconfig::new(now.into(), vouching.last()),
             vouching,
             leases: Leases::new(rng.word() >> 16),
             catchup: Catchup::default(),
@@ -132,13 +132,13 @@ impl<R: Register> Quorum<R> {
             begun: now.boot,
             acted: Duration::ZERO,
             act_due: None,
-            outgrown,
+            outdated,
             identity,
             settings,
         };
         if let Some(view) = quorum.journal.view().cloned() {
-            quorum.note_own_end(&view);
-            quorum.heed_own_end(&view);
+            quorum.note_own_eviction(&view);
+            quorum.apply_own_eviction(&view);
             quorum.note_floor(None, &view);
             quorum.vouched.adopt(&view);
             quorum.register.rebase(now.boot);
@@ -160,7 +160,7 @@ impl<R: Register> Quorum<R> {
             self.refused += 1;
             return;
         }
-        self.hear_of_origin(from, envelope);
+        self.note_other_cluster(from, envelope);
         match &envelope.message {
             Message::Founding { founders, complete } => self.on_founding(sender, from, founders, *complete),
             Message::Misfounded { names } => self.on_misfounded(from, names),
@@ -175,7 +175,7 @@ impl<R: Register> Quorum<R> {
             Message::Inquire { question, subject } => self.on_inquire(witness, sender, *question, subject),
             Message::Testimony { question, opinion, silent_ms } => {
                 let silent = Duration::from_millis(u64::from(*silent_ms));
-                self.on_testimony(witness, sender, *question, (*opinion, silent));
+                self.on_observer_reply(witness, sender, *question, (*opinion, silent));
             }
             Message::Sealed { epoch, certified } => self.on_sealed(from, *epoch, *certified),
             Message::Enlist => self.on_enlist(sender),
@@ -192,7 +192,7 @@ impl<R: Register> Quorum<R> {
         }
         // In a crowd there are hundreds of cases to look at, and thousands of messages about them.
         let soon = self.acted + self.settings.interval / ACTS_MAX;
-        if self.cases.is_crowd() && self.now.boot < soon {
+        if self.cases.is_mass_failure() && self.now.boot < soon {
             self.act_due = Some(soon);
         } else {
             self.act(witness);
@@ -206,9 +206,9 @@ impl<R: Register> Quorum<R> {
         self.advance(now);
         self.vouching.forget(now.into());
         self.found(witness);
-        self.look_for_founders(witness);
-        self.review_cases(witness);
-        self.close_inquiries(witness);
+        self.report_missing_founders(witness);
+        self.update_rounds(witness);
+        self.advance_polls(witness);
         self.run_register(|register, desk| register.handle_timeout(desk));
         self.act(witness);
     }
@@ -222,10 +222,10 @@ impl<R: Register> Quorum<R> {
         }
         self.journal.on_written(good);
         if !good {
-            self.say(Event::StorageFailed);
+            self.emit(Event::StorageFailed);
         }
         self.on_stored(before.as_deref());
-        self.hear_early();
+        self.replay_deferred();
         self.act(witness);
     }
 
@@ -241,7 +241,7 @@ impl<R: Register> Quorum<R> {
     /// Takes a reading of the clocks. This comes before any input, so that input cannot renew what has already run out.
     pub fn advance(&mut self, now: Now) {
         self.now = now;
-        self.take_stock();
+        self.update_standing();
     }
 
     /// Notes that this process did not run for `length`. What it did not hear meanwhile is no silence of others (S8).
@@ -254,9 +254,9 @@ impl<R: Register> Quorum<R> {
         (self.acted, self.act_due) = (self.now.boot, None);
         self.certify(witness);
         self.certify_seal();
-        self.pursue_leases();
+        self.send_requests();
         self.propose(witness);
-        self.take_stock();
+        self.update_standing();
     }
 }
 
@@ -282,7 +282,7 @@ impl<R: Register> Quorum<R> {
             self.inquiries.due(),
             self.leases.due(),
             self.stand.due(),
-            self.changing.due(),
+            self.reconfig.due(),
             self.requests.due(),
             self.act_due,
         ];
@@ -314,7 +314,7 @@ impl<R: Register> Quorum<R> {
 
     /// The stored view, if this node votes under it.
     pub(super) fn voting(&self) -> Option<&Arc<View>> {
-        let may = !self.is_broken() && !self.outgrown;
+        let may = !self.is_broken() && !self.outdated;
         self.view().filter(|view| may && view.electorate.votes(&self.identity.storage))
     }
 
@@ -323,7 +323,7 @@ impl<R: Register> Quorum<R> {
         self.voting().filter(|view| self.journal.newest_epoch() == Some(view.epoch))
     }
 
-    pub(super) fn say(&mut self, event: Event) {
+    pub(super) fn emit(&mut self, event: Event) {
         self.outputs.push(Output::Event(event), 0);
     }
 
@@ -380,7 +380,7 @@ impl<R: Register> Quorum<R> {
                 self.serve(sender, Some(base));
             }
         } else if base > stored {
-            self.early.keep(from, base, hash, message);
+            self.deferred.keep(from, base, hash, message);
             if self.journal.newest_epoch() < Some(base) {
                 self.fetch(sender);
             }
@@ -391,9 +391,9 @@ impl<R: Register> Quorum<R> {
 
     /// Hands the register what was said about the view that has just been stored. Whoever decided it was ready a little earlier,
     /// and would repeat its question only much later.
-    fn hear_early(&mut self) {
+    fn replay_deferred(&mut self) {
         let Some(stored) = self.deciding().map(|view| view.epoch) else { return };
-        for (from, hash, message) in self.early.take(stored) {
+        for (from, hash, message) in self.deferred.take(stored) {
             if hash == self.hash {
                 self.run_register(|register, desk| register.handle_message(desk, from, &message));
             }
@@ -427,10 +427,10 @@ impl<R: Register> Quorum<R> {
             return;
         }
         let applies = |delta: &Delta| view.after(delta).is_ok();
-        let delta = self.ripe_eviction(&view, witness).filter(applies);
-        let delta = delta.or_else(|| self.ripe_case(&view, witness).filter(applies));
-        let delta = delta.or_else(|| self.ripe_change(&view, witness).filter(applies));
-        let delta = delta.or_else(|| self.ripe_request(&view, witness).filter(applies));
+        let delta = self.next_eviction(&view, witness).filter(applies);
+        let delta = delta.or_else(|| self.next_suspension_change(&view, witness).filter(applies));
+        let delta = delta.or_else(|| self.next_reconfig(&view, witness).filter(applies));
+        let delta = delta.or_else(|| self.next_request(&view, witness).filter(applies));
         if let Some(delta) = delta {
             self.run_register(|register, desk| register.propose(desk, delta));
         }
@@ -452,7 +452,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// How long a voter of this rank waits for those before it to act.
-    pub(super) fn patience(&self, rank: u32) -> Duration {
+    pub(super) fn rank_delay(&self, rank: u32) -> Duration {
         self.settings.ballot_timeout * rank
     }
 }

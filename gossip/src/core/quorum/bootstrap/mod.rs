@@ -15,40 +15,40 @@ use crate::core::quorum::register::Register;
 impl<R: Register> Quorum<R> {
     /// Sets whether this node waits for its seeds before it founds anything, since they may know of a history.
     pub fn set_waiting(&mut self, waits: bool) {
-        self.founding.waits = waits;
+        self.bootstrap.waits = waits;
     }
 
     /// While there is no history: puts the list of founders on the disk, and announces it to the others.
     pub(crate) fn found(&mut self, witness: &dyn Witness) {
         let now = self.now.boot;
-        let over = self.journal.newest().view.is_some() || self.is_broken() || self.founding.void.is_some();
-        if over || self.settings.founders.is_empty() || now < self.founding.next {
+        let over = self.journal.newest().view.is_some() || self.is_broken() || self.bootstrap.void.is_some();
+        if over || self.settings.founders.is_empty() || now < self.bootstrap.next {
             return;
         }
-        self.founding.next = now + 2 * self.settings.interval;
+        self.bootstrap.next = now + 2 * self.settings.interval;
         if self.journal.newest().founders.is_none() {
             let gathered =
-                if self.founding.begun || self.founding.waits { None } else { self.gather(witness) };
+                if self.bootstrap.begun || self.bootstrap.waits { None } else { self.gather(witness) };
             let Some(founders) = gathered else { return };
             self.agree(founders);
         }
-        self.say_founders(None);
-        self.try_open();
+        self.announce(None);
+        self.try_create_view();
     }
 
     /// Tells the user which founders are missing, once they have been missing at two checks in a row, and again when
     /// the names change.
-    pub(crate) fn look_for_founders(&mut self, witness: &dyn Witness) {
-        if self.now.boot < self.founding.missing.next {
+    pub(crate) fn report_missing_founders(&mut self, witness: &dyn Witness) {
+        if self.now.boot < self.bootstrap.missing.next {
             return;
         }
         let missing = self.missing_founders(witness);
-        let awaits = self.founding.begun && self.journal.newest().view.is_none() && !self.outgrown;
-        let looks = &mut self.founding.missing;
-        looks.next = self.now.boot + Missing::PATIENCE;
+        let awaits = self.bootstrap.begun && self.journal.newest().view.is_none() && !self.outdated;
+        let looks = &mut self.bootstrap.missing;
+        looks.next = self.now.boot + Diagnostics::PATIENCE;
         looks.awaited = if awaits { looks.awaited.saturating_add(1) } else { 0 };
         if looks.awaited == 2 {
-            self.say(Event::HistoryAwaited);
+            self.emit(Event::HistoryAwaited);
             return;
         }
         let before = std::mem::replace(&mut looks.before, missing.clone());
@@ -58,7 +58,7 @@ impl<R: Register> Quorum<R> {
         names.sort_unstable();
         if (nobody_told || !names.is_empty()) && looks.told.as_ref() != Some(&names) {
             looks.told = Some(names.clone());
-            self.say(Event::FoundersMissing { names });
+            self.emit(Event::FoundersMissing { names });
         }
     }
 
@@ -67,11 +67,12 @@ impl<R: Register> Quorum<R> {
     fn missing_founders(&self, witness: &dyn Witness) -> Option<Vec<NodeId>> {
         let (told, own) = (&self.settings.founders, &self.identity);
         let newest = self.journal.newest();
-        if newest.view.is_some() || self.founding.begun || self.founding.void.is_some() || self.is_broken() {
+        if newest.view.is_some() || self.bootstrap.begun || self.bootstrap.void.is_some() || self.is_broken()
+        {
             return None;
         }
         if let Some(list) = &newest.founders {
-            let silent = list.voters.iter().filter(|(disk, _)| !self.founding.agreed.contains(disk));
+            let silent = list.voters.iter().filter(|(disk, _)| !self.bootstrap.agreed.contains(disk));
             let others = silent.filter(|(disk, _)| **disk != own.storage);
             return Some(others.map(|(_, name)| name.clone()).collect())
                 .filter(|names: &Vec<_>| !names.is_empty());
@@ -107,11 +108,11 @@ impl<R: Register> Quorum<R> {
     /// Puts the list on the disk, which will never agree to another.
     fn agree(&mut self, founders: Founders) {
         self.journal.change(|durable| durable.founders = Some(founders));
-        self.founding.agreed.clear();
+        self.bootstrap.agreed.clear();
     }
 
     /// Announces the list on this disk: to everybody on it, or only to `to`.
-    fn say_founders(&mut self, to: Option<Recipient>) {
+    fn announce(&mut self, to: Option<Recipient>) {
         let Some(founders) = self.journal.newest().founders.clone() else { return };
         let genesis = self.journal.newest().view.as_ref().map(|view| view.genesis);
         if genesis.is_some_and(|genesis| genesis != founders.id()) {
@@ -137,14 +138,14 @@ impl<R: Register> Quorum<R> {
     ///
     /// No disk ever agrees to a second list, so this one can never become complete. Nor was it complete before: a disk
     /// that follows a history without having agreed to its list has agreed to none, or to a void one.
-    pub(crate) fn hear_of_origin(&mut self, from: StorageId, envelope: &Envelope) {
+    pub(crate) fn note_other_cluster(&mut self, from: StorageId, envelope: &Envelope) {
         let Some(ours) = &self.journal.newest().founders else { return };
         let bound_to = match &envelope.message {
             Message::Founding { founders, .. } => founders.id(),
             _ => envelope.genesis,
         };
         if ours.has(&from) && bound_to != ours.id() && bound_to != GenesisId(0) {
-            self.founding.void = Some(bound_to);
+            self.bootstrap.void = Some(bound_to);
         }
     }
 
@@ -152,7 +153,7 @@ impl<R: Register> Quorum<R> {
     /// the one that made it void.
     pub(crate) fn promised(&self) -> Option<GenesisId> {
         let founders = self.journal.newest().founders.as_ref()?;
-        Some(self.founding.void.unwrap_or_else(|| founders.id()))
+        Some(self.bootstrap.void.unwrap_or_else(|| founders.id()))
     }
 
     pub(crate) fn on_founding(
@@ -172,7 +173,7 @@ impl<R: Register> Quorum<R> {
             if founders.id() != view.genesis {
                 self.disagree(sender, from, founders);
             } else if !complete {
-                self.say_founders(Some(sender));
+                self.announce(Some(sender));
             }
             return;
         }
@@ -183,20 +184,20 @@ impl<R: Register> Quorum<R> {
             return;
         }
         if known.is_none() {
-            if self.founding.begun {
+            if self.bootstrap.begun {
                 // The sender does not know of the history that has been shown here. This node follows that history
                 // instead.
                 return;
             }
             self.agree(founders.clone());
-            self.say_founders(Some(sender));
+            self.announce(Some(sender));
         }
-        self.founding.agreed.insert(from);
+        self.bootstrap.agreed.insert(from);
         if complete {
             // The sender has heard this from everybody on the list.
-            self.founding.agreed.extend(founders.voters.keys().copied());
+            self.bootstrap.agreed.extend(founders.voters.keys().copied());
         }
-        self.try_open();
+        self.try_create_view();
     }
 
     /// Whether a list is the one that this node was told, with its own disk on it.
@@ -211,15 +212,15 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Begins the history if everybody on the list has agreed to it.
-    fn try_open(&mut self) {
+    fn try_create_view(&mut self) {
         let Some(founders) = self.journal.newest().founders.clone() else { return };
-        if self.journal.newest().view.is_some() || self.journal.is_broken() || self.founding.void.is_some() {
+        if self.journal.newest().view.is_some() || self.journal.is_broken() || self.bootstrap.void.is_some() {
             return;
         }
         // This node's own agreement counts once it is on the disk.
         let stored = self.journal.stored().founders.as_ref() == Some(&founders);
         let own = self.identity.storage;
-        let agreed = |voter: &StorageId| *voter == own && stored || self.founding.agreed.contains(voter);
+        let agreed = |voter: &StorageId| *voter == own && stored || self.bootstrap.agreed.contains(voter);
         if !founders.voters.keys().all(agreed) {
             return;
         }
@@ -232,7 +233,7 @@ impl<R: Register> Quorum<R> {
         });
         self.outputs
             .push(Output::Adopted { view, before: None, decided_here: false }, self.journal.version());
-        self.say_founders(None);
+        self.announce(None);
         self.on_stored(before.as_deref());
     }
 
@@ -266,14 +267,14 @@ impl<R: Register> Quorum<R> {
         ours.sort_unstable();
         // The number of reports is limited, or a conflict could be reported for ever. A report of names alone says
         // nothing if the names agree, so another follows when the rest of the list is known.
-        let due = match self.founding.reported.get(&from) {
-            None => self.founding.reported.len() < 16,
+        let due = match self.bootstrap.reported.get(&from) {
+            None => self.bootstrap.reported.len() < 16,
             Some(whole) => !whole && their_lease.is_some() && theirs == ours,
         };
         if due {
-            self.founding.reported.insert(from, their_lease.is_some());
+            self.bootstrap.reported.insert(from, their_lease.is_some());
             let (their_lease, our_lease) = (their_lease.map(VouchFor::get), our_lease.get());
-            self.say(Event::FoundersDiffer { by: from, theirs, ours, their_lease, our_lease });
+            self.emit(Event::FoundersDiffer { by: from, theirs, ours, their_lease, our_lease });
         }
     }
 }

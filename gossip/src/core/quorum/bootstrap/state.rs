@@ -9,7 +9,7 @@ use crate::core::identity::{NodeId, StorageId};
 
 /// How far the founding has come.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub(crate) struct Founding {
+pub(crate) struct Bootstrap {
     /// The disks that are known to have the same list.
     pub(crate) agreed: BTreeSet<StorageId>,
     /// When to announce the list again.
@@ -22,12 +22,12 @@ pub(crate) struct Founding {
     pub(crate) void: Option<GenesisId>,
     /// The disks whose different lists were reported to the user, and whether the report had more than the names.
     pub(crate) reported: BTreeMap<StorageId, bool>,
-    pub(crate) missing: Missing,
+    pub(crate) missing: Diagnostics,
 }
 
 /// The founders that keep a history from beginning, as of the last check.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub(crate) struct Missing {
+pub(crate) struct Diagnostics {
     /// When to check next.
     pub(crate) next: Duration,
     /// Who was missing at the last check. `None` if the node was not waiting for founders.
@@ -38,12 +38,12 @@ pub(crate) struct Missing {
     pub(crate) told: Option<Vec<NodeId>>,
 }
 
-impl Missing {
+impl Diagnostics {
     /// The time between two checks: long enough for nodes that are started together, by hand or by a supervisor.
     pub(crate) const PATIENCE: Duration = Duration::from_secs(10);
 }
 
-impl Founding {
+impl Bootstrap {
     /// Hashes who has agreed, and whether the list is void.
     pub(crate) fn gist(&self, into: &mut impl Hasher) {
         (&self.agreed, self.void).hash(into);

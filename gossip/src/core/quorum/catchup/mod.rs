@@ -21,7 +21,7 @@ use crate::wire::{self, Bytes, Minor};
 impl<R: Register> Quorum<R> {
     /// Takes the epoch that another node has shown. If there is one, a history exists, and this node founds none.
     pub fn hear_of_history(&mut self, epoch: Option<Epoch>) {
-        self.founding.begun |= epoch.is_some();
+        self.bootstrap.begun |= epoch.is_some();
     }
 
     /// Takes the epoch that a neighbour says it has stored, and asks for what is missing here.
@@ -48,7 +48,7 @@ impl<R: Register> Quorum<R> {
     /// Asks for missing views, unless this node has only just asked.
     pub(crate) fn fetch(&mut self, from: Recipient) {
         let now = self.now.boot;
-        if now >= self.catchup.not_before && !self.outgrown {
+        if now >= self.catchup.not_before && !self.outdated {
             self.catchup.not_before = now + self.settings.ballot_timeout / 2;
             let reading = self.catchup.reading.as_ref();
             let snapshot = reading.map(|reading| (reading.epoch, reading.bytes.len() as u32));
@@ -83,7 +83,7 @@ impl<R: Register> Quorum<R> {
             return;
         };
         if view.level() > Minor::OURS {
-            self.be_outgrown();
+            self.mark_outdated();
             return;
         }
         let step = Step { epoch: view.epoch, before: self.newest_hash, delta: delta.clone() };
@@ -95,17 +95,17 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Stays at the present view, since this release cannot follow the next one.
-    fn be_outgrown(&mut self) {
-        if !std::mem::replace(&mut self.outgrown, true) {
+    fn mark_outdated(&mut self) {
+        if !std::mem::replace(&mut self.outdated, true) {
             self.catchup.reading = None;
-            self.say(Event::Outdated { id: self.identity.id.clone(), reads: Minor::OURS });
+            self.emit(Event::Outdated { id: self.identity.id.clone(), reads: Minor::OURS });
         }
     }
 
     /// Hands a view to the disk. It is in force once it is written.
     fn adopt(&mut self, view: Arc<View>, known: Option<Arc<View>>, decided_here: bool) {
         self.newest_hash = view.hash();
-        self.note_own_end(&view);
+        self.note_own_eviction(&view);
         self.catchup.reading = None;
         (self.catchup.sought_until, self.catchup.spared_until) = (None, None);
         let before = self.journal.view().cloned();
@@ -127,7 +127,7 @@ impl<R: Register> Quorum<R> {
         }
         let newest = self.journal.newest_epoch() == Some(view.epoch);
         self.hash = if newest { self.newest_hash } else { view.hash() };
-        self.heed_own_end(&view);
+        self.apply_own_eviction(&view);
         self.note_floor(before, &view);
         self.vouched.adopt(&view);
         self.register.rebase(self.now.boot);
@@ -144,7 +144,7 @@ impl<R: Register> Quorum<R> {
         self.cases.start_over(before, &view, self.now.boot);
         self.inquiries.start_over(before, &view);
         self.on_electorate(before, &view);
-        self.take_stock();
+        self.update_standing();
         self.settle_leases(&view);
     }
 
@@ -206,13 +206,13 @@ impl<R: Register> Quorum<R> {
         // A new reader gets a recent snapshot, so that the steps kept here lead on from it. A snapshot that is being
         // read stays the same to its end; otherwise nobody could finish it while views come quickly.
         let near =
-            |s: &Serving| view.epoch.get().saturating_sub(s.epoch.get()) < Catchup::STEPS_MAX as u64 / 2;
+            |s: &Upload| view.epoch.get().saturating_sub(s.epoch.get()) < Catchup::STEPS_MAX as u64 / 2;
         // A new reader also needs a later view than it has.
-        let helps = |s: &Serving| at != 0 || near(s) && Some(s.epoch) > after;
-        let good = |s: &Serving| now < s.until && helps(s);
+        let helps = |s: &Upload| at != 0 || near(s) && Some(s.epoch) > after;
+        let good = |s: &Upload| now < s.until && helps(s);
         if !self.catchup.serving.as_ref().is_some_and(good) {
             let whole = wire::pack(view);
-            self.catchup.serving = Some(Serving { epoch: view.epoch, hash: self.hash, whole, until: now });
+            self.catchup.serving = Some(Upload { epoch: view.epoch, hash: self.hash, whole, until: now });
         }
         let Some(serving) = &mut self.catchup.serving else { return };
         serving.until = now + Catchup::SERVED_FOR;
@@ -234,7 +234,8 @@ impl<R: Register> Quorum<R> {
             return;
         }
         let now = self.now.boot;
-        let fits = |r: &Reading| (r.epoch, r.hash, r.len) == (epoch, hash, len) && r.bytes.len() as u32 == at;
+        let fits =
+            |r: &Download| (r.epoch, r.hash, r.len) == (epoch, hash, len) && r.bytes.len() as u32 == at;
         let mut reading = match self.catchup.reading.take() {
             Some(reading) if fits(&reading) => reading,
             // Do not begin another snapshot while this one makes progress: several nodes may serve different ones, and
@@ -247,7 +248,7 @@ impl<R: Register> Quorum<R> {
                 self.catchup.reading = Some(reading);
                 return;
             }
-            _ if at == 0 => Reading { epoch, hash, len, bytes: Vec::new(), grew: now },
+            _ if at == 0 => Download { epoch, hash, len, bytes: Vec::new(), grew: now },
             _ => return,
         };
         reading.bytes.extend_from_slice(part.get());
@@ -259,7 +260,7 @@ impl<R: Register> Quorum<R> {
             self.fetch(from);
             return;
         }
-        self.take_whole(&reading);
+        self.verify_snapshot(&reading);
     }
 
     /// Whether the skipped views may still be learnt step by step. A node that has just started can serve only whole
@@ -294,12 +295,12 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Checks a complete snapshot, and takes it in.
-    fn take_whole(&mut self, reading: &Reading) {
+    fn verify_snapshot(&mut self, reading: &Download) {
         let whole: Option<View> = wire::unpack(&reading.bytes).ok();
         // What is whole and cannot be read is no damage: a later release has written it.
         let readable = whole.as_ref().is_some_and(|view| view.level() <= Minor::OURS);
         if !readable && hash::bytes(&reading.bytes) == reading.hash {
-            self.be_outgrown();
+            self.mark_outdated();
             return;
         }
         let sound = |view: &View| {
@@ -320,7 +321,7 @@ impl<R: Register> Quorum<R> {
         if risen.is_some() && self.hopes_for_steps(&view, known.as_deref()) {
             return;
         }
-        let unvoted = risen.is_some() && self.outslept_floor();
+        let unvoted = risen.is_some() && self.on_floor_passed_unseen();
         self.catchup.steps.clear();
         self.adopt(Arc::new(view), known, false);
         if let Some(floor) = risen.filter(|_| unvoted) {

@@ -9,9 +9,9 @@ use crate::core::chain::{Delta, Epoch};
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub(crate) struct Catchup {
     pub(crate) steps: VecDeque<Step>,
-    pub(crate) reading: Option<Reading>,
+    pub(crate) reading: Option<Download>,
     /// The snapshot that is served in parts. It is kept while it is being read, until another reader needs a later one.
-    pub(crate) serving: Option<Serving>,
+    pub(crate) serving: Option<Upload>,
     /// Until when this node looks for steps, rather than take a snapshot that would end its life. Set by the first such
     /// offer.
     pub(crate) sought_until: Option<Duration>,
@@ -30,7 +30,7 @@ pub(crate) struct Step {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub(crate) struct Serving {
+pub(crate) struct Upload {
     pub(crate) epoch: Epoch,
     pub(crate) hash: u64,
     pub(crate) whole: Vec<u8>,
@@ -38,7 +38,7 @@ pub(crate) struct Serving {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub(crate) struct Reading {
+pub(crate) struct Download {
     pub(crate) epoch: Epoch,
     pub(crate) hash: u64,
     pub(crate) len: u32,

@@ -25,14 +25,14 @@ impl<R: Register> Quorum<R> {
             .iter()
             .map(|(id, s)| (Subject { id: id.clone(), incarnation: s.incarnation }, s.since))
             .collect();
-        for (subject, case) in &mut self.cases.open {
+        for (subject, round) in &mut self.cases.open {
             // This runs after each message, and in a crowd there are hundreds of cases.
-            if case.certifiable.is_some() && subject.suspended_in(&view).is_none() {
-                case.certifiable = None;
+            if round.certifiable.is_some() && subject.suspended_in(&view).is_none() {
+                round.certifiable = None;
             }
         }
         for (subject, since) in suspended {
-            if self.cases.open.get(&subject).is_some_and(|case| case.certified == Some(since)) {
+            if self.cases.open.get(&subject).is_some_and(|round| round.certified == Some(since)) {
                 continue;
             }
             let until = self.vouching.until(&subject);
@@ -46,8 +46,8 @@ impl<R: Register> Quorum<R> {
             let silent = seen.filter(Sighting::is_of_silence).map(|seen| seen.heard + view.vouch_for.get());
             let over = until.passed_on_both(self.now.into()) && silent.is_none_or(|silent| now >= silent);
             let wait = self.wait_until(until).max(silent.unwrap_or_default());
-            let case = self.cases.of(&subject, now);
-            case.certifiable = (!over).then_some(wait);
+            let round = self.cases.of(&subject, now);
+            round.certifiable = (!over).then_some(wait);
             // A subject that only others observe is certified when their testimony has come in.
             if over && observed && suspects {
                 self.issue(&view, &subject, since);
@@ -58,9 +58,9 @@ impl<R: Register> Quorum<R> {
     /// Certifies a subject, and tells all voters.
     pub(crate) fn issue(&mut self, view: &View, subject: &Subject, since: Epoch) {
         let now = self.now.boot;
-        let case = self.cases.of(subject, now);
-        case.certified = Some(since);
-        case.certifiable = None;
+        let round = self.cases.of(subject, now);
+        round.certified = Some(since);
+        round.certifiable = None;
         self.send_voters(view, &Message::Certificate { subject: subject.clone(), since });
     }
 
@@ -74,7 +74,7 @@ impl<R: Register> Quorum<R> {
 
     /// Repeats this voter's certificate to a voter that asks about the subject, and may have missed it.
     pub(crate) fn repeat_certificate(&mut self, to: Recipient, subject: &Subject) {
-        if let Some(since) = self.cases.open.get(subject).and_then(|case| case.certified) {
+        if let Some(since) = self.cases.open.get(subject).and_then(|round| round.certified) {
             self.send(to, Message::Certificate { subject: subject.clone(), since });
         }
     }
@@ -89,23 +89,23 @@ impl<R: Register> Quorum<R> {
         // question.
         let known = view.suspended.get(&subject.id).is_some_and(|s| s.incarnation == subject.incarnation);
         if known {
-            let case = self.cases.of(subject, now);
-            let known = case.certificates.entry(from).or_insert(since);
+            let round = self.cases.of(subject, now);
+            let known = round.certificates.entry(from).or_insert(since);
             *known = since.max(*known);
         }
     }
 
     /// The eviction of all subjects whose present suspension a majority of the voters has certified, once it is this
     /// voter's turn to propose it.
-    pub(crate) fn ripe_eviction(&mut self, view: &View, witness: &dyn Witness) -> Option<Delta> {
+    pub(crate) fn next_eviction(&mut self, view: &View, witness: &dyn Witness) -> Option<Delta> {
         let mut dead = Subjects::default();
         for (id, suspension) in view.suspended.iter() {
             let subject = Subject { id: id.clone(), incarnation: suspension.incarnation };
-            let Some(case) = self.cases.open.get(&subject) else { continue };
+            let Some(round) = self.cases.open.get(&subject) else { continue };
             // Silences at different times do not add up to a death: a voter that has heard the subject since does not
             // count (D7).
             let bound = |voter: &StorageId| {
-                case.certificates.get(voter) == Some(&suspension.since) && !case.is_heard_by(voter)
+                round.certificates.get(voter) == Some(&suspension.since) && !round.is_heard_by(voter)
             };
             // A voter that hears the subject leaves its eviction to others.
             let agrees = self.opinion(view, witness, &subject).is_none_or(|own| own == Opinion::Suspect);
@@ -120,7 +120,7 @@ impl<R: Register> Quorum<R> {
         }
         // All voters have the certificates at about the same time, so they propose in the order of their ranks.
         let ready = self.cases.ripe_since(self.now.boot);
-        let patience = self.patience(self.rank(view, witness)) + self.filling(&dead);
-        (self.now.boot >= ready + patience).then_some(Delta::Evict(dead))
+        let rank_delay = self.rank_delay(self.rank(view, witness)) + self.batch_delay(&dead);
+        (self.now.boot >= ready + rank_delay).then_some(Delta::Evict(dead))
     }
 }

@@ -6,5 +6,5 @@ mod state;
 mod suspicion;
 mod tally;
 
-pub(crate) use state::{Case, Cases};
-pub(crate) use tally::{Inquiries, Inquiry};
+pub(crate) use state::{Eviction, SuspicionRound};
+pub(crate) use tally::{ObserverPoll, ObserverPolls};

@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::{Cases, Inquiries, Inquiry};
+use super::{Eviction, ObserverPoll, ObserverPolls};
 use crate::core::chain::{Subject, VOTERS_MAX, View};
 use crate::core::clock::Now;
 use crate::core::identity::{Incarnation, NodeId};
@@ -21,21 +21,21 @@ use crate::core::quorum::register::Register;
 impl<R: Register> Quorum<R> {
     /// Asks the observers of a subject on behalf of a voter.
     pub(crate) fn inquire(&mut self, witness: &dyn Witness, asker: Recipient, asked: u32, subject: &Subject) {
-        if let Some(inquiry) = self.inquiries.open.get_mut(subject) {
+        if let Some(poll) = self.inquiries.open.get_mut(subject) {
             // The outcome answers only the first question of each voter. For a later one, the testimony collected so
             // far may be too old (D1).
-            let waits = inquiry.askers.iter().any(|(to, _)| *to == asker);
-            if !waits && inquiry.askers.len() < VOTERS_MAX {
-                inquiry.askers.push((asker, asked));
+            let waits = poll.askers.iter().any(|(to, _)| *to == asker);
+            if !waits && poll.askers.len() < VOTERS_MAX {
+                poll.askers.push((asker, asked));
             }
             return;
         }
-        if self.inquiries.open.len() >= Inquiries::MAX {
+        if self.inquiries.open.len() >= ObserverPolls::MAX {
             return;
         }
         self.inquiries.next_question = self.inquiries.next_question.wrapping_add(1);
         let question = self.inquiries.next_question;
-        let inquiry = Inquiry {
+        let poll = ObserverPoll {
             question,
             until: self.now.boot,
             observers: witness.observers(subject),
@@ -43,22 +43,22 @@ impl<R: Register> Quorum<R> {
             askers: vec![(asker, asked)],
             asked: 0,
             calls: 0,
-            uncallable: false,
+            unreachable: false,
         };
-        self.inquiries.open.insert(subject.clone(), inquiry);
-        self.close_inquiries(witness);
+        self.inquiries.open.insert(subject.clone(), poll);
+        self.advance_polls(witness);
     }
 
     /// Asks the observers that have not answered yet.
     fn ask_observers(&mut self, subject: &Subject) {
-        let Some(inquiry) = self.inquiries.open.get_mut(subject) else { return };
-        inquiry.asked += 1;
-        inquiry.until = self.now.boot + self.settings.ballot_timeout / Inquiry::TRIES;
-        let question = inquiry.question;
-        let silent = inquiry.observers.iter().filter(|observer| !inquiry.answers.contains_key(observer));
+        let Some(poll) = self.inquiries.open.get_mut(subject) else { return };
+        poll.asked += 1;
+        poll.until = self.now.boot + self.settings.ballot_timeout / ObserverPoll::TRIES;
+        let question = poll.question;
+        let silent = poll.observers.iter().filter(|observer| !poll.answers.contains_key(observer));
         for observer in silent.copied().collect::<Vec<_>>() {
-            let inquiry = Message::Inquire { question, subject: subject.clone() };
-            self.send(Recipient::Member(observer), inquiry);
+            let poll = Message::Inquire { question, subject: subject.clone() };
+            self.send(Recipient::Member(observer), poll);
         }
     }
 
@@ -90,7 +90,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Takes an observer's answer. The caller has checked who sent it.
-    pub(crate) fn on_testimony(
+    pub(crate) fn on_observer_reply(
         &mut self,
         witness: &dyn Witness,
         from: Recipient,
@@ -98,15 +98,15 @@ impl<R: Register> Quorum<R> {
         testimony: (Opinion, Duration),
     ) {
         let Recipient::Member(observer) = from else { return };
-        let Some((subject, inquiry)) = self.inquiries.open.iter_mut().find(|(_, i)| i.question == question)
+        let Some((subject, poll)) = self.inquiries.open.iter_mut().find(|(_, i)| i.question == question)
         else {
             return;
         };
-        if !inquiry.observers.contains(&observer) {
+        if !poll.observers.contains(&observer) {
             return;
         }
-        inquiry.answers.insert(observer, testimony);
-        if let Some(opinion) = inquiry.settled() {
+        poll.answers.insert(observer, testimony);
+        if let Some(opinion) = poll.settled() {
             let subject = subject.clone();
             self.conclude_from_silence(witness, &subject, opinion);
         }
@@ -115,8 +115,8 @@ impl<R: Register> Quorum<R> {
     /// Takes an answer to this voter's own call. Any life of the subject's name may have sent it.
     pub fn handle_pong(&mut self, now: Now, question: u32, id: &NodeId, incarnation: Incarnation) {
         self.advance(now);
-        let called = |(subject, inquiry): &(&Subject, &Inquiry)| {
-            inquiry.calls > 0 && inquiry.question == question && subject.id == *id
+        let called = |(subject, poll): &(&Subject, &ObserverPoll)| {
+            poll.calls > 0 && poll.question == question && subject.id == *id
         };
         let subject = self.inquiries.open.iter().find(called).map(|(subject, _)| subject.clone());
         match subject {
@@ -137,17 +137,17 @@ impl<R: Register> Quorum<R> {
 
     /// Notes that a call is impossible, because this node does not know where the subject is.
     pub fn handle_uncallable(&mut self, question: u32) {
-        let called = |inquiry: &&mut Inquiry| inquiry.calls > 0 && inquiry.question == question;
-        if let Some(inquiry) = self.inquiries.open.values_mut().find(called) {
-            inquiry.uncallable = true;
+        let called = |poll: &&mut ObserverPoll| poll.calls > 0 && poll.question == question;
+        if let Some(poll) = self.inquiries.open.values_mut().find(called) {
+            poll.unreachable = true;
         }
     }
 
     /// Takes the next step in each inquiry whose time is up: asks the observers again, calls the subject, or concludes.
     /// A subject without observers is called at once.
-    pub(crate) fn close_inquiries(&mut self, witness: &dyn Witness) {
+    pub(crate) fn advance_polls(&mut self, witness: &dyn Witness) {
         let now = self.now.boot;
-        let due = |inquiry: &Inquiry| inquiry.until <= now;
+        let due = |poll: &ObserverPoll| poll.until <= now;
         let over: Vec<Subject> =
             self.inquiries.open.iter().filter(|(_, i)| due(i)).map(|(subject, _)| subject.clone()).collect();
         for subject in over {
@@ -160,27 +160,27 @@ impl<R: Register> Quorum<R> {
                 }
                 continue;
             }
-            let crowd = self.cases.is_crowd();
+            let crowd = self.cases.is_mass_failure();
             let young = now < self.begun + self.deaf_after();
-            let Some(inquiry) = self.inquiries.open.get_mut(&subject) else { continue };
-            let asked = inquiry.asked >= Inquiry::TRIES || inquiry.observers.is_empty();
-            let agreed = asked.then(|| inquiry.at_the_end()).flatten();
+            let Some(poll) = self.inquiries.open.get_mut(&subject) else { continue };
+            let asked = poll.asked >= ObserverPoll::TRIES || poll.observers.is_empty();
+            let agreed = asked.then(|| poll.at_the_end()).flatten();
             // A death needs calls of its own. Between those of the roll, a suspended node may have come back.
             let accused = view.as_ref().is_some_and(|view| subject.suspended_since(view).is_some());
             let absent = || crowd && !accused && witness.absent_since(&subject).is_some();
-            let called = inquiry.calls >= Inquiry::TRIES || asked && absent();
-            let called = called.then(|| match inquiry.unanswered() {
+            let called = poll.calls >= ObserverPoll::TRIES || asked && absent();
+            let called = called.then(|| match poll.unanswered() {
                 // The subject was never called: this voter has just started, and has yet to learn who the members are.
-                Opinion::Suspect if inquiry.uncallable && young => Opinion::Unsure,
+                Opinion::Suspect if poll.unreachable && young => Opinion::Unsure,
                 opinion => opinion,
             });
             match agreed.or(called) {
                 Some(opinion) => self.conclude_from_silence(witness, &subject, opinion),
                 None if !asked => self.ask_observers(&subject),
                 None => {
-                    inquiry.calls += 1;
-                    inquiry.until = now + self.settings.ballot_timeout / Inquiry::TRIES;
-                    let question = inquiry.question;
+                    poll.calls += 1;
+                    poll.until = now + self.settings.ballot_timeout / ObserverPoll::TRIES;
+                    let question = poll.question;
                     self.outputs.push(Output::Call { member: subject.id.key(), question }, 0);
                 }
             }
@@ -202,46 +202,46 @@ impl<R: Register> Quorum<R> {
             self.end_silence(subject);
             return;
         }
-        if self.is_reacquainting(&view, witness) {
+        if self.is_recovering(&view, witness) {
             self.conclude(subject, Opinion::Unsure);
             return;
         }
-        let silent = self.inquiries.open.get(subject).and_then(Inquiry::silent);
+        let silent = self.inquiries.open.get(subject).and_then(ObserverPoll::silent);
         let absent = witness.absent_since(subject).unwrap_or(self.now.boot);
         self.conclude(subject, opinion);
         let now = self.now.boot;
         // Observers listen all the time. Calls that are far apart would miss that the subject was back in between (D7).
-        let patience =
-            (self.cases.is_crowd() && silent.is_some()).then(|| self.patience(self.rank(&view, witness)));
-        let Some(case) = self.cases.open.get_mut(subject) else { return };
+        let patience = (self.cases.is_mass_failure() && silent.is_some())
+            .then(|| self.rank_delay(self.rank(&view, witness)));
+        let Some(round) = self.cases.open.get_mut(subject) else { return };
         // Only calls can be unanswered. What observers say does not count here.
-        case.unanswered_since = silent.is_none().then(|| case.unanswered_since.unwrap_or(now).min(absent));
-        let since = silent.map_or(case.unanswered_since.unwrap_or(now), |silent| now.saturating_sub(silent));
+        round.unanswered_since = silent.is_none().then(|| round.unanswered_since.unwrap_or(now).min(absent));
+        let since = silent.map_or(round.unanswered_since.unwrap_or(now), |silent| now.saturating_sub(silent));
         let long_enough = since + view.vouch_for.get();
         if now >= long_enough {
             self.certify_on_evidence(&view, subject);
         } else if subject.suspended_since(&view).is_some() {
             // Ask again when the silence has lasted long enough, with some time to spare: the next answer may take longer.
             let due = long_enough + self.settings.interval / 8;
-            case.next = match patience {
+            round.next = match patience {
                 // Each question makes all voters ask all observers. In a crowd, those in between would be most of the traffic.
-                Some(patience) => due.min(now + Cases::PACE.1 * self.settings.interval) + patience / 4,
-                None => case.next.min(due),
+                Some(patience) => due.min(now + Eviction::PACE.1 * self.settings.interval) + patience / 4,
+                None => round.next.min(due),
             };
         }
     }
 
     /// Notes that the subject has answered a call, or that somebody hears it.
     fn end_silence(&mut self, subject: &Subject) {
-        if let Some(case) = self.cases.open.get_mut(subject) {
-            case.unanswered_since = None;
+        if let Some(round) = self.cases.open.get_mut(subject) {
+            round.unanswered_since = None;
         }
     }
 
     /// Closes an inquiry, and tells all voters that asked.
     fn conclude(&mut self, subject: &Subject, opinion: Opinion) {
-        let Some(inquiry) = self.inquiries.open.remove(subject) else { return };
-        for (to, question) in inquiry.askers {
+        let Some(poll) = self.inquiries.open.remove(subject) else { return };
+        for (to, question) in poll.askers {
             self.send(to, Message::Answer { question, subject: subject.clone(), opinion });
         }
     }

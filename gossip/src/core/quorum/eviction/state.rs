@@ -10,8 +10,8 @@ use crate::core::opinion::Opinion;
 
 /// All cases of a voter.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub(crate) struct Cases {
-    pub(crate) open: BTreeMap<Subject, Case>,
+pub(crate) struct Eviction {
+    pub(crate) open: BTreeMap<Subject, SuspicionRound>,
     /// Starts at random, so that a late answer to a former life of this node matches no question.
     pub(crate) next_question: u32,
     /// Since when there has been an eviction to propose.
@@ -25,7 +25,7 @@ pub(crate) struct Cases {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub(crate) struct Case {
+pub(crate) struct SuspicionRound {
     pub(crate) opened: Duration,
     /// The latest questions, newest first, each with the time at which it was asked.
     pub(crate) asked: VecDeque<(u32, Duration)>,
@@ -61,7 +61,7 @@ impl Subject {
     }
 }
 
-impl Case {
+impl SuspicionRound {
     /// Whether a majority of the voters gave this answer to questions asked at `since` or later.
     pub(crate) fn is_answered(&self, view: &View, opinion: Opinion, since: Duration) -> bool {
         let said = |voter: &StorageId| {
@@ -79,14 +79,14 @@ impl Case {
     }
 }
 
-impl Cases {
+impl Eviction {
     /// The number of intervals between two questions: for a new case, and for one that is old or takes turns with
     /// others.
     pub(crate) const PACE: (u32, u32) = (2, 10);
     /// The age, in intervals, from which a case is old.
     pub(crate) const OLD: u32 = 100;
     /// For this many intervals after its return, a voter counts as having only just come back (D6).
-    pub(crate) const REACQUAINTED: u32 = 10;
+    pub(crate) const RECOVERY_INTERVALS: u32 = 10;
     /// How many questions are remembered per case. An answer to an earlier one is ignored.
     pub(crate) const QUESTIONS_MAX: usize = 4;
     /// With more cases than this, many nodes seem to have failed together.
@@ -107,13 +107,13 @@ impl Cases {
     }
 
     pub(crate) fn due(&self) -> Option<Duration> {
-        let due = |case: &Case| [Some(case.next), case.certifiable].into_iter().flatten().min();
+        let due = |round: &SuspicionRound| [Some(round.next), round.certifiable].into_iter().flatten().min();
         self.open.values().filter_map(due).min()
     }
 
     /// The case of a subject, opened at `now` if there is none. The subject must be suspended, or it must be its turn.
-    pub(crate) fn of(&mut self, subject: &Subject, now: Duration) -> &mut Case {
-        self.open.entry(subject.clone()).or_insert_with(|| Case {
+    pub(crate) fn of(&mut self, subject: &Subject, now: Duration) -> &mut SuspicionRound {
+        self.open.entry(subject.clone()).or_insert_with(|| SuspicionRound {
             opened: now,
             asked: VecDeque::new(),
             next: now,
@@ -132,7 +132,7 @@ impl Cases {
         &mut self,
         subjects: BTreeSet<Subject>,
         suspended: impl Fn(&Subject) -> bool,
-        stays: impl Fn(&Case) -> bool,
+        stays: impl Fn(&SuspicionRound) -> bool,
     ) -> BTreeSet<Subject> {
         let (mut chosen, others): (BTreeSet<_>, BTreeSet<_>) = subjects.into_iter().partition(suspended);
         let is_open = |subject: &Subject| self.open.get(subject).is_some_and(&stays);
@@ -151,23 +151,23 @@ impl Cases {
     ///
     /// Otherwise the slowest voter would suspend a node again that the fastest has just had restored.
     pub(crate) fn start_over(&mut self, before: Option<&View>, view: &View, now: Duration) {
-        for (subject, case) in &mut self.open {
+        for (subject, round) in &mut self.open {
             if before.and_then(|before| subject.suspended_since(before)) != subject.suspended_since(view) {
-                case.asked.clear();
-                case.answers.clear();
-                case.next = now;
+                round.asked.clear();
+                round.answers.clear();
+                round.next = now;
                 // A new suspension continues the silence that led to it. A restoration ends the silence, even if it was
                 // stored together with the next suspension.
                 let begins = before.and_then(|before| subject.suspended_since(before)).is_none();
-                case.unanswered_since =
-                    case.unanswered_since.filter(|_| begins && subject.suspended_since(view).is_some());
+                round.unanswered_since =
+                    round.unanswered_since.filter(|_| begins && subject.suspended_since(view).is_some());
             }
         }
     }
 
     /// Takes a pause of this voter out of the silences of the nodes that it calls.
     pub(crate) fn stalled(&mut self, length: Duration) {
-        for since in self.open.values_mut().filter_map(|case| case.unanswered_since.as_mut()) {
+        for since in self.open.values_mut().filter_map(|round| round.unanswered_since.as_mut()) {
             *since += length;
         }
     }
@@ -178,7 +178,7 @@ impl Cases {
     }
 
     /// Whether many nodes seem to have failed together.
-    pub(crate) fn is_crowd(&self) -> bool {
+    pub(crate) fn is_mass_failure(&self) -> bool {
         self.open.len() > Self::FEW
     }
 
@@ -187,13 +187,13 @@ impl Cases {
     }
 }
 
-impl Cases {
+impl Eviction {
     /// Hashes what has been answered and certified.
     pub(crate) fn gist(&self, now: Duration, into: &mut impl Hasher) {
-        for (subject, case) in &self.open {
-            (subject, &case.certificates, case.certified).hash(into);
-            case.unanswered_since.map(|since| now.saturating_sub(since)).hash(into);
-            for (voter, (opinion, asked)) in &case.answers {
+        for (subject, round) in &self.open {
+            (subject, &round.certificates, round.certified).hash(into);
+            round.unanswered_since.map(|since| now.saturating_sub(since)).hash(into);
+            for (voter, (opinion, asked)) in &round.answers {
                 (voter, opinion, now.saturating_sub(*asked)).hash(into);
             }
         }

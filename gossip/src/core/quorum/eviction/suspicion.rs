@@ -7,7 +7,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use super::{Case, Cases};
+use super::{Eviction, SuspicionRound};
 use crate::core::chain::{Delta, SUSPENDED_MAX, Subject, Subjects, View, majority};
 use crate::core::identity::{Identity, StorageId};
 use crate::core::opinion::Opinion;
@@ -18,7 +18,7 @@ use crate::core::quorum::register::Register;
 
 impl<R: Register> Quorum<R> {
     /// Opens cases, asks about those that are open, and closes those that are over.
-    pub(crate) fn review_cases(&mut self, witness: &dyn Witness) {
+    pub(crate) fn update_rounds(&mut self, witness: &dyn Witness) {
         let Some(view) = self.voting().cloned() else {
             self.cases.open.clear();
             return;
@@ -32,27 +32,27 @@ impl<R: Register> Quorum<R> {
             good && self.opinion(&view, witness, subject).is_none_or(|opinion| opinion == Opinion::Suspect)
         };
         subjects.extend(suspects.filter(doubted));
-        self.cases.crowded = subjects.len() > Cases::MAX;
+        self.cases.crowded = subjects.len() > Eviction::MAX;
         if self.cases.crowded {
             let suspended = |subject: &Subject| subject.suspended_since(&view).is_some();
             let now = self.now.boot;
             let since = now.saturating_sub(self.settings.answer_max);
             // A turn ends when the next question is due, unless a majority suspects the subject (D4).
-            let stays = |case: &Case| {
-                let lasts = case.asked.is_empty() || now < case.next;
-                lasts || case.is_answered(&view, Opinion::Suspect, since)
+            let stays = |round: &SuspicionRound| {
+                let lasts = round.asked.is_empty() || now < round.next;
+                lasts || round.is_answered(&view, Opinion::Suspect, since)
             };
             subjects = self.cases.take_turns(subjects, suspended, stays);
         }
         self.cases.open.retain(|subject, _| subjects.contains(subject));
         let rank = self.rank(&view, witness);
-        for (subject, case) in &mut self.cases.open {
+        for (subject, round) in &mut self.cases.open {
             // Whoever is heard again after it was suspended may hold a lease that is about to run out.
             let back = || {
                 witness.sight(subject).is_some_and(|seen| seen.opinion == Opinion::Trust && !seen.outlived)
             };
-            if case.suspected && subject.suspended_since(&view).is_some() && back() {
-                (case.suspected, case.next) = (false, self.now.boot);
+            if round.suspected && subject.suspended_since(&view).is_some() && back() {
+                (round.suspected, round.next) = (false, self.now.boot);
             }
         }
         let mut subjects = Vec::from_iter(subjects);
@@ -80,20 +80,20 @@ impl<R: Register> Quorum<R> {
     /// Asks all voters, this one included, about a subject if the next question is due.
     fn ask_about(&mut self, view: &View, witness: &dyn Witness, subject: &Subject, rank: u32) {
         let (now, interval) = (self.now.boot, self.settings.interval);
-        let (patience, timeout) = (self.patience(rank), self.settings.ballot_timeout);
+        let (rank_delay, timeout) = (self.rank_delay(rank), self.settings.ballot_timeout);
         let question = self.cases.next_question.wrapping_add(1);
         let by_turns = self.cases.crowded && subject.suspended_since(view).is_none();
-        let case = self.cases.of(subject, now);
-        if now < case.opened + patience || now < case.next {
-            case.next = case.next.max(case.opened + patience);
+        let round = self.cases.of(subject, now);
+        if now < round.opened + rank_delay || now < round.next {
+            round.next = round.next.max(round.opened + rank_delay);
             return;
         }
-        let old = by_turns || now > case.opened + Cases::OLD * interval;
-        let pace = if old { Cases::PACE.1 } else { Cases::PACE.0 };
-        case.next = now + (pace * interval).max(timeout) * (1 + rank);
-        case.suspected = witness.sight(subject).is_some_and(|seen| seen.opinion != Opinion::Trust);
-        case.asked.push_front((question, now));
-        case.asked.truncate(Cases::QUESTIONS_MAX);
+        let old = by_turns || now > round.opened + Eviction::OLD * interval;
+        let pace = if old { Eviction::PACE.1 } else { Eviction::PACE.0 };
+        round.next = now + (pace * interval).max(timeout) * (1 + rank);
+        round.suspected = witness.sight(subject).is_some_and(|seen| seen.opinion != Opinion::Trust);
+        round.asked.push_front((question, now));
+        round.asked.truncate(Eviction::QUESTIONS_MAX);
         self.cases.next_question = question;
         self.send_voters(view, &Message::Ask { question, subject: subject.clone() });
     }
@@ -133,14 +133,14 @@ impl<R: Register> Quorum<R> {
         let over = subject.id == self.identity.id || witness.sight(subject).is_some_and(|seen| seen.outlived);
         let name = view.electorate.voters.get(asker);
         let heard = name.is_some_and(|name| witness.heard_since(asker, name).is_some());
-        let cut = (!heard && *asker != self.identity.storage) || self.is_reacquainting(view, witness);
+        let cut = (!heard && *asker != self.identity.storage) || self.is_recovering(view, witness);
         cut && !over && subject.suspended_since(view).is_none()
     }
 
     /// Whether this voter is reacquainting (D6): some voters have only just come back, and there is no majority without
     /// them. Other nodes may not have been heard again yet.
-    pub(crate) fn is_reacquainting(&self, view: &View, witness: &dyn Witness) -> bool {
-        let length = Cases::REACQUAINTED * self.settings.interval;
+    pub(crate) fn is_recovering(&self, view: &View, witness: &dyn Witness) -> bool {
+        let length = Eviction::RECOVERY_INTERVALS * self.settings.interval;
         let voters = &view.electorate.voters;
         let since = |voter: &StorageId| witness.heard_since(voter, voters.get(voter)?);
         let lately = |since: Duration| self.now.boot < since + length;
@@ -151,8 +151,8 @@ impl<R: Register> Quorum<R> {
     }
 
     /// What this voter thinks of a silent subject: *suspect*, or *unsure* while it is reacquainting.
-    fn unless_reacquainting(&self, view: &View, witness: &dyn Witness) -> Opinion {
-        if self.is_reacquainting(view, witness) { Opinion::Unsure } else { Opinion::Suspect }
+    fn suspect_unless_recovering(&self, view: &View, witness: &dyn Witness) -> Opinion {
+        if self.is_recovering(view, witness) { Opinion::Unsure } else { Opinion::Suspect }
     }
 
     pub(crate) fn on_answer(&mut self, from: StorageId, question: u32, subject: &Subject, opinion: Opinion) {
@@ -160,11 +160,11 @@ impl<R: Register> Quorum<R> {
         if !self.voting().is_some_and(|view| is_own(view)) {
             return;
         }
-        if let Some(case) = self.cases.open.get_mut(subject)
-            && let Some((_, asked)) = case.asked.iter().find(|(asked, _)| *asked == question)
-            && case.answers.get(&from).is_none_or(|(_, of)| of <= asked)
+        if let Some(round) = self.cases.open.get_mut(subject)
+            && let Some((_, asked)) = round.asked.iter().find(|(asked, _)| *asked == question)
+            && round.answers.get(&from).is_none_or(|(_, of)| of <= asked)
         {
-            case.answers.insert(from, (opinion, *asked));
+            round.answers.insert(from, (opinion, *asked));
         }
     }
 
@@ -182,36 +182,36 @@ impl<R: Register> Quorum<R> {
             && self.in_quorum_for(self.deaf_after());
         Some(match seen.opinion {
             _ if seen.outlived => Opinion::Suspect,
-            Opinion::Trust if seen.deaf || zombie => self.unless_reacquainting(view, witness),
+            Opinion::Trust if seen.deaf || zombie => self.suspect_unless_recovering(view, witness),
             // Others may still reach the subject, or this voter may be cut off itself. But a majority of voters that
             // has not heard the subject for so long does not vouch for it either, and its leases must not stay taken
             // for ever (T4).
             Opinion::Unsure if self.now.boot >= seen.heard + self.deaf_after() => {
-                self.unless_reacquainting(view, witness)
+                self.suspect_unless_recovering(view, witness)
             }
-            Opinion::Suspect => self.unless_reacquainting(view, witness),
+            Opinion::Suspect => self.suspect_unless_recovering(view, witness),
             opinion => opinion,
         })
     }
 
     /// The restoration or suspension that fresh answers from a majority call for, if any.
-    pub(crate) fn ripe_case(&mut self, view: &View, witness: &dyn Witness) -> Option<Delta> {
+    pub(crate) fn next_suspension_change(&mut self, view: &View, witness: &dyn Witness) -> Option<Delta> {
         let since = self.now.boot.saturating_sub(self.settings.answer_max);
-        let says = |case: &Case, opinion: Opinion| case.is_answered(view, opinion, since);
+        let says = |round: &SuspicionRound, opinion: Opinion| round.is_answered(view, opinion, since);
         let suspended =
             |s: &Subject| view.suspended.get(&s.id).is_some_and(|x| x.incarnation == s.incarnation);
         // This voter does not act on others' answers if its own present opinion contradicts them.
         let agrees = |subject: &Subject, opinion: Opinion| {
             self.opinion(view, witness, subject).is_none_or(|own| own == opinion)
         };
-        let trusted = |(subject, case): &(&Subject, &Case)| {
-            suspended(subject) && says(case, Opinion::Trust) && agrees(subject, Opinion::Trust)
+        let trusted = |(subject, round): &(&Subject, &SuspicionRound)| {
+            suspended(subject) && says(round, Opinion::Trust) && agrees(subject, Opinion::Trust)
         };
         if let Some((subject, _)) = self.cases.open.iter().find(trusted) {
             return Some(Delta::Restore(subject.clone()));
         }
         let mut suspects = Subjects::default();
-        for (subject, case) in &self.cases.open {
+        for (subject, round) in &self.cases.open {
             let Subject { id, incarnation } = subject;
             let room = view.suspended.len() + suspects.len() < SUSPENDED_MAX;
             // A former life must be dead or restored before this one is suspended (D5), so no suspension in force is
@@ -219,7 +219,7 @@ impl<R: Register> Quorum<R> {
             if room
                 && !view.suspended.contains(id)
                 && view.is_good(id, *incarnation)
-                && says(case, Opinion::Suspect)
+                && says(round, Opinion::Suspect)
                 && agrees(subject, Opinion::Suspect)
             {
                 // Subjects that do not fit are left for the next view.
@@ -230,7 +230,7 @@ impl<R: Register> Quorum<R> {
         // 0. A voter that is reacquainting proposes none (D6).
         let rank = self.rank(view, witness);
         let own = view.is_good(&self.identity.id, self.identity.incarnation) || rank == 0;
-        let propose = !suspects.is_empty() && own && !self.is_reacquainting(view, witness);
+        let propose = !suspects.is_empty() && own && !self.is_recovering(view, witness);
         (propose && self.is_time_for(&suspects, rank)).then_some(Delta::Suspend(suspects))
     }
 
@@ -238,17 +238,17 @@ impl<R: Register> Quorum<R> {
     /// first knows first. In a crowd all know at about the same time, and must not compete. Then each decision is to name as many
     /// as it can, too.
     fn is_time_for(&mut self, suspects: &Subjects, rank: u32) -> bool {
-        if !self.cases.is_crowd() {
+        if !self.cases.is_mass_failure() {
             self.cases.gathering = None;
             return true;
         }
         let since = *self.cases.gathering.get_or_insert(self.now.boot);
-        self.now.boot >= since + self.patience(rank) + self.filling(suspects)
+        self.now.boot >= since + self.rank_delay(rank) + self.batch_delay(suspects)
     }
 
     /// How long to wait in a crowd for others to join these subjects.
-    pub(crate) fn filling(&self, subjects: &Subjects) -> Duration {
-        let more = self.cases.is_crowd() && !subjects.is_full();
+    pub(crate) fn batch_delay(&self, subjects: &Subjects) -> Duration {
+        let more = self.cases.is_mass_failure() && !subjects.is_full();
         if more { self.settings.ballot_timeout / 16 } else { Duration::ZERO }
     }
 
@@ -258,10 +258,10 @@ impl<R: Register> Quorum<R> {
     /// good.
     pub(crate) fn verdict_is_pending(&self) -> bool {
         let Some(view) = self.view() else { return false };
-        let recently = self.now.boot.saturating_sub(Cases::OLD * self.settings.interval);
-        let pending = |(subject, case): (&Subject, &Case)| {
-            let lively = case.opened >= recently || subject.suspended_since(view).is_some();
-            lively && !case.asked.is_empty()
+        let recently = self.now.boot.saturating_sub(Eviction::OLD * self.settings.interval);
+        let pending = |(subject, round): (&Subject, &SuspicionRound)| {
+            let lively = round.opened >= recently || subject.suspended_since(view).is_some();
+            lively && !round.asked.is_empty()
         };
         view.electorate.next.is_some() || self.cases.open.iter().any(pending)
     }

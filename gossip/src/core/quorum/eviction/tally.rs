@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::state::Cases;
+use super::state::Eviction;
 use crate::core::chain::{Subject, View};
 use crate::core::identity::Key;
 use crate::core::opinion::Opinion;
@@ -11,14 +11,14 @@ use crate::core::quorum::message::Recipient;
 
 /// Inquiries under way.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub(crate) struct Inquiries {
-    pub(crate) open: BTreeMap<Subject, Inquiry>,
+pub(crate) struct ObserverPolls {
+    pub(crate) open: BTreeMap<Subject, ObserverPoll>,
     /// Starts at random, so that a late answer to a former life of this node matches no question.
     pub(crate) next_question: u32,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub(crate) struct Inquiry {
+pub(crate) struct ObserverPoll {
     pub(crate) question: u32,
     pub(crate) until: Duration,
     pub(crate) observers: Vec<Key>,
@@ -31,12 +31,12 @@ pub(crate) struct Inquiry {
     /// How often the subject itself has been called, because too few observers answered or they disagreed.
     pub(crate) calls: u32,
     /// Whether those calls were impossible, because this voter does not know where the subject is.
-    pub(crate) uncallable: bool,
+    pub(crate) unreachable: bool,
 }
 
-impl Inquiries {
+impl ObserverPolls {
     /// The most inquiries at a time: as many as a voter has cases.
-    pub(crate) const MAX: usize = Cases::MAX;
+    pub(crate) const MAX: usize = Eviction::MAX;
 
     pub(crate) fn new(first_question: u32) -> Self {
         Self { open: BTreeMap::new(), next_question: first_question }
@@ -55,11 +55,11 @@ impl Inquiries {
     }
 
     pub(crate) fn due(&self) -> Option<Duration> {
-        self.open.values().map(|inquiry| inquiry.until).min()
+        self.open.values().map(|poll| poll.until).min()
     }
 }
 
-impl Inquiry {
+impl ObserverPoll {
     /// How often observers are asked within one ballot timeout, and how often the subject is called within another. No
     /// observer's word, and no answer of the subject, should be lost with a single datagram.
     pub(crate) const TRIES: u32 = 3;

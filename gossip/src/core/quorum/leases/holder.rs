@@ -5,7 +5,7 @@
 
 use std::time::Duration;
 
-use super::{Errand, Wanted};
+use super::{PendingRequest, Wanted};
 use crate::core::chain::{Epoch, Grant, LEASES_MAX, LeaseName, Names, View, VouchFor};
 use crate::core::event::Event;
 use crate::core::quorum::machine::Quorum;
@@ -29,7 +29,7 @@ impl<R: Register> Quorum<R> {
             None if full => false,
             None => {
                 self.want(lease.clone());
-                self.pursue_soon();
+                self.send_now();
                 true
             }
         }
@@ -54,7 +54,7 @@ impl<R: Register> Quorum<R> {
             Some(Wanted::Held { token }) => {
                 let token = *token;
                 self.leases.wanted.insert(lease.clone(), Wanted::Return { token, again: false });
-                self.pursue_soon();
+                self.send_now();
                 true
             }
             Some(Wanted::Return { again, .. }) => std::mem::take(again),
@@ -70,15 +70,15 @@ impl<R: Register> Quorum<R> {
             self.release(&lease);
         }
         // The node does not wait for anything else that it has asked for.
-        self.leases.errands.clear();
+        self.leases.pending_requests.clear();
         if on_record {
-            self.go_for(Wish::Leave);
+            self.submit(Wish::Leave);
         }
     }
 
     /// Asks for these nodes to become the voters.
     pub fn change_voters(&mut self, voters: Names) {
-        self.go_for(Wish::Change { voters, since: Epoch::GENESIS });
+        self.submit(Wish::Change { voters, since: Epoch::GENESIS });
     }
 
     /// Asks for vouchers to be good for `length` from now on.
@@ -95,10 +95,10 @@ impl<R: Register> Quorum<R> {
         // undo what somebody else wants later.
         if self.view().is_some_and(|view| view.vouch_for == length) {
             let is_length = |wish: &Wish| matches!(wish, Wish::SetVouch { .. }) && wish.raises_to().is_none();
-            self.leases.errands.retain(|errand| !is_length(&errand.wish));
-            self.say(Event::RequestDenied { reason: Denial::Unchanged });
+            self.leases.pending_requests.retain(|pending| !is_length(&pending.wish));
+            self.emit(Event::RequestDenied { reason: Denial::Unchanged });
         } else {
-            self.go_for(Wish::SetVouch { length });
+            self.submit(Wish::SetVouch { length });
         }
         Ok(())
     }
@@ -106,20 +106,20 @@ impl<R: Register> Quorum<R> {
     /// Asks for views of this level ([`View::level`]). A voter proposes that only if it hears all voters, and all can follow.
     pub fn raise_level(&mut self, level: Minor) {
         if let Some(length) = self.view().map(|view| view.vouch_for.at(level)) {
-            self.go_for(Wish::SetVouch { length });
+            self.submit(Wish::SetVouch { length });
         }
     }
 
     /// Asks the voters to take back a seal before they would do so by themselves. No node asks for it by itself.
     pub fn unseal(&mut self) {
-        self.go_for(Wish::Unseal { since: Epoch::GENESIS });
+        self.submit(Wish::Unseal { since: Epoch::GENESIS });
     }
 
-    fn go_for(&mut self, wish: Wish) {
+    fn submit(&mut self, wish: Wish) {
         let voters = self.view().map(|view| view.electorate.voters.clone());
         let number = self.leases.number();
-        self.leases.take_up(Errand { number, wish, voters, since: self.now.boot });
-        self.pursue_soon();
+        self.leases.take_up(PendingRequest { number, wish, voters, since: self.now.boot });
+        self.send_now();
     }
 
     /// The token of a lease whose handle is alive now. It is good until [`lease_until`](Self::lease_until).
@@ -138,11 +138,11 @@ impl<R: Register> Quorum<R> {
     /// Whether nothing is left to ask of the voters: no lease is held, asked for or being given back, and no other
     /// request is open.
     pub fn owes_nothing(&self) -> bool {
-        self.leases.wanted.is_empty() && self.leases.errands.is_empty()
+        self.leases.wanted.is_empty() && self.leases.pending_requests.is_empty()
     }
 
     /// Makes the node ask for what it wants at the next opportunity.
-    pub(crate) fn pursue_at_once(&mut self) {
+    pub(crate) fn send_soon(&mut self) {
         self.leases.due = Some(self.now.boot);
     }
 
@@ -151,16 +151,16 @@ impl<R: Register> Quorum<R> {
         !self.leases.wanted.is_empty()
     }
 
-    fn pursue_soon(&mut self) {
-        self.pursue_at_once();
-        self.pursue_leases();
+    fn send_now(&mut self) {
+        self.send_soon();
+        self.send_requests();
     }
 }
 
 /// What views and time do to leases.
 impl<R: Register> Quorum<R> {
     fn lease_event(&mut self, lease: &LeaseName, token: Option<Epoch>, state: LeaseState) {
-        self.say(Event::Lease { lease: lease.clone(), token, state });
+        self.emit(Event::Lease { lease: lease.clone(), token, state });
     }
 
     /// Ends all handles for ever, because no majority vouches for this node any more: by its clocks, or because this life is on
@@ -183,10 +183,10 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Takes a warning back, since a majority is heard again.
-    pub(crate) fn give_all_clear(&mut self) {
+    pub(crate) fn report_safe(&mut self) {
         let held: Vec<(LeaseName, Epoch)> = self.held().collect();
         for (lease, token) in held {
-            self.say(Event::LeaseSafe { lease, token });
+            self.emit(Event::LeaseSafe { lease, token });
         }
     }
 
@@ -234,15 +234,16 @@ impl<R: Register> Quorum<R> {
                 Wanted::Grant { .. } => {}
             }
         }
-        let errands = std::mem::take(&mut self.leases.errands);
-        self.leases.errands = errands.into_iter().filter(|errand| !self.is_done(errand, view)).collect();
+        let pending_requests = std::mem::take(&mut self.leases.pending_requests);
+        self.leases.pending_requests =
+            pending_requests.into_iter().filter(|pending| !self.is_done(pending, view)).collect();
         self.drop_overtaken(view);
         if self.owes_nothing() {
             self.leases.first_voter_again();
         } else {
             // What was in the way may be gone, so ask again. But the turn of the present voter goes on: otherwise each
             // decision of others would return the turn to the first voter, even if that is out of reach (L3).
-            self.pursue_at_once();
+            self.send_soon();
         }
     }
 
@@ -269,10 +270,10 @@ impl<R: Register> Quorum<R> {
         }
     }
 
-    fn is_done(&self, errand: &Errand, view: &View) -> bool {
-        match &errand.wish {
+    fn is_done(&self, pending: &PendingRequest, view: &View) -> bool {
+        match &pending.wish {
             Wish::Leave => view.is_gone(&self.identity.id, self.identity.incarnation),
-            Wish::SetVouch { length } => match errand.wish.raises_to() {
+            Wish::SetVouch { length } => match pending.wish.raises_to() {
                 Some(level) => view.level() >= level,
                 None => view.vouch_for == *length,
             },
@@ -281,7 +282,7 @@ impl<R: Register> Quorum<R> {
                 let names: Vec<_> = view.electorate.voters.iter().map(|(_, name)| name).collect();
                 // The same names may stand for new disks, so the disks must have changed. Taking a seal back changes
                 // neither.
-                errand.voters.as_ref() != Some(&view.electorate.voters)
+                pending.voters.as_ref() != Some(&view.electorate.voters)
                     && view.electorate.next.is_none()
                     && names.len() == voters.len()
                     && names.iter().all(|name| voters.contains(name))
@@ -292,28 +293,28 @@ impl<R: Register> Quorum<R> {
 
     /// The voters that this node has asked for and not got yet, and since when.
     pub(crate) fn asked_for(&self) -> Option<(&Names, Duration)> {
-        self.leases.errands.iter().find_map(|errand| match &errand.wish {
-            Wish::Change { voters, .. } => Some((voters, errand.since)),
+        self.leases.pending_requests.iter().find_map(|pending| match &pending.wish {
+            Wish::Change { voters, .. } => Some((voters, pending.since)),
             _ => None,
         })
     }
 
     /// The open wish for other voters.
-    fn wanted_voters(&mut self) -> Option<&mut Errand> {
-        self.leases.errands.iter_mut().find(|errand| matches!(errand.wish, Wish::Change { .. }))
+    fn wanted_voters(&mut self) -> Option<&mut PendingRequest> {
+        self.leases.pending_requests.iter_mut().find(|pending| matches!(pending.wish, Wish::Change { .. }))
     }
 
     /// Gives up the wish for other voters, and says why.
     fn give_up_change(&mut self, reason: Denial) {
-        self.leases.errands.retain(|errand| !matches!(errand.wish, Wish::Change { .. }));
-        self.say(Event::RequestDenied { reason });
+        self.leases.pending_requests.retain(|pending| !matches!(pending.wish, Wish::Change { .. }));
+        self.emit(Event::RequestDenied { reason });
     }
 
     /// Gives up a wish for other voters once the voters have changed in another way since: the newest decision stands,
     /// however long ago somebody asked for something else.
     fn drop_overtaken(&mut self, view: &View) {
-        let Some(errand) = self.wanted_voters() else { return };
-        let voters = errand.voters.get_or_insert_with(|| view.electorate.voters.clone());
+        let Some(pending) = self.wanted_voters() else { return };
+        let voters = pending.voters.get_or_insert_with(|| view.electorate.voters.clone());
         if view.electorate.next.is_none() && *voters != view.electorate.voters {
             self.give_up_change(Denial::Overtaken);
         }
@@ -321,36 +322,39 @@ impl<R: Register> Quorum<R> {
 
     /// Gives up a wish for other voters that could not be met for too long, unless the change is under way; and one for a higher
     /// level.
-    fn drop_lapsed(&mut self) {
+    fn drop_expired(&mut self) {
         let (now, sealed) = (self.now.boot, self.view().is_some_and(|view| view.electorate.next.is_some()));
-        if !sealed && self.wanted_voters().is_some_and(|errand| now >= errand.since + Errand::LASTS) {
+        if !sealed
+            && self.wanted_voters().is_some_and(|pending| now >= pending.since + PendingRequest::TIMEOUT)
+        {
             self.give_up_change(Denial::Lapsed);
         }
-        let lapsed =
-            |errand: &Errand| errand.wish.raises_to().is_some() && now >= errand.since + Errand::LASTS;
-        let open = self.leases.errands.len();
-        self.leases.errands.retain(|errand| !lapsed(errand));
-        if self.leases.errands.len() < open {
-            self.say(Event::RequestDenied { reason: Denial::Lapsed });
+        let lapsed = |pending: &PendingRequest| {
+            pending.wish.raises_to().is_some() && now >= pending.since + PendingRequest::TIMEOUT
+        };
+        let open = self.leases.pending_requests.len();
+        self.leases.pending_requests.retain(|pending| !lapsed(pending));
+        if self.leases.pending_requests.len() < open {
+            self.emit(Event::RequestDenied { reason: Denial::Lapsed });
         }
     }
 
     /// If it is time, asks a voter for everything that is wanted and can be had.
-    pub(crate) fn pursue_leases(&mut self) {
+    pub(crate) fn send_requests(&mut self) {
         let now = self.now.boot;
         if self.leases.due.is_none_or(|due| due > now) {
             return;
         }
         self.leases.due = None;
-        self.drop_lapsed();
+        self.drop_expired();
         let Some(view) = self.view().cloned() else {
             if !self.owes_nothing() {
                 self.leases.due = Some(now + 2 * self.settings.ballot_timeout);
             }
             return;
         };
-        let errands = self.errands(&view);
-        if errands.is_empty() {
+        let pending_requests = self.pending_requests(&view);
+        if pending_requests.is_empty() {
             self.leases.first_voter_again();
             return;
         }
@@ -362,34 +366,47 @@ impl<R: Register> Quorum<R> {
         let tries = self.leases.tries_at(now, turn);
         let voters = &view.electorate.voters;
         let Some((&voter, _)) = voters.iter().nth(tries % voters.len().max(1)) else { return };
-        for Errand { number, wish, .. } in errands {
+        for PendingRequest { number, wish, .. } in pending_requests {
             let message = Message::Request { owner: self.identity.clone(), number, wish };
             self.send(Recipient::Voter(voter), message);
         }
     }
 
-    fn errands(&self, view: &View) -> Vec<Errand> {
+    fn pending_requests(&self, view: &View) -> Vec<PendingRequest> {
         let in_quorum = self.standing() == Standing::InQuorum;
-        let mut errands: Vec<Errand> = Vec::new();
+        let mut pending_requests: Vec<PendingRequest> = Vec::new();
         for (lease, wanted) in &self.leases.wanted {
             match *wanted {
                 // Ask only for a lease that is free, and only in quorum: a grant that comes while no majority vouches
                 // is lost.
                 Wanted::Grant { request } if in_quorum && !view.leases.contains(lease) => {
                     let wish = Wish::Acquire { lease: lease.clone() };
-                    errands.push(Errand { number: request, wish, voters: None, since: self.now.boot });
+                    pending_requests.push(PendingRequest {
+                        number: request,
+                        wish,
+                        voters: None,
+                        since: self.now.boot,
+                    });
                 }
                 Wanted::Return { token, .. } => {
                     let wish = Wish::Release { lease: lease.clone(), token };
-                    errands.push(Errand { number: 0, wish, voters: None, since: self.now.boot });
+                    pending_requests.push(PendingRequest {
+                        number: 0,
+                        wish,
+                        voters: None,
+                        since: self.now.boot,
+                    });
                 }
                 Wanted::Grant { .. } | Wanted::Held { .. } => {}
             }
         }
         // Name the present electorate each time, since a wish may outlive the electorate that it was first about.
-        let dated = |errand: Errand| Errand { wish: errand.wish.dated(view.electorate.since), ..errand };
-        errands.extend(self.leases.errands.iter().cloned().map(dated));
-        errands
+        let dated = |pending: PendingRequest| PendingRequest {
+            wish: pending.wish.dated(view.electorate.since),
+            ..pending
+        };
+        pending_requests.extend(self.leases.pending_requests.iter().cloned().map(dated));
+        pending_requests
     }
 
     pub(crate) fn on_denied(&mut self, number: u64, reason: Denial) {
@@ -399,10 +416,10 @@ impl<R: Register> Quorum<R> {
             self.leases.wanted.remove(&lease);
             self.lease_event(&lease, None, LeaseState::Denied(reason));
         }
-        let open = self.leases.errands.len();
-        self.leases.errands.retain(|errand| errand.number != number);
-        if self.leases.errands.len() < open {
-            self.say(Event::RequestDenied { reason });
+        let open = self.leases.pending_requests.len();
+        self.leases.pending_requests.retain(|pending| pending.number != number);
+        if self.leases.pending_requests.len() < open {
+            self.emit(Event::RequestDenied { reason });
         }
     }
 }

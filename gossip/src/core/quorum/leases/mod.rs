@@ -6,6 +6,6 @@ mod queue_state;
 mod state;
 mod waiters;
 
-pub(crate) use queue_state::{Request, Requests};
+pub(crate) use queue_state::{Request, RequestQueue};
 pub use state::Wanted;
-pub(crate) use state::{Errand, Leases};
+pub(crate) use state::{Leases, PendingRequest};

@@ -1,6 +1,6 @@
 //! A voter's side of requests: what other nodes have asked it to have decided.
 
-use super::{Request, Requests};
+use super::{Request, RequestQueue};
 use crate::core::chain::{Delta, Inapplicable, View};
 use crate::core::identity::{Identity, NodeId, StorageId};
 use crate::core::quorum::machine::Quorum;
@@ -81,7 +81,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// The next request that can be granted, unless it has to wait. Drops those before it, which cannot.
-    pub(crate) fn ripe_request(&mut self, view: &View, witness: &dyn Witness) -> Option<Delta> {
+    pub(crate) fn next_request(&mut self, view: &View, witness: &dyn Witness) -> Option<Delta> {
         let now = self.now.boot;
         self.requests.waiting.retain(|request| request.until > now);
         self.requests.reserved = None;
@@ -110,7 +110,7 @@ impl<R: Register> Quorum<R> {
 
     /// If the first request is for a lease, puts the one of whoever has waited for it longest in its place.
     fn prefer_the_longest_wait(&mut self) {
-        let Requests { waiting, waiters, .. } = &mut self.requests;
+        let RequestQueue { waiting, waiters, .. } = &mut self.requests;
         let Some(Wish::Acquire { lease }) = waiting.front().map(|request| &request.wish) else { return };
         let same =
             |request: &Request| matches!(&request.wish, Wish::Acquire { lease: other } if other == lease);

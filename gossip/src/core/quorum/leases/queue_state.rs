@@ -11,7 +11,7 @@ use crate::core::quorum::message::{Recipient, Wish};
 
 /// Requests that wait for their turn, oldest first.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub(crate) struct Requests {
+pub(crate) struct RequestQueue {
     pub(crate) waiting: VecDeque<Request>,
     /// Since when a grant has been held back because a verdict is pending.
     pub(crate) held_back: Option<Duration>,
@@ -30,7 +30,7 @@ pub(crate) struct Request {
     pub(crate) until: Duration,
 }
 
-impl Requests {
+impl RequestQueue {
     /// The most requests that wait. Beyond that one is forgotten, and its owner asks again.
     pub(crate) const MAX: usize = 256;
 
@@ -76,7 +76,7 @@ impl Request {
     }
 }
 
-impl Requests {
+impl RequestQueue {
     /// Hashes the requests that wait.
     pub(crate) fn gist(&self, into: &mut impl Hasher) {
         for Request { owner, number, wish, from, .. } in &self.waiting {

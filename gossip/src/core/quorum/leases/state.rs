@@ -31,7 +31,7 @@ pub enum Wanted {
 
 /// A request to the voters.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub(crate) struct Errand {
+pub(crate) struct PendingRequest {
     pub(crate) number: u64,
     pub(crate) wish: Wish,
     /// The voters at the time when the node decided to ask.
@@ -40,10 +40,10 @@ pub(crate) struct Errand {
     pub(crate) since: Duration,
 }
 
-impl Errand {
+impl PendingRequest {
     /// A wish for other voters or for a higher level that has not come true for so long lapses: it must not do so when nobody expects it
     /// any more.
-    pub(crate) const LASTS: Duration = Duration::from_secs(60);
+    pub(crate) const TIMEOUT: Duration = Duration::from_secs(60);
 
     /// Whether a new wish takes the place of this one.
     fn gives_way_to(&self, wish: &Wish) -> bool {
@@ -59,7 +59,7 @@ pub(crate) struct Leases {
     pub(crate) wanted: BTreeMap<LeaseName, Wanted>,
     /// The open requests that are not about a lease: to leave, to change the voters (or to unseal), to change the length of
     /// vouchers, and to raise the level. There is at most one of each.
-    pub(crate) errands: Vec<Errand>,
+    pub(crate) pending_requests: Vec<PendingRequest>,
     pub(crate) next_number: u64,
     /// When to ask again.
     pub(crate) due: Option<Duration>,
@@ -98,9 +98,9 @@ impl Leases {
     }
 
     /// Takes up a request, in the place of an earlier one about the same thing.
-    pub(crate) fn take_up(&mut self, errand: Errand) {
-        self.errands.retain(|known| !known.gives_way_to(&errand.wish));
-        self.errands.push(errand);
+    pub(crate) fn take_up(&mut self, pending: PendingRequest) {
+        self.pending_requests.retain(|known| !known.gives_way_to(&pending.wish));
+        self.pending_requests.push(pending);
     }
 
     pub(crate) fn number(&mut self) -> u64 {
@@ -113,7 +113,7 @@ impl Leases {
     /// Hashes what is wanted, and how.
     pub(crate) fn gist(&self, into: &mut impl Hasher) {
         (&self.wanted, self.next_number).hash(into);
-        for Errand { number, wish, voters, .. } in &self.errands {
+        for PendingRequest { number, wish, voters, .. } in &self.pending_requests {
             (number, wish, voters).hash(into);
         }
     }

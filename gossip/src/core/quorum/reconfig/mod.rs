@@ -24,14 +24,14 @@ impl<R: Register> Quorum<R> {
             self.send(from, Message::Denied { number, reason: Denial::Voters });
             return;
         }
-        let under_way = self.changing.enlisting.as_ref().is_some_and(|e| e.names == *names);
+        let under_way = self.reconfig.enlisting.as_ref().is_some_and(|e| e.names == *names);
         if view.electorate.next.is_some() || under_way {
             return;
         }
         let until = self.now.boot + 8 * self.settings.ballot_timeout;
         let (names, found) = (names.clone(), Voters::default());
         let recipients: Vec<Recipient> = names.keys().map(|name| Recipient::Member(name.key())).collect();
-        self.changing.enlisting = Some(Enlisting { names, found, until, asker: (from, number) });
+        self.reconfig.enlisting = Some(Candidates { names, found, until, asker: (from, number) });
         for recipient in recipients {
             self.send(recipient, Message::Enlist);
         }
@@ -48,9 +48,9 @@ impl<R: Register> Quorum<R> {
     pub(crate) fn on_enlisted(&mut self, storage: StorageId, name: &NodeId) {
         let next = self.view().and_then(|view| view.electorate.next.as_ref());
         if next.is_some_and(|next| next.contains(&storage)) {
-            self.changing.present.insert(storage);
+            self.reconfig.present.insert(storage);
         }
-        if let Some(enlisting) = &mut self.changing.enlisting
+        if let Some(enlisting) = &mut self.reconfig.enlisting
             && enlisting.names.contains(name)
             && storage != StorageId::default()
         {
@@ -61,11 +61,11 @@ impl<R: Register> Quorum<R> {
     }
 
     /// The next step of a change, if it is due.
-    pub(crate) fn ripe_change(&mut self, view: &View, witness: &dyn Witness) -> Option<Delta> {
+    pub(crate) fn next_reconfig(&mut self, view: &View, witness: &dyn Witness) -> Option<Delta> {
         let now = self.now.boot;
         let Some(next) = &view.electorate.next else {
-            self.changing.enlisting = self.changing.enlisting.take().filter(|e| now < e.until);
-            let enlisting = self.changing.enlisting.as_mut()?;
+            self.reconfig.enlisting = self.reconfig.enlisting.take().filter(|e| now < e.until);
+            let enlisting = self.reconfig.enlisting.as_mut()?;
             // An answer may be a late copy from a lost disk, or from before the level was raised. It is dropped if another disk is heard
             // under that name, or a process that cannot follow views.
             let level = view.level();
@@ -84,36 +84,36 @@ impl<R: Register> Quorum<R> {
             }
             // Tell the node that asked. It would go on asking otherwise, and undo the next change that somebody else
             // wants.
-            self.changing.enlisting = None;
+            self.reconfig.enlisting = None;
             self.send(asker, Message::Denied { number, reason: Denial::Unchanged });
             return None;
         };
         let seal = view.electorate.since;
-        let heard = |voter: &StorageId| self.changing.heard.get(voter);
+        let heard = |voter: &StorageId| self.reconfig.heard.get(voter);
         let certified = |voter: &StorageId| heard(voter).is_some_and(|(_, of)| *of == Some(seal));
         let ago = |intervals: u32| now.saturating_sub(intervals * self.settings.interval);
         // The vote must not go to nodes that have died since they stored the seal.
         let has_it = |voter: &StorageId| {
             let stored = heard(voter).is_some_and(|(epoch, _)| *epoch >= seal);
-            stored && self.changing.has_spoken_since(voter, ago(Changing::COUNTS))
+            stored && self.reconfig.has_spoken_since(voter, ago(Reconfig::COUNTS))
         };
         let ready = majority(&view.electorate.voters, certified) && majority(next, has_it);
         let lives = |voter: &StorageId| {
             let heard = next.get(voter).is_some_and(|name| witness.trusts(voter, name));
             heard
                 || *voter == self.identity.storage
-                || self.changing.has_spoken_since(voter, ago(Changing::LOST))
+                || self.reconfig.has_spoken_since(voter, ago(Reconfig::LOST))
         };
-        let lost = self.changing.sealed_at.boot <= ago(Changing::LOST) && !majority(next, lives);
-        let tired = self.changing.sealed_at.plus(Changing::PATIENCE * view.vouch_for.get());
+        let lost = self.reconfig.sealed_at.boot <= ago(Reconfig::LOST) && !majority(next, lives);
+        let tired = self.reconfig.sealed_at.plus(Reconfig::PATIENCE * view.vouch_for.get());
         let delta = match () {
             () if ready => Delta::Change,
             () if lost || tired.passed_on_both(self.now.into()) => Delta::Unseal,
             () => return None,
         };
-        let since = *self.changing.ripe.get_or_insert(now);
-        let patience = self.patience(self.rank(view, witness));
-        let due = now >= since + patience;
+        let since = *self.reconfig.ripe.get_or_insert(now);
+        let rank_delay = self.rank_delay(self.rank(view, witness));
+        let due = now >= since + rank_delay;
         (due && (delta != Delta::Change || self.are_present(next))).then_some(delta)
     }
 
@@ -121,14 +121,14 @@ impl<R: Register> Quorum<R> {
     /// during the ballot itself, which nobody can tell from dying right after it.
     fn are_present(&mut self, next: &Voters) -> bool {
         let (now, own) = (self.now.boot, self.identity.storage);
-        if self.changing.asked.is_none_or(|asked| now > asked + self.settings.ballot_timeout / 2) {
-            self.changing.asked = Some(now);
-            self.changing.present = next.contains(&own).then_some(own).into_iter().collect();
+        if self.reconfig.asked.is_none_or(|asked| now > asked + self.settings.ballot_timeout / 2) {
+            self.reconfig.asked = Some(now);
+            self.reconfig.present = next.contains(&own).then_some(own).into_iter().collect();
             for &voter in next.keys().filter(|&&voter| voter != own) {
                 self.send(Recipient::Voter(voter), Message::Enlist);
             }
         }
-        majority(next, |voter| self.changing.present.contains(voter))
+        majority(next, |voter| self.reconfig.present.contains(voter))
     }
 }
 
@@ -137,14 +137,14 @@ impl<R: Register> Quorum<R> {
     /// Starts over if a newly stored view has another electorate.
     pub(crate) fn on_electorate(&mut self, before: Option<&View>, view: &View) {
         if before.map(|before| before.electorate.since) != Some(view.electorate.since) {
-            self.changing = Changing::new(self.now.into(), self.vouching.last());
-            self.changing.due = view.electorate.next.is_some().then_some(self.now.boot);
+            self.reconfig = Reconfig::new(self.now.into(), self.vouching.last());
+            self.reconfig.due = view.electorate.next.is_some().then_some(self.now.boot);
         }
     }
 
     /// The seal, if all vouchers that this voter gave before it stored the seal have run out.
     fn seal_certified(&self, view: &View) -> Option<Epoch> {
-        let over = self.changing.released.passed_on_both(self.now.into());
+        let over = self.reconfig.released.passed_on_both(self.now.into());
         (over && view.electorate.votes(&self.identity.storage)).then_some(view.electorate.since)
     }
 
@@ -153,18 +153,18 @@ impl<R: Register> Quorum<R> {
         let now = self.now.boot;
         let Some(view) = self.view().cloned() else { return };
         let Some(next) = &view.electorate.next else {
-            self.changing.due = None;
+            self.reconfig.due = None;
             return;
         };
         let own = self.identity.storage;
         if !view.electorate.vouches(&own) || self.is_broken() {
-            self.changing.due = None;
+            self.reconfig.due = None;
             return;
         }
-        if self.changing.due.is_some_and(|due| now < due) {
+        if self.reconfig.due.is_some_and(|due| now < due) {
             return;
         }
-        self.changing.due = Some(now + 2 * self.settings.interval);
+        self.reconfig.due = Some(now + 2 * self.settings.interval);
         let message = Message::Sealed { epoch: view.epoch, certified: self.seal_certified(&view) };
         let mut all: Vec<StorageId> = view.electorate.voters.keys().chain(next.keys()).copied().collect();
         all.sort_unstable();
@@ -178,9 +178,9 @@ impl<R: Register> Quorum<R> {
         let Some(view) = self.view() else { return };
         if view.electorate.next.is_some() && view.electorate.vouches(&from) {
             // The newer of two messages counts, in whatever order they arrive.
-            let known = self.changing.heard.entry(from).or_insert((epoch, certified));
+            let known = self.reconfig.heard.entry(from).or_insert((epoch, certified));
             *known = (epoch, certified).max(*known);
-            self.changing.heard_at.insert(from, self.now.boot);
+            self.reconfig.heard_at.insert(from, self.now.boot);
         }
     }
 }

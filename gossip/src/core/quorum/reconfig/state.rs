@@ -11,7 +11,7 @@ use crate::core::quorum::message::Recipient;
 
 /// This node's part in a change of voters.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub(crate) struct Changing {
+pub(crate) struct Reconfig {
     /// When this node stored the seal that is in force, or when it started, if that was later.
     pub(crate) sealed_at: Moment,
     /// When all vouchers that it gave before that will have run out.
@@ -24,7 +24,7 @@ pub(crate) struct Changing {
     pub(crate) due: Option<Duration>,
     /// Since when a change, or the end of the attempt, could have been proposed.
     pub(crate) ripe: Option<Duration>,
-    pub(crate) enlisting: Option<Enlisting>,
+    pub(crate) enlisting: Option<Candidates>,
     /// When the next voters were last asked whether they are there, and which have answered since.
     pub(crate) asked: Option<Duration>,
     pub(crate) present: BTreeSet<StorageId>,
@@ -32,7 +32,7 @@ pub(crate) struct Changing {
 
 /// The new voters, while they are being asked for their disks.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub(crate) struct Enlisting {
+pub(crate) struct Candidates {
     pub(crate) names: Names,
     pub(crate) found: Voters,
     pub(crate) until: Duration,
@@ -40,7 +40,7 @@ pub(crate) struct Enlisting {
     pub(crate) asker: (Recipient, u64),
 }
 
-impl Changing {
+impl Reconfig {
     /// A seal is taken back if no change follows within this many voucher lengths.
     pub(crate) const PATIENCE: u32 = 20;
     /// In intervals: a next voter counts for the change if it has said so lately that it has the seal.
@@ -68,7 +68,7 @@ impl Changing {
     }
 }
 
-impl Changing {
+impl Reconfig {
     /// Whether a voter has said anything since `then`.
     pub(crate) fn has_spoken_since(&self, voter: &StorageId, then: Duration) -> bool {
         self.heard_at.get(voter).is_some_and(|at| *at >= then)

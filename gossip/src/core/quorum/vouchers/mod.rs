@@ -7,4 +7,4 @@ mod state;
 
 pub use given::Vouching;
 pub use received::Vouched;
-pub(crate) use state::Stand;
+pub(crate) use state::StandingState;

@@ -63,7 +63,7 @@ impl Vouched {
     }
 
     fn renew(&mut self) {
-        self.until = self.reckon();
+        self.until = self.compute_until();
         let counts = self.vouchers.values().filter(|promise| promise.until.boot >= self.until.boot);
         self.length = counts.map(|promise| promise.length).min().unwrap_or_default();
     }
@@ -80,7 +80,7 @@ impl Vouched {
 
     /// Until when there is a majority in some electorate of the chain, by vouchers bound to it or to an earlier one
     /// (V5). A sealed electorate needs a majority of the next voters too.
-    fn reckon(&self) -> Moment {
+    fn compute_until(&self) -> Moment {
         let of = |electorate: &Electorate| {
             let given = self.majority_until(&electorate.voters, electorate.since);
             let next = electorate.next.as_ref().map(|next| self.majority_until(next, electorate.since));

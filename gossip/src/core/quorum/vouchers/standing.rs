@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::Stand;
+use super::StandingState;
 use crate::core::chain::{Cause, Epoch, Gone, View, VouchFor};
 use crate::core::clock::Moment;
 use crate::core::event::Event;
@@ -30,7 +30,7 @@ impl<R: Register> Quorum<R> {
         if let Some(view) = self.view().filter(|_| !self.relies_on_vouchers()).cloned() {
             self.vouched = Default::default();
             self.vouched.adopt(&view);
-            self.take_stock();
+            self.update_standing();
         }
     }
 
@@ -38,12 +38,12 @@ impl<R: Register> Quorum<R> {
     /// too low.
     pub fn hear_of_own_end(&mut self) {
         self.ended |= self.was_in_quorum;
-        self.take_stock();
+        self.update_standing();
     }
 
     /// Takes note if a view on its way to the disk has this life as dead. A later view may overtake it there, and no
     /// longer have this life on record.
-    pub(crate) fn note_own_end(&mut self, view: &View) {
+    pub(crate) fn note_own_eviction(&mut self, view: &View) {
         let Identity { id, incarnation, .. } = &self.identity;
         let over = |gone: &Gone| gone.cause == Cause::Dead && *incarnation <= gone.incarnation;
         if view.gone.get(id).is_some_and(over) {
@@ -53,7 +53,7 @@ impl<R: Register> Quorum<R> {
 
     /// Ends this life if the stored view, or one before it, has it as dead. Death is for ever, even if its record has
     /// made room since (S2).
-    pub(crate) fn heed_own_end(&mut self, view: &View) {
+    pub(crate) fn apply_own_eviction(&mut self, view: &View) {
         self.ended |= self.ends.is_some_and(|epoch| epoch <= view.epoch);
     }
 
@@ -61,7 +61,7 @@ impl<R: Register> Quorum<R> {
     ///
     /// A life that was in quorum counts itself out. Any other never counts itself in again, and another life has to
     /// begin above the floor. Returns true in that case.
-    pub(crate) fn outslept_floor(&mut self) -> bool {
+    pub(crate) fn on_floor_passed_unseen(&mut self) -> bool {
         self.hear_of_own_end();
         self.below_floor |= !self.ended;
         !self.ended
@@ -127,7 +127,7 @@ impl<R: Register> Quorum<R> {
     pub fn handle_voucher(&mut self, voter: StorageId, electorate: Epoch, length: VouchFor, sent: Moment) {
         let lease = self.lease_length(length);
         self.vouched.count(voter, electorate, sent, lease);
-        self.take_stock();
+        self.update_standing();
     }
 
     /// Vouches for the sender of a heartbeat that was received at `receipt`, and returns what to tell it. `None` if
@@ -160,20 +160,20 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Determines where this node stands now, and reports it if that has changed.
-    pub(crate) fn take_stock(&mut self) {
+    pub(crate) fn update_standing(&mut self) {
         let now = Moment::from(self.now);
         let standing = self.standing_at(now);
         let until = self.vouched.until();
         if standing != self.stand.standing {
-            self.stand = Stand { standing, since: now, due: None, warned: false };
+            self.stand = StandingState { standing, since: now, due: None, warned: false };
             let epoch = self.view().map_or(Epoch::GENESIS, |view| view.epoch);
             if standing == Standing::InQuorum {
                 self.was_in_quorum = true;
-                self.pursue_at_once();
+                self.send_soon();
             } else {
                 self.end_leases(standing);
             }
-            self.say(Event::Standing { standing, epoch });
+            self.emit(Event::Standing { standing, epoch });
         }
         self.stand.due = None;
         if standing == Standing::InQuorum {
@@ -182,7 +182,7 @@ impl<R: Register> Quorum<R> {
             let warn_at = until.boot.saturating_sub(decided.min(self.vouched.length()) / 3);
             if now.boot < warn_at {
                 if std::mem::take(&mut self.stand.warned) {
-                    self.give_all_clear();
+                    self.report_safe();
                 }
                 self.stand.due = Some(warn_at);
             } else {

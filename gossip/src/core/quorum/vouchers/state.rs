@@ -7,7 +7,7 @@ use crate::core::standing::Standing;
 
 /// The standing, as of the last look.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub(crate) struct Stand {
+pub(crate) struct StandingState {
     pub(crate) standing: Standing,
     /// Since when the standing has been the same.
     pub(crate) since: Moment,
@@ -17,7 +17,7 @@ pub(crate) struct Stand {
     pub(crate) warned: bool,
 }
 
-impl Stand {
+impl StandingState {
     pub(crate) fn due(&self) -> Option<Duration> {
         self.due
     }
