@@ -1,7 +1,7 @@
-//! What must be on the disk, and what has to wait for that.
+//! The hard state: what a node must persist, and how far the writes have progressed.
 //!
-//! Changes are made in memory at once, where they only ever make this node more careful. Whatever could make others
-//! rely on them is held back until they are on the disk.
+//! A change takes effect in memory at once, where it can only make this node more conservative. Any output that would
+//! let other nodes rely on the change is held back until the change is persisted.
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -15,30 +15,28 @@ use crate::core::paxos::{Ballots, RegisterMessage};
 /// Everything that a node must remember across restarts, besides its identity.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default, Serialize, Deserialize)]
 pub struct Durable {
-    /// The list of founders that this disk has agreed to. A disk agrees to at most one list, ever.
+    /// The initial voters that this storage id has agreed to. A storage id agrees to at most one list, ever.
     pub founders: Option<Founders>,
     /// The newest view. There is none before all founders have agreed.
     pub view: Option<Arc<View>>,
     /// What this voter has promised and accepted about the next view.
     pub ballots: Ballots,
-    /// The longest voucher length of all views that this disk ever had (V3).
+    /// The longest lease length in any view that this node has ever stored (V3).
     pub vouch_for_max: Option<VouchFor>,
 }
 
 impl Durable {
-    /// The incarnation in which the next life from this disk begins: `next`, or a higher one to be above the floor that
-    /// the disk knows.
+    /// The incarnation in which the node starts next: `next`, or a higher one that is above the stored tombstone floor.
     ///
-    /// A life at or below the floor would be refused by every member that does not know its name, such as all that have
-    /// just started.
+    /// An incarnation at or below the floor would be refused by every member that does not know its name, such as all
+    /// members that have just started.
     pub fn begins_at(&self, next: Incarnation) -> Incarnation {
         let floor = self.view.as_ref().and_then(|view| view.floor);
         floor.map_or(next, |floor| next.max(floor.next()))
     }
 }
 
-/// Whether a node has stable storage to back its promises. Without it, or once it has failed, the node neither votes
-/// nor vouches.
+/// Whether a node has working stable storage. Without it, the node neither votes nor vouches.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub enum StorageState {
     /// There is no stable storage.
@@ -46,28 +44,29 @@ pub enum StorageState {
     None,
     /// Everything that was to be written has been written, or is being written.
     Good,
-    /// A write has failed, or the disk has gone back in time ([`Refusal::Rewound`](crate::Refusal::Rewound)). This
-    /// lasts for the rest of the node's life.
+    /// A write has failed, or the storage was rolled back ([`Refusal::Rewound`](crate::Refusal::Rewound)). This state
+    /// lasts for the rest of the incarnation.
     Failed,
 }
 
-/// The durable state: as it is on the disk, and as it is to be.
+/// The hard state, both as persisted and as it will be. It is not a log. Also named [`HardState`](super::HardState).
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Journal {
     wanted: Durable,
     written: Durable,
-    /// The number of changes to `wanted` so far. The other two say which of them is being written, and which has been.
+    /// The number of changes to `wanted` so far. The next two fields name the change being written and the last one
+    /// written.
     version: u64,
     in_flight: Option<(u64, Durable)>,
     written_version: u64,
-    /// Whether there is a disk. Without one, every change counts as written at once.
+    /// Whether there is stable storage. Without it, every change counts as written at once.
     disk: bool,
-    /// Whether a write has failed. This node promises nothing any more then.
+    /// Whether a write has failed, after which this node neither votes nor vouches.
     broken: bool,
 }
 
 impl Journal {
-    /// Starts from what was found on the disk, or without a disk.
+    /// Starts from the state that was read from storage. `disk` is false for a node without storage.
     pub fn new(found: Durable, disk: bool) -> Self {
         Self {
             wanted: found.clone(),
@@ -80,27 +79,27 @@ impl Journal {
         }
     }
 
-    /// The state as it is on the disk.
+    /// The persisted state.
     pub fn stored(&self) -> &Durable {
         &self.written
     }
 
-    /// The newest state, which the disk may not have yet.
+    /// The newest state, which may not be persisted yet.
     pub fn newest(&self) -> &Durable {
         &self.wanted
     }
 
-    /// Whether everything is on the disk.
+    /// Whether all changes are persisted.
     pub fn is_settled(&self) -> bool {
         self.written_version == self.version
     }
 
-    /// Whether the disk has failed.
+    /// Whether the storage has failed.
     pub fn is_broken(&self) -> bool {
         self.broken
     }
 
-    /// Whether there is a disk, and whether it has failed.
+    /// Whether there is storage, and whether it has failed.
     pub fn storage(&self) -> StorageState {
         match (self.broken, self.disk) {
             (true, _) => StorageState::Failed,
@@ -114,7 +113,7 @@ impl Journal {
         self.version
     }
 
-    /// The version that is on the disk.
+    /// The version that is persisted.
     pub fn written_version(&self) -> u64 {
         self.written_version
     }
@@ -156,10 +155,9 @@ impl Journal {
         self.in_flight.as_ref().map(|(_, durable)| durable)
     }
 
-    /// Takes the outcome of the write that was begun last.
+    /// Handles the outcome of the latest write.
     ///
-    /// After a failed write this node only watches. It follows views in memory, and sends nothing that a disk would
-    /// have to back.
+    /// After a failed write this node follows views in memory only, and sends nothing that requires persisted state.
     pub fn on_written(&mut self, good: bool) {
         let Some((version, durable)) = self.in_flight.take() else { return };
         if good {
@@ -169,15 +167,12 @@ impl Journal {
         }
     }
 
-    /// Goes on without a disk. This node promises nothing any more.
+    /// Continues without storage. This node no longer votes or vouches.
     pub fn give_up(&mut self) {
         (self.broken, self.disk, self.in_flight) = (true, false, None);
         (self.written_version, self.written) = (self.version, self.wanted.clone());
     }
-}
 
-/// The newest view that has been stored.
-impl Journal {
     /// The stored view, if there is one yet.
     pub fn view(&self) -> Option<&Arc<View>> {
         self.written.view.as_ref()
@@ -187,12 +182,10 @@ impl Journal {
     pub fn newest_epoch(&self) -> Option<Epoch> {
         self.wanted.view.as_ref().map(|view| view.epoch)
     }
-}
 
-impl Journal {
-    /// Hashes the state that is on the disk, the one being written and the one wanted.
-    pub(super) fn gist<H: Hasher>(&self, into: &mut H) {
-        // Views are left out: the caller hashes their fingerprints.
+    /// Hashes the persisted state, the state being written and the newest state.
+    pub(super) fn hash_state<H: Hasher>(&self, into: &mut H) {
+        // Views are left out, because the caller includes their hashes.
         let hash = |durable: &Durable, into: &mut H| {
             (&durable.founders, &durable.ballots, durable.vouch_for_max).hash(into);
         };

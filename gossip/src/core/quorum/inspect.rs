@@ -1,46 +1,60 @@
-//! Gists: the part of a state that decides what happens next, for programs that explore states.
-//!
-//! Two states with the same gist behave alike from now on. Times are counted from now, since nothing depends on when a
-//! clock began. What has run out is left out, since it stays so. Schedules (when to ask, to repeat, to look again) are
-//! left out too: a program that relies on gists sets all intervals to zero, or wakes the machine whenever it likes.
+//! Access to the quorum's internals for model checkers, fuzzers and tests.
 
 use std::hash::{Hash, Hasher};
-use std::time::Duration;
 
 use super::hard_state::Durable;
 use super::machine::Quorum;
 use super::register::Register;
-use crate::core::clock::Moment;
 
-impl Moment {
-    /// How far away this moment is on each clock. `None` if it has passed.
-    pub(super) fn left(self, now: Self) -> (Option<Duration>, Option<Duration>) {
-        (self.boot.checked_sub(now.boot), self.raw.checked_sub(now.raw))
+/// The sizes of a node's in-memory collections about views and verdicts. All of them are bounded.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Load {
+    /// Outputs that wait for a write.
+    pub outputs: usize,
+    /// Views among these outputs.
+    pub adopted: usize,
+    /// Suspicion rounds, if this node votes.
+    pub cases: usize,
+    /// Observer polls, if this node votes.
+    pub inquiries: usize,
+    /// Requests of other nodes that wait for this voter.
+    pub requests: usize,
+    /// Decisions kept for nodes that are behind.
+    pub steps: usize,
+    /// The size of the snapshots being downloaded and served, in bytes.
+    pub snapshots: usize,
+}
+
+impl<R: Register> Quorum<R> {
+    /// The current sizes of the collections.
+    #[doc(hidden)]
+    pub fn load(&self) -> Load {
+        let ((cases, inquiries), (steps, snapshots)) = (self.eviction.sizes(), self.catchup.sizes());
+        let (outputs, adopted) = (self.cx.outputs.len(), self.cx.outputs.adopted());
+        Load { outputs, adopted, cases, inquiries, requests: self.requests.len(), steps, snapshots }
     }
 }
 
 impl<R: Register + Hash> Quorum<R> {
-    /// Hashes everything that decides what this node does next. The hash of `register` must do the same for the engine.
+    /// Hashes all state that determines what this node does next. The hash of `register` must do the same for the
+    /// engine.
+    ///
+    /// Two states with the same hash behave alike from now on. Times are hashed relative to now, since nothing depends
+    /// on a clock's origin. Expired entries are left out, since they stay expired. Retry timers are left out too, so
+    /// the caller must set all intervals to zero, or call `handle_timeout` at arbitrary times.
+    #[doc(hidden)]
     pub fn gist(&self, into: &mut impl Hasher) {
-        let now = Moment::from(self.now);
-        (&self.identity, self.hash, self.newest_hash).hash(into);
-        self.journal.gist(into);
-        self.outputs.gist(self.journal.written_version(), into);
-        self.register.hash(into);
-        self.deferred.gist(into);
-        self.vouching.gist(now, into);
-        self.vouched.gist(now, into);
-        (self.stand.standing, self.ended, self.ends, self.below_floor, self.above_floor, self.was_in_quorum)
-            .hash(into);
-        // Without a floor, it does not matter since when the floor has been the same.
-        self.view().and_then(|view| view.floor).map(|_| self.floor_since).hash(into);
-        self.bootstrap.gist(into);
-        self.cases.gist(self.now.boot, into);
-        self.requests.gist(into);
-        // Without a seal, it does not matter how old the electorate is.
-        let sealed = self.view().is_some_and(|view| view.electorate.next.is_some());
-        self.reconfig.gist(now, sealed, into);
-        self.leases.gist(into);
+        let cx = &self.cx;
+        (&cx.identity, cx.hash, cx.newest_hash, &self.register, &self.deferred).hash(into);
+        cx.hard_state.hash_state(into);
+        cx.outputs.hash_state(cx.hard_state.written_version(), into);
+        self.vouchers.hash_state(cx, into);
+        self.bootstrap.hash_state(into);
+        self.eviction.hash_state(cx.now.boot, into);
+        self.requests.hash_state(into);
+        self.reconfig.hash_state(cx, into);
+        self.leases.hash_state(into);
     }
 
     /// The engine that decides views.
@@ -48,13 +62,15 @@ impl<R: Register + Hash> Quorum<R> {
         &self.register
     }
 
-    /// The state on the disk.
+    /// The persisted state.
+    #[doc(hidden)]
     pub fn stored(&self) -> &Durable {
-        self.journal.stored()
+        self.cx.hard_state.stored()
     }
 
-    /// The state that is being written. After a crash, the disk has either this one or the one before.
+    /// The state that is being written. After a crash, the storage holds either this state or the previous one.
+    #[doc(hidden)]
     pub fn writing(&self) -> Option<&Durable> {
-        self.journal.writing()
+        self.cx.hard_state.writing()
     }
 }

@@ -1,22 +1,23 @@
-//! The state machine: what comes in, what goes out, and what its parts share.
+//! The state machine, which owns the parts of the quorum and routes messages, timers and new views to them.
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use super::bootstrap::Bootstrap;
 use super::catchup::Catchup;
+use super::context::Context;
 use super::deferred::DeferredMessages;
-use super::eviction::{Eviction, ObserverPolls};
-use super::hard_state::{Durable, Journal, StorageState};
-use super::leases::{Leases, RequestQueue};
+use super::eviction::{opinion::Evidence, state::Eviction};
+use super::hard_state::{Durable, Journal};
+use super::leases::{holder::Leases, queue::Request, queue::RequestQueue};
 use super::message::{Envelope, Message, Recipient};
 use super::observations::Witness;
 use super::output::{Output, Outputs};
 use super::reconfig::Reconfig;
 use super::register::{Desk, Register};
 use super::settings::Settings;
-use super::vouchers::{StandingState, Vouched, Vouching};
-use crate::core::chain::{Delta, Epoch, GenesisId, View, VouchFor};
+use super::vouchers::Vouchers;
+use crate::core::chain::{Delta, Epoch, GenesisId, View};
 use crate::core::clock::Now;
 use crate::core::event::Event;
 use crate::core::identity::{Identity, StorageId};
@@ -24,67 +25,35 @@ use crate::core::paxos::{Paxos, RegisterMessage};
 use crate::core::rng::Rng;
 use crate::wire::Minor;
 
-/// In a crowd, this node acts on messages so often in an interval at most.
-const ACTS_MAX: u32 = 32;
+/// During a mass failure, messages trigger at most this many evaluations of the rules in one interval.
+const EVALUATIONS_MAX: u32 = 32;
 
 /// One node's part in the quorum.
 #[derive(Debug, Clone)]
 pub struct Quorum<R = Paxos> {
-    pub(super) identity: Identity,
-    pub(super) settings: Settings,
-    pub(super) now: Now,
-    pub(super) journal: Journal,
-    /// Fingerprints of the stored view and of the newest one.
-    pub(super) hash: u64,
-    pub(super) newest_hash: u64,
+    pub(super) cx: Context,
     pub(super) register: R,
     pub(super) deferred: DeferredMessages,
-    pub(super) outputs: Outputs,
-    pub(super) vouching: Vouching,
-    pub(super) vouched: Vouched,
-    pub(super) stand: StandingState,
     pub(super) bootstrap: Bootstrap,
-    pub(super) cases: Eviction,
-    pub(super) inquiries: ObserverPolls,
+    pub(super) catchup: Catchup,
+    pub(super) eviction: Eviction,
+    pub(super) vouchers: Vouchers,
+    pub(super) leases: Leases,
     pub(super) requests: RequestQueue,
     pub(super) reconfig: Reconfig,
-    pub(super) leases: Leases,
-    pub(super) catchup: Catchup,
-    pub(super) rng: Rng,
-    pub(super) refused: u64,
-    /// Whether this node exchanges heartbeats with the voters all the time, not only for a lease.
-    pub(super) renews: bool,
-    /// Whether this node knows that its present life is over.
-    pub(super) ended: bool,
-    /// The view that has this life as dead, whether it is stored yet or not.
-    pub(super) ends: Option<Epoch>,
-    /// Whether this life, which was never in quorum, may be at or below the floor: dead and forgotten, or begun too
-    /// low.
-    pub(super) below_floor: bool,
-    /// Whether a majority has ever vouched for this life.
-    pub(super) was_in_quorum: bool,
-    /// Whether this life has stored a view whose floor is below it, so that it did not begin too low.
-    pub(super) above_floor: bool,
-    /// The view with which the present floor was first stored here.
-    pub(super) floor_since: Epoch,
-    /// When this life began.
-    pub(super) begun: Duration,
-    /// When this node last did what follows from its input, and when to do so for what has come since, if that can wait.
-    acted: Duration,
-    act_due: Option<Duration>,
-    /// Whether there are views that this release cannot follow. Then this node stays at the last one that it could, and takes no part
-    /// in decisions.
-    pub(super) outdated: bool,
+    /// When the rules were last evaluated, and when a postponed evaluation is due.
+    evaluated: Duration,
+    evaluation_due: Option<Duration>,
 }
 
-/// What the quorum's state machine starts from.
+/// The initial state of a [`Quorum`].
 #[derive(Debug)]
 pub struct Start<R> {
     /// The identity of this process.
     pub identity: Identity,
-    /// How the node takes part.
+    /// The node's settings.
     pub settings: Settings,
-    /// What was found on its disk.
+    /// The state that was read from storage.
     pub found: Durable,
     /// The engine that decides views.
     pub register: R,
@@ -92,276 +61,223 @@ pub struct Start<R> {
     pub rng_seed: u64,
 }
 
-/// Input.
 impl<R: Register> Quorum<R> {
-    /// Starts at `now`. A node whose storage id is all zero has no disk, and never votes.
+    /// Starts at `now`. A node whose storage id is all zero has no storage, and never votes.
     pub fn new(now: Now, start: Start<R>) -> Self {
-        let Start { identity, settings, found, register, rng_seed } = start;
-        let disk = identity.storage != StorageId::default();
-        let vouching = Vouching::new(now.into(), found.vouch_for_max.map(VouchFor::get));
+        let Start { identity, settings, found, mut register, rng_seed } = start;
         let hash = found.view.as_ref().map_or(0, |view| view.hash());
-        let outdated = found.view.as_ref().is_some_and(|view| view.level() > Minor::OURS);
-        let mut rng = Rng::new(rng_seed);
-        let mut quorum = Self {
+        let mut cx = Context {
             now,
+            started: now.boot,
             hash,
             newest_hash: hash,
-            journal: Journal::new(found, disk),
-            register,
-            deferred: DeferredMessages::default(),
+            outdated: found.view.as_ref().is_some_and(|view| view.level() > Minor::OURS),
+            hard_state: Journal::new(found, identity.storage != StorageId::default()),
             outputs: Outputs::default(),
-            vouched: Vouched::default(),
-            stand: StandingState::default(),
-            bootstrap: Bootstrap::default(),
-            cases: Eviction::new(rng.word() as u32),
-            inquiries: ObserverPolls::new(rng.word() as u32),
-            requests: RequestQueue::default(),
-            reconfig: Reconfig::new(now.into(), vouching.last()),
-            vouching,
-            leases: Leases::new(rng.word() >> 16),
-            catchup: Catchup::default(),
-            rng,
+            rng: Rng::new(rng_seed),
             refused: 0,
-            renews: true,
-            ended: false,
-            ends: None,
-            below_floor: false,
-            was_in_quorum: false,
-            above_floor: false,
-            floor_since: Epoch::GENESIS,
-            begun: now.boot,
-            acted: Duration::ZERO,
-            act_due: None,
-            outdated,
             identity,
             settings,
         };
-        if let Some(view) = quorum.journal.view().cloned() {
-            quorum.note_own_eviction(&view);
-            quorum.apply_own_eviction(&view);
-            quorum.note_floor(None, &view);
-            quorum.vouched.adopt(&view);
-            quorum.register.rebase(now.boot);
+        if cx.view().is_some() {
+            register.rebase(now.boot);
         }
-        quorum
+        let vouchers = Vouchers::new(&cx);
+        Self {
+            register,
+            deferred: DeferredMessages::default(),
+            bootstrap: Bootstrap::default(),
+            catchup: Catchup::default(),
+            eviction: Eviction::new(cx.rng.word() as u32, cx.rng.word() as u32),
+            leases: Leases::new(cx.rng.word() >> 16),
+            requests: RequestQueue::default(),
+            reconfig: Reconfig::new(now.into(), vouchers.given().last()),
+            vouchers,
+            cx,
+            evaluated: Duration::ZERO,
+            evaluation_due: None,
+        }
     }
 
-    /// Takes a message. A message that makes no sense is at most counted.
-    pub fn handle_message(
-        &mut self,
-        now: Now,
-        witness: &dyn Witness,
-        sender: Recipient,
-        envelope: &Envelope,
-    ) {
+    /// Handles a message. An invalid message is ignored, and may be counted as refused.
+    pub fn handle_message(&mut self, now: Now, seen: &dyn Witness, sender: Recipient, envelope: &Envelope) {
         self.advance(now);
-        let from = envelope.from;
-        if !self.belongs(envelope) {
-            self.refused += 1;
+        if !self.accepts(envelope) {
+            self.cx.refused += 1;
             return;
         }
-        self.note_other_cluster(from, envelope);
-        match &envelope.message {
-            Message::Founding { founders, complete } => self.on_founding(sender, from, founders, *complete),
-            Message::Misfounded { names } => self.on_misfounded(from, names),
-            Message::Register { base, hash, message } => {
-                self.on_register(sender, from, *base, *hash, message);
-            }
-            Message::Ask { question, subject } => self.on_ask(witness, sender, from, *question, subject),
-            Message::Answer { question, subject, opinion } => {
-                self.on_answer(from, *question, subject, *opinion);
-            }
-            Message::Certificate { subject, since } => self.on_certificate(from, subject, *since),
-            Message::Inquire { question, subject } => self.on_inquire(witness, sender, *question, subject),
-            Message::Testimony { question, opinion, silent_ms } => {
-                let silent = Duration::from_millis(u64::from(*silent_ms));
-                self.on_observer_reply(witness, sender, *question, (*opinion, silent));
-            }
-            Message::Sealed { epoch, certified } => self.on_sealed(from, *epoch, *certified),
-            Message::Enlist => self.on_enlist(sender),
-            Message::Enlisted { name } => self.on_enlisted(from, name),
-            Message::Fetch { after, snapshot } => self.on_fetch(sender, *after, *snapshot),
-            Message::Decided { epoch, before, delta } => self.on_decided(sender, *epoch, *before, delta),
-            Message::Snapshot { epoch, hash, len, at, part } => {
-                self.on_snapshot(sender, *epoch, *hash, (*len, *at), part);
-            }
-            Message::Request { owner, number, wish } => {
-                self.on_request(witness, sender, owner, *number, wish);
-            }
-            Message::Denied { number, reason } => self.on_denied(*number, *reason),
-        }
-        // In a crowd there are hundreds of cases to look at, and thousands of messages about them.
-        let soon = self.acted + self.settings.interval / ACTS_MAX;
-        if self.cases.is_mass_failure() && self.now.boot < soon {
-            self.act_due = Some(soon);
+        self.bootstrap.note_other_cluster(&self.cx, envelope);
+        self.dispatch(seen, sender, envelope);
+        // A mass failure brings hundreds of suspicion rounds to evaluate, and thousands of messages about them.
+        let soon = self.evaluated + self.cx.settings.interval / EVALUATIONS_MAX;
+        if self.eviction.is_mass_failure() && now.boot < soon {
+            self.evaluation_due = Some(soon);
         } else {
-            self.act(witness);
+            self.evaluate(seen);
         }
     }
 
-    /// Lets time pass, and looks at the node's present opinions.
+    /// Handles timers, and reads the node's current opinions.
     ///
     /// Call this at [`poll_timeout`](Self::poll_timeout), once in every interval, and whenever an opinion has changed.
-    pub fn handle_timeout(&mut self, now: Now, witness: &dyn Witness) {
+    pub fn handle_timeout(&mut self, now: Now, seen: &dyn Witness) {
         self.advance(now);
-        self.vouching.forget(now.into());
-        self.found(witness);
-        self.report_missing_founders(witness);
-        self.update_rounds(witness);
-        self.advance_polls(witness);
-        self.run_register(|register, desk| register.handle_timeout(desk));
-        self.act(witness);
+        self.vouchers.forget_expired(now.into());
+        let before = self.cx.view().cloned();
+        self.bootstrap.handle_timeout(&mut self.cx, seen);
+        self.on_stored(before.as_deref());
+        self.bootstrap.report_missing(&mut self.cx, seen, !self.leases.is_idle());
+        let evidence = Evidence { seen, vouchers: &self.vouchers };
+        self.eviction.update_rounds(&mut self.cx, evidence);
+        self.eviction.advance_polls(&mut self.cx, evidence);
+        self.run_register(|register, cx| register.handle_timeout(cx));
+        self.evaluate(seen);
     }
 
-    /// Takes the outcome of the write that [`poll_write`](Self::poll_write) began. `good` is false if it failed.
-    pub fn handle_written(&mut self, now: Now, witness: &dyn Witness, good: bool) {
+    /// Handles the outcome of the write that [`poll_write`](Self::poll_write) began. `good` is false if it failed.
+    pub fn handle_written(&mut self, now: Now, seen: &dyn Witness, good: bool) {
         self.advance(now);
-        let before = self.journal.view().cloned();
+        let before = self.cx.view().cloned();
         if !good {
-            self.outputs.forget_unwritten(self.journal.written_version());
+            self.cx.outputs.forget_unwritten(self.cx.hard_state.written_version());
+            self.cx.emit(Event::StorageFailed);
         }
-        self.journal.on_written(good);
-        if !good {
-            self.emit(Event::StorageFailed);
-        }
+        self.cx.hard_state.on_written(good);
         self.on_stored(before.as_deref());
         self.replay_deferred();
-        self.act(witness);
+        self.evaluate(seen);
     }
 
-    /// Treats the disk as failed, because others remember a later state of it (I3). This node promises nothing any
-    /// more.
+    /// Treats the storage as failed, because other nodes show that it was rolled back (I3). This node no longer votes
+    /// or vouches.
     pub fn distrust_disk(&mut self) {
-        let before = self.journal.view().cloned();
-        self.outputs.forget_unwritten(self.journal.written_version());
-        self.journal.give_up();
+        let before = self.cx.view().cloned();
+        self.cx.outputs.forget_unwritten(self.cx.hard_state.written_version());
+        self.cx.hard_state.give_up();
         self.on_stored(before.as_deref());
     }
 
-    /// Takes a reading of the clocks. This comes before any input, so that input cannot renew what has already run out.
+    /// Takes a reading of the clocks. This precedes any input, so that input cannot renew what has already expired.
     pub fn advance(&mut self, now: Now) {
-        self.now = now;
+        self.cx.now = now;
         self.update_standing();
     }
 
-    /// Notes that this process did not run for `length`. What it did not hear meanwhile is no silence of others (S8).
-    pub fn stalled(&mut self, length: Duration) {
-        self.cases.stalled(length);
-    }
-
-    /// Does what follows from the latest input.
-    fn act(&mut self, witness: &dyn Witness) {
-        (self.acted, self.act_due) = (self.now.boot, None);
-        self.certify(witness);
-        self.certify_seal();
-        self.send_requests();
-        self.propose(witness);
-        self.update_standing();
-    }
-}
-
-/// Output.
-impl<R: Register> Quorum<R> {
     /// The next output that may leave.
     pub fn poll_output(&mut self) -> Option<Output> {
-        self.outputs.pop(self.journal.written_version())
+        self.cx.outputs.pop(self.cx.hard_state.written_version())
     }
 
     /// The next state to write. [`handle_written`](Self::handle_written) must follow.
     pub fn poll_write(&mut self) -> Option<&Durable> {
-        self.journal.poll_write()
+        self.cx.hard_state.poll_write()
     }
 
-    /// When to call [`handle_timeout`](Self::handle_timeout), if not before.
+    /// The latest time at which to call [`handle_timeout`](Self::handle_timeout).
     pub fn poll_timeout(&self) -> Option<Duration> {
-        // The register rests while the next view is being written.
-        let register = self.deciding().and_then(|_| self.register.poll_timeout());
-        let due = [
-            register,
-            self.cases.due(),
-            self.inquiries.due(),
-            self.leases.due(),
-            self.stand.due(),
-            self.reconfig.due(),
-            self.requests.due(),
-            self.act_due,
-        ];
-        due.into_iter().flatten().min()
+        // The register is paused while the next view is being written.
+        let register = self.cx.deciding().and_then(|_| self.register.poll_timeout());
+        let voter = [register, self.eviction.due(), self.reconfig.due(), self.requests.due()];
+        voter.into_iter().chain([self.leases.due(), self.vouchers.due(), self.evaluation_due]).flatten().min()
+    }
+
+    /// Whether a message is from this node's cluster, or is of a kind that is accepted from any cluster.
+    fn accepts(&self, envelope: &Envelope) -> bool {
+        use Message::{Decided, Enlist, Fetch, Founding, Inquire, Misfounded, Snapshot, Testimony};
+        match (&envelope.message, self.cx.view()) {
+            (Founding { .. } | Misfounded { .. } | Enlist | Fetch { .. }, _) => true,
+            (Inquire { .. } | Snapshot { .. } | Decided { .. }, None) => true,
+            // An observer that has just joined may have no view yet. The number of the poll identifies its reply.
+            (Testimony { .. }, Some(_)) if envelope.genesis == GenesisId(0) => true,
+            (_, view) => view.is_some_and(|view| envelope.genesis == view.genesis),
+        }
+    }
+
+    fn dispatch(&mut self, seen: &dyn Witness, sender: Recipient, envelope: &Envelope) {
+        let (cx, from) = (&mut self.cx, envelope.from);
+        let evidence = Evidence { seen, vouchers: &self.vouchers };
+        match envelope.message {
+            Message::Founding { ref founders, complete } => {
+                let before = cx.view().cloned();
+                self.bootstrap.on_announcement(cx, sender, from, founders, complete);
+                self.on_stored(before.as_deref());
+            }
+            Message::Misfounded { ref names } => self.bootstrap.on_conflict(cx, from, names),
+            Message::Register { base, hash, ref message } => {
+                self.on_register(sender, from, base, hash, message)
+            }
+            Message::Ask { question, ref subject } => {
+                self.eviction.on_query(cx, evidence, (sender, question), from, subject);
+            }
+            Message::Answer { question, ref subject, opinion } => {
+                self.eviction.on_answer(cx, from, question, subject, opinion);
+            }
+            Message::Certificate { ref subject, since } => {
+                self.eviction.on_certificate(cx, from, subject, since)
+            }
+            Message::Inquire { question, ref subject } => evidence.answer_poll(cx, sender, question, subject),
+            Message::Testimony { question, opinion, silent_ms } => {
+                let silent = Duration::from_millis(u64::from(silent_ms));
+                self.eviction.on_observer_reply(cx, evidence, sender, question, (opinion, silent));
+            }
+            Message::Sealed { epoch, certified } => self.reconfig.on_progress(cx, from, epoch, certified),
+            Message::Enlist => Reconfig::on_enlist(cx, sender),
+            Message::Enlisted { ref name } => self.reconfig.on_enlisted(cx, from, name),
+            Message::Fetch { after, snapshot } => self.catchup.on_fetch(cx, sender, after, snapshot),
+            Message::Decided { epoch, before, ref delta } => {
+                if self.catchup.accepts_decision(cx, sender, epoch, before) {
+                    self.learn(delta, false);
+                }
+            }
+            Message::Snapshot { epoch, hash, len, at, ref part } => {
+                let cluster = self.bootstrap.bound_cluster(cx);
+                if let Some(view) = self.catchup.on_part(cx, sender, (epoch, hash, len), at, part, cluster) {
+                    self.adopt_snapshot(view);
+                }
+            }
+            Message::Request { ref owner, number, ref wish } => {
+                let request = Request { owner: owner.clone(), number, kind: wish.clone(), from: sender };
+                self.requests.on_request(cx, seen, &mut self.catchup, &mut self.reconfig, request);
+            }
+            Message::Denied { number, reason } => self.leases.on_denied(cx, number, reason),
+        }
+    }
+
+    /// Applies the rules to the state that the latest input has left.
+    fn evaluate(&mut self, seen: &dyn Witness) {
+        (self.evaluated, self.evaluation_due) = (self.cx.now.boot, None);
+        self.eviction.certify(&mut self.cx, Evidence { seen, vouchers: &self.vouchers });
+        self.reconfig.announce_progress(&mut self.cx);
+        self.leases.send_requests(&mut self.cx, self.vouchers.standing());
+        self.propose(seen);
+        self.update_standing();
+    }
+
+    pub(super) fn update_standing(&mut self) {
+        self.vouchers.update_standing(&mut self.cx, &mut self.leases);
     }
 }
 
-/// What the parts share.
+/// Consensus.
 impl<R: Register> Quorum<R> {
-    /// The view that this node has stored.
-    pub fn view(&self) -> Option<&Arc<View>> {
-        self.journal.view()
-    }
-
-    /// How many messages were refused.
-    pub fn refused(&self) -> u64 {
-        self.refused
-    }
-
-    /// Whether the disk has failed, so that this node neither votes nor vouches.
-    pub fn is_broken(&self) -> bool {
-        self.journal.is_broken()
-    }
-
-    /// Whether this node has storage to back its promises, and whether that has failed.
-    pub fn storage(&self) -> StorageState {
-        self.journal.storage()
-    }
-
-    /// The stored view, if this node votes under it.
-    pub(super) fn voting(&self) -> Option<&Arc<View>> {
-        let may = !self.is_broken() && !self.outdated;
-        self.view().filter(|view| may && view.electorate.votes(&self.identity.storage))
-    }
-
-    /// The stored view, if this node votes under it and knows of no later one.
-    pub(super) fn deciding(&self) -> Option<&Arc<View>> {
-        self.voting().filter(|view| self.journal.newest_epoch() == Some(view.epoch))
-    }
-
-    pub(super) fn emit(&mut self, event: Event) {
-        self.outputs.push(Output::Event(event), 0);
-    }
-
-    /// Sends a message once all changes so far are durable.
-    pub(super) fn send(&mut self, to: Recipient, message: Message) {
-        self.outputs.push(Output::Send { to, message }, self.journal.version());
-    }
-
-    /// Sends a message to every voter, this one included.
-    pub(super) fn send_voters(&mut self, view: &View, message: &Message) {
-        for &voter in view.electorate.voters.keys() {
-            self.send(Recipient::Voter(voter), message.clone());
+    /// Proposes the first delta that is ready, if there is one. Verdicts have priority (D2).
+    fn propose(&mut self, seen: &dyn Witness) {
+        // A voter that cannot propose now need not wake up when a reservation ends.
+        self.requests.clear_timer();
+        let Some(view) = self.cx.voting().cloned() else { return };
+        if !self.cx.hard_state.is_settled() || self.register.is_busy(self.cx.now.boot) {
+            return;
         }
-    }
-
-    /// Whether a message belongs to this node's history, or is of a kind that is heard regardless.
-    fn belongs(&self, envelope: &Envelope) -> bool {
-        match (&envelope.message, self.view()) {
-            (
-                Message::Founding { .. }
-                | Message::Misfounded { .. }
-                | Message::Enlist
-                | Message::Fetch { .. },
-                _,
-            ) => true,
-            (Message::Inquire { .. } | Message::Snapshot { .. } | Message::Decided { .. }, None) => true,
-            // An observer may have just joined and have no view yet. The question's number shows that its answer is
-            // meant.
-            (Message::Testimony { .. }, Some(_)) if envelope.genesis == GenesisId(0) => true,
-            (_, Some(view)) => envelope.genesis == view.genesis,
-            (_, None) => false,
+        let (cx, evidence) = (&mut self.cx, Evidence { seen, vouchers: &self.vouchers });
+        let applies = |delta: &Delta| view.after(delta).is_ok();
+        let delta = self.eviction.next_eviction(cx, evidence, &view).filter(applies);
+        let delta = delta.or_else(|| self.eviction.next_suspension(cx, evidence, &view).filter(applies));
+        let delta = delta.or_else(|| self.reconfig.next_delta(cx, seen, &view).filter(applies));
+        let urgent = |cx: &Context| view.electorate.next.is_some() || self.eviction.is_pending(cx, &view);
+        let delta = delta.or_else(|| self.requests.next_delta(cx, seen, &view, urgent).filter(applies));
+        if let Some(delta) = delta {
+            self.run_register(|register, cx| register.propose(cx, delta));
         }
-    }
-
-    /// Puts a message into an envelope with this node's history and disk.
-    pub fn envelope(&self, message: Message) -> Envelope {
-        let genesis = self.view().map_or(GenesisId(0), |view| view.genesis);
-        Envelope { genesis, from: self.identity.storage, message }
     }
 
     fn on_register(
@@ -372,87 +288,108 @@ impl<R: Register> Quorum<R> {
         hash: u64,
         message: &RegisterMessage,
     ) {
-        let Some(view) = self.voting() else { return };
-        let (stored, settled) = (view.epoch, self.deciding().is_some());
-        if base < stored {
-            // The sender lacks what has been decided since.
-            if self.view().is_some_and(|view| view.electorate.vouches(&from)) {
-                self.serve(sender, Some(base));
+        let Some(view) = self.cx.voting() else { return };
+        if base < view.epoch {
+            // The sender lacks the decisions since then.
+            if view.electorate.vouches(&from) {
+                self.catchup.serve(&mut self.cx, sender, Some(base));
             }
-        } else if base > stored {
+        } else if base > view.epoch {
             self.deferred.keep(from, base, hash, message);
-            if self.journal.newest_epoch() < Some(base) {
-                self.fetch(sender);
+            if self.cx.hard_state.newest_epoch() < Some(base) {
+                self.catchup.fetch(&mut self.cx, sender);
             }
-        } else if settled && hash == self.hash {
-            self.run_register(|register, desk| register.handle_message(desk, from, message));
+        } else if hash == self.cx.hash {
+            self.run_register(|register, cx| register.handle_message(cx, from, message));
         }
     }
 
-    /// Hands the register what was said about the view that has just been stored. Whoever decided it was ready a little earlier,
-    /// and would repeat its question only much later.
+    /// Passes on the deferred messages about the view that has just been stored. The voter that decided the view stored
+    /// it slightly earlier, and would retransmit only much later.
     fn replay_deferred(&mut self) {
-        let Some(stored) = self.deciding().map(|view| view.epoch) else { return };
+        let Some(stored) = self.cx.deciding().map(|view| view.epoch) else { return };
         for (from, hash, message) in self.deferred.take(stored) {
-            if hash == self.hash {
-                self.run_register(|register, desk| register.handle_message(desk, from, &message));
+            if hash == self.cx.hash {
+                self.run_register(|register, cx| register.handle_message(cx, from, &message));
             }
         }
     }
 
-    /// Lets the register work. If it decides a delta, takes that in and tells the others.
-    pub(super) fn run_register(&mut self, work: impl FnOnce(&mut R, &mut Desk<'_>) -> Option<Delta>) {
-        let Some(view) = self.deciding().cloned() else { return };
-        let mut desk = Desk {
-            now: self.now.boot,
+    /// Calls the register if this node may vote on the next view, and adopts the delta that it decides, if any.
+    fn run_register(&mut self, work: impl FnOnce(&mut R, &mut Desk<'_>) -> Option<Delta>) {
+        let Some(view) = self.cx.deciding().cloned() else { return };
+        let mut cx = Desk {
+            now: self.cx.now.boot,
             view: &view,
-            hash: self.hash,
-            own: self.identity.storage,
-            incarnation: self.identity.incarnation,
-            journal: &mut self.journal,
-            outputs: &mut self.outputs,
-            rng: &mut self.rng,
+            hash: self.cx.hash,
+            own: self.cx.identity.storage,
+            incarnation: self.cx.identity.incarnation,
+            journal: &mut self.cx.hard_state,
+            outputs: &mut self.cx.outputs,
+            rng: &mut self.cx.rng,
         };
-        if let Some(delta) = work(&mut self.register, &mut desk) {
+        if let Some(delta) = work(&mut self.register, &mut cx) {
             self.learn(&delta, true);
         }
     }
+}
 
-    /// Proposes the first delta that is ripe, if there is one. Verdicts go first (D2).
-    fn propose(&mut self, witness: &dyn Witness) {
-        // Whoever cannot propose now need not wake for a lease that is left to somebody.
-        self.requests.reserved = None;
-        let Some(view) = self.voting().cloned() else { return };
-        if !self.journal.is_settled() || self.register.is_busy(self.now.boot) {
+/// New views.
+impl<R: Register> Quorum<R> {
+    /// Applies a decided delta to the newest view.
+    fn learn(&mut self, delta: &Delta, decided_here: bool) {
+        if let Some(view) = self.catchup.append(&mut self.cx, delta) {
+            self.adopt(view, decided_here);
+        }
+    }
+
+    /// Adopts a verified snapshot. If the tombstone floor has passed this incarnation, the skipped views may have
+    /// evicted it.
+    fn adopt_snapshot(&mut self, view: View) {
+        let floor_before = self.cx.newest_view().and_then(|view| view.floor);
+        let passed =
+            view.floor.filter(|&floor| Some(floor) > floor_before && floor >= self.cx.identity.incarnation);
+        if passed.is_some() && self.catchup.prefers_deltas(&self.cx, &view) {
             return;
         }
-        let applies = |delta: &Delta| view.after(delta).is_ok();
-        let delta = self.next_eviction(&view, witness).filter(applies);
-        let delta = delta.or_else(|| self.next_suspension_change(&view, witness).filter(applies));
-        let delta = delta.or_else(|| self.next_reconfig(&view, witness).filter(applies));
-        let delta = delta.or_else(|| self.next_request(&view, witness).filter(applies));
-        if let Some(delta) = delta {
-            self.run_register(|register, desk| register.propose(desk, delta));
+        let too_low = passed.filter(|_| self.vouchers.on_floor_passed_unseen(&mut self.cx, &mut self.leases));
+        self.catchup.clear_log();
+        self.adopt(Arc::new(view), false);
+        if let Some(floor) = too_low {
+            self.cx.push(Output::BelowFloor { floor });
         }
     }
 
-    /// This voter's rank: the number of voters before it that it trusts and that are not suspended (D4).
-    pub(super) fn rank(&self, view: &View, witness: &dyn Witness) -> u32 {
-        let before =
-            view.electorate.voters.iter().take_while(|(storage, _)| **storage < self.identity.storage);
-        let well =
-            before.filter(|(storage, name)| !view.suspended.contains(name) && witness.trusts(storage, name));
-        well.count() as u32
+    /// Puts a view into the hard state. It takes effect once it is persisted.
+    fn adopt(&mut self, view: Arc<View>, decided_here: bool) {
+        let (stored, before) = (self.cx.view().cloned(), self.cx.newest_view().cloned());
+        self.cx.newest_hash = view.hash();
+        self.vouchers.on_learned(&self.cx, &view);
+        self.catchup.on_learned();
+        self.cx.hard_state.change(|durable| {
+            durable.vouch_for_max = durable.vouch_for_max.max(Some(view.vouch_for.at(Minor::FIRST)));
+            durable.ballots = Default::default();
+            durable.view = Some(view.clone());
+        });
+        self.cx.push(Output::Adopted { view, before, decided_here });
+        self.on_stored(stored.as_deref());
     }
 
-    /// How long a node must have been deaf or isolated to count as silent: W (T4).
-    pub(super) fn deaf_after(&self) -> Duration {
-        let voucher = self.view().map_or(Duration::ZERO, |view| view.vouch_for.get());
-        self.settings.deaf_after.max(voucher)
-    }
-
-    /// How long a voter of this rank waits for those before it to act.
-    pub(super) fn rank_delay(&self, rank: u32) -> Duration {
-        self.settings.ballot_timeout * rank
+    /// Notifies all parts if the stored view is no longer `before`.
+    fn on_stored(&mut self, before: Option<&View>) {
+        let changed = |view: &&Arc<View>| before.is_none_or(|before| before.epoch != view.epoch);
+        let Some(view) = self.cx.view().filter(changed).cloned() else { return };
+        let (now, cx) = (self.cx.now.boot, &mut self.cx);
+        cx.hash = if cx.hard_state.newest_epoch() == Some(view.epoch) { cx.newest_hash } else { view.hash() };
+        self.vouchers.on_stored(cx, before, &view);
+        self.register.rebase(now);
+        self.eviction.on_stored(before, &view, now);
+        self.requests.on_stored(before, &view, now);
+        if before.is_none_or(|before| before.electorate.since != view.electorate.since) {
+            self.reconfig = Reconfig::new(cx.now.into(), self.vouchers.given().last());
+            self.reconfig.start(&view, now);
+        }
+        self.update_standing();
+        self.leases.on_stored(&mut self.cx, &view, self.vouchers.standing());
     }
 }

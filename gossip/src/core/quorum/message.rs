@@ -1,4 +1,4 @@
-//! The messages between nodes about views. Those of the register are in [`RegisterMessage`].
+//! The quorum's messages between nodes. The consensus messages are in [`RegisterMessage`].
 
 use std::net::SocketAddr;
 
@@ -11,28 +11,28 @@ use crate::core::paxos::RegisterMessage;
 use crate::core::standing::Denial;
 use crate::wire::{Bytes, Minor, Tag};
 
-/// A message about views, with the sender's history and disk.
+/// A quorum message with the sender's cluster id and storage id.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Envelope {
-    /// The sender's history. Zero from a node that knows of none.
+    /// The sender's cluster id. Zero if the sender has none yet.
     pub genesis: GenesisId,
-    /// The sender's disk. All zero from a node without one.
+    /// The sender's storage id. All zero if the sender has no storage.
     pub from: StorageId,
     /// The message itself.
     pub message: Message,
 }
 
-/// A message about views.
+/// A quorum message.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Message {
-    /// Between founders: "this list is on my disk."
+    /// Bootstrap, between initial voters: the sender has persisted this list.
     Founding {
         /// The list.
         founders: Founders,
-        /// Whether the sender has heard this from everybody on the list.
+        /// Whether the sender has received the same list from all nodes on it.
         complete: bool,
     },
-    /// Between founders who were told different lists: "these names are mine."
+    /// Bootstrap conflict, between nodes with different lists: the names on the sender's list.
     Misfounded {
         /// The names.
         names: Names,
@@ -41,88 +41,87 @@ pub enum Message {
     Register {
         /// The epoch of the view that the sender has stored.
         base: Epoch,
-        /// The fingerprint of that view.
+        /// The hash of that view.
         hash: u64,
         /// The message of the register.
         message: RegisterMessage,
     },
-    /// From voter to voter: "what do you think of this subject, and have you certified?"
+    /// Between voters: a query for the receiver's opinion of a subject, and for its certificate if it has issued one.
     Ask {
-        /// A number that comes back with the answer.
+        /// The number of the query, which the reply repeats.
         question: u32,
         /// The subject.
         subject: Subject,
     },
-    /// The answer to `Ask`, as of the moment when it is sent.
+    /// The reply to `Ask`, with the opinion at the time of sending.
     Answer {
-        /// The number of the question.
+        /// The number of the query.
         question: u32,
         /// The subject.
         subject: Subject,
-        /// What the voter thinks of it.
+        /// The voter's opinion of the subject.
         opinion: Opinion,
     },
-    /// From voter to voter: "my stored view has this subject suspended, I still suspect it, and all my vouchers for it
-    /// have run out."
+    /// Between voters: the subject is suspended in the sender's stored view, the sender still suspects it, and all
+    /// vouchers that the sender gave it have expired.
     Certificate {
         /// The subject.
         subject: Subject,
         /// The epoch of the view that suspended it.
         since: Epoch,
     },
-    /// From voter to observer: "do you hear this subject?"
+    /// Observer poll: a voter asks an observer for its opinion of a subject.
     Inquire {
-        /// A number that comes back with the answer.
+        /// The number of the query, which the reply repeats.
         question: u32,
         /// The subject.
         subject: Subject,
     },
-    /// The answer to `Inquire`.
+    /// An observer's reply to `Inquire`.
     Testimony {
-        /// The number of the question.
+        /// The number of the query.
         question: u32,
-        /// What the observer thinks of the subject.
+        /// The observer's opinion of the subject.
         opinion: Opinion,
-        /// For how many milliseconds a suspected subject has been silent. The largest number if it is suspected for
-        /// another reason.
+        /// For how many milliseconds a suspected subject has been silent. `u32::MAX` if it is suspected for another
+        /// reason.
         silent_ms: u32,
     },
-    /// Between voters, old and new, while a seal is in force: "I have stored this view", and whether the sender
-    /// certifies the seal.
+    /// Between the old and new voters of a joint configuration: the sender's progress.
     Sealed {
         /// The epoch of the newest view that the sender has stored.
         epoch: Epoch,
-        /// The epoch of the seal, if the sender has had it stored for long enough.
+        /// The epoch of the joint configuration, if all vouchers that the sender gave before it have expired.
         certified: Option<Epoch>,
     },
-    /// From a voter to a node that is to become a voter: "which disk do you have?"
+    /// From a voter to a candidate voter: a query for its storage id.
     Enlist,
-    /// The answer to `Enlist`. The disk is the one in the envelope.
+    /// The reply to `Enlist`. The storage id is in the envelope.
     Enlisted {
-        /// The name of the node that has the disk.
+        /// The name of the sender.
         name: NodeId,
     },
-    /// "Send me what follows this view", or the next part of a snapshot.
+    /// A request for the decisions that follow a view, or for the next part of a snapshot.
     Fetch {
         /// The epoch of the newest view that the sender knows.
         after: Option<Epoch>,
-        /// The snapshot that the sender is reading, and the byte from which it goes on.
+        /// The snapshot that the sender is downloading, and the offset of the next byte that it needs.
         snapshot: Option<(Epoch, u32)>,
     },
     /// One decision.
     Decided {
         /// The epoch of the view that it made.
         epoch: Epoch,
-        /// The fingerprint of the view before.
+        /// The hash of the previous view.
         before: u64,
-        /// The step between them.
+        /// The delta between the two views.
         delta: Delta,
     },
-    /// A part of a whole view, for a node that is too far behind.
+    /// A part of a snapshot of a view, for a node that is too far behind for deltas.
     Snapshot {
         /// The epoch of the view.
         epoch: Epoch,
-        /// The fingerprint of the whole view.
+        /// The hash of the whole view.
         hash: u64,
         /// The size of the whole view, in bytes.
         len: u32,
@@ -131,7 +130,7 @@ pub enum Message {
         /// The bytes of this part.
         part: Bytes,
     },
-    /// To a voter: "please have this decided."
+    /// To a voter: a request to propose a delta.
     Request {
         /// The process that asks.
         owner: Identity,
@@ -140,7 +139,7 @@ pub enum Message {
         /// What it asks for.
         wish: Wish,
     },
-    /// The answer to a request that can never be granted as it is.
+    /// The reply to a request that can never be granted as it is.
     Denied {
         /// The number of the request.
         number: u64,
@@ -150,7 +149,7 @@ pub enum Message {
 }
 
 impl Message {
-    /// The level of views that is in this message. Whoever knows no levels takes any but the first for damage.
+    /// The cluster version that this message needs. Release 0.1.0 rejects any but the first as malformed.
     pub(crate) fn level(&self) -> Minor {
         use RegisterMessage::{Accept, Promise};
         match self {
@@ -163,7 +162,7 @@ impl Message {
     }
 }
 
-/// What a node can ask of the voters.
+/// The kind of a request to the voters. Also named [`RequestKind`](super::RequestKind).
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Wish {
     /// To be granted a lease.
@@ -184,25 +183,25 @@ pub enum Wish {
     Change {
         /// The names of the new voters.
         voters: Names,
-        /// The epoch of the electorate that they are to replace.
+        /// The epoch of the voter configuration that they are to replace.
         since: Epoch,
     },
-    /// To change the length of vouchers or, beside a higher level than the view's, to raise the level.
+    /// To change the lease length or, if `length` carries a higher cluster version than the view, to raise the version.
     SetVouch {
         /// The new length.
         length: VouchFor,
     },
-    /// To take a seal back.
+    /// To abort a joint configuration.
     Unseal {
-        /// The epoch of the seal.
+        /// The epoch of the joint configuration.
         since: Epoch,
     },
 }
 
 impl Wish {
-    /// The same wish, about the electorate that began at `since`. It is void once the electorate has changed.
+    /// The same request, bound to the voter configuration that began at `since`.
     #[must_use]
-    pub(super) fn dated(self, since: Epoch) -> Self {
+    pub(super) fn bound_to(self, since: Epoch) -> Self {
         match self {
             Self::Change { voters, .. } => Self::Change { voters, since },
             Self::Unseal { .. } => Self::Unseal { since },
@@ -210,7 +209,7 @@ impl Wish {
         }
     }
 
-    /// The level to which this wish raises views, if that is what it is for.
+    /// The cluster version that this request asks for, if it is an upgrade request.
     pub(super) fn raises_to(&self) -> Option<Minor> {
         match self {
             Self::SetVouch { length } => Some(length.level()).filter(|level| *level > Minor::FIRST),
@@ -218,10 +217,10 @@ impl Wish {
         }
     }
 
-    /// Whether the electorate that the wish is about has changed. So a late copy of a request is not obeyed again.
-    pub(super) fn is_void(&self, present: Epoch) -> bool {
+    /// Whether the voter configuration has changed since the request, so that a late duplicate must be ignored.
+    pub(super) fn is_stale(&self, current: Epoch) -> bool {
         match self {
-            Self::Change { since, .. } | Self::Unseal { since } => *since != present,
+            Self::Change { since, .. } | Self::Unseal { since } => *since != current,
             _ => false,
         }
     }
@@ -230,7 +229,7 @@ impl Wish {
 /// The receiver of a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Recipient {
-    /// The voter with this disk, wherever it is now.
+    /// The voter with this storage id, at its current address.
     Voter(StorageId),
     /// The node at this address, which sent the message that is being answered.
     Sender(SocketAddr, Tag),

@@ -1,31 +1,33 @@
-//! What a majority of voters decides and vouches for, as one node sees it.
+//! One node's part in the decisions and vouchers of a majority of voters.
 //!
-//! Lives here: the way from opinions to decisions, vouchers on both sides, leases, and the founding and changing of the
-//! electorate. Flows in: messages, the passing of time, and the node's own observations ([`Witness`]). Flows out, through
-//! one queue that waits for the disk: messages, adopted views, events. Never here: sockets, storage, members, heartbeats,
-//! or how an opinion is formed. Consensus on the next view is left to the [`Register`], which knows nothing of all this.
+//! [`Quorum`] takes messages, time and the node's local [`Observations`]. It produces messages, adopted views and
+//! events through one queue that waits for stable storage. It does no I/O, keeps no member list and forms no opinions
+//! from heartbeats. Consensus on the next view is left to a [`Register`], which knows none of the rules here.
 //!
-//! ```text
-//! witness ─► cases ─┬─► wish ─► register ─► view ─► journal ─► adopted, events
-//!                   │                         │
-//! requests, seal ───┘      vouching ◄─────────┴─────────► vouched ─► standing, leases
-//! ```
+//! | folder | subject | uses |
+//! | --- | --- | --- |
+//! | `bootstrap` | agreement on the initial voters | |
+//! | `catchup` | fetching and serving decisions and snapshots | |
+//! | `reconfig` | replacing voters through a joint configuration | |
+//! | `leases` | this node's leases and requests, and a voter's queue of requests | `catchup`, `reconfig` |
+//! | `vouchers` | vouchers given and received, and when a holder steps down | `leases` |
+//! | `eviction` | suspending, restoring and evicting nodes | `vouchers` |
 //!
-//! `state` is what a node remembers, as plain data. `machine` owns it, takes input and gives output. The other files are
-//! rules that act on the machine, one subject each: they import it, and it imports none of them. What there is to report, they
-//! say in the user's own events. Those are plain data that all rooms share, and programs find them in [`Output`].
+//! Each folder keeps its state private and shares only the `context`. `machine` owns the parts and routes input to
+//! them, and `api` exposes their commands and queries.
 //!
 //! Comments cite the numbered rules (D, V, I, P, T, E) of `docs/protocol.md`, which also says why each is needed.
 
+mod api;
 mod bootstrap;
 mod catchup;
+mod context;
 mod deferred;
 mod eviction;
 mod handover;
 mod hard_state;
 mod inspect;
 mod leases;
-mod load;
 mod machine;
 mod message;
 mod observations;
@@ -40,18 +42,21 @@ pub use super::chain::{
     LeaseName, Names, SUSPENDED_MAX, Subject, Subjects, Suspension, Table, VOTERS_MAX, View, Voters,
     VouchFor, majority,
 };
-pub use super::standing::{Denial, LeaseState, Standing};
+pub use super::chain::{
+    Electorate as VoterConfig, GenesisId as ClusterId, Gone as Tombstone, VouchFor as LeaseLength,
+};
+pub use super::standing::{Denial, LeaseState, Standing, Standing as QuorumStatus};
 pub use crate::core::clock::Moment;
 
 pub(super) use handover::QuorumHandover;
-pub use hard_state::{Durable, Journal, StorageState};
-pub use leases::Wanted;
-pub use load::Load;
+pub use hard_state::{Durable, Journal, Journal as HardState, StorageState};
+pub use inspect::Load;
+pub use leases::holder::Wanted;
 pub use machine::{Quorum, Start};
-pub use message::{Envelope, Message, Recipient, Wish};
-pub use observations::{Sighting, Witness};
+pub use message::{Envelope, Message, Recipient, Wish, Wish as RequestKind};
+pub use observations::{Sighting, Sighting as Observation, Witness, Witness as Observations};
 pub use output::{Output, Outputs};
-pub use register::{Desk, Register};
+pub use register::{Desk, Desk as RegisterContext, Register};
 pub(crate) use settings::Demands;
 pub use settings::{Settings, lease_of};
-pub use vouchers::{Vouched, Vouching};
+pub use vouchers::{given::Vouching, received::Vouched};

@@ -1,4 +1,4 @@
-//! What the quorum's state machine learns of other nodes from the node around it.
+//! The local observations of other nodes that the surrounding node supplies to the quorum.
 
 use std::time::Duration;
 
@@ -6,51 +6,51 @@ use crate::core::chain::Subject;
 use crate::core::identity::{Identity, Key, NodeId, StorageId};
 use crate::core::opinion::Opinion;
 
-/// What a node itself observes of a subject.
+/// A node's own observation of a subject. Also named [`Observation`](super::Observation).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Sighting {
     /// The node's opinion, from heartbeats alone. It is not *suspect* while heartbeats arrive.
     pub opinion: Opinion,
     /// When the subject was last heard, moved forward by any time that does not count as silence.
     pub heard: Duration,
-    /// Whether a higher life of the same name is heard directly, so that the subject is over.
+    /// Whether a higher incarnation of the same name is heard directly, which means that the subject has ended.
     pub outlived: bool,
-    /// Whether the subject is heard, but has not heard this node for long.
+    /// Whether the subject is heard, but has not heard this node for a long time.
     pub deaf: bool,
-    /// Whether the subject has said for long that no majority vouches for it.
+    /// Whether the subject has reported for a long time that no majority vouches for it.
     pub isolated: bool,
 }
 
 impl Sighting {
-    /// Whether silence is all that counts against the subject.
-    pub(super) fn is_of_silence(&self) -> bool {
+    /// Whether silence is the only evidence against the subject.
+    pub(super) fn is_only_silent(&self) -> bool {
         !self.outlived && self.opinion != Opinion::Trust
     }
 }
 
-/// A node's own observations, as of the moment of the call.
+/// A node's local observations at the time of the call. Also named [`Observations`](super::Observations).
 pub trait Witness {
     /// What this node observes of a subject. `None` if it does not observe the subject.
     fn sight(&self, subject: &Subject) -> Option<Sighting>;
 
-    /// The subjects that this node suspects, or that many others accuse. The voters should be asked about them.
+    /// The subjects that this node or many others suspect. A voter queries the other voters about them.
     fn suspects(&self) -> Vec<Subject>;
 
-    /// Whether this node hears and trusts a voter: the node with this name, running from this disk.
+    /// Whether this node hears and trusts a voter, that is, the node with this name and this storage id.
     fn trusts(&self, voter: &StorageId, name: &NodeId) -> bool;
 
-    /// Since when a voter's heartbeats have arrived, whether it is trusted yet or not. `None` if they do not arrive, or
-    /// have not since the voter was last doubted.
+    /// Since when a voter's heartbeats have been arriving, whether or not it is trusted yet. `None` if none arrive, or
+    /// none has arrived since the voter was last suspected.
     fn heard_since(&self, voter: &StorageId, name: &NodeId) -> Option<Duration>;
 
     /// The process that this node hears directly under this name.
     fn identity(&self, name: &NodeId) -> Option<Identity>;
 
-    /// Since when a subject has answered none of this node's calls. `None` if it was not called, or not often enough.
+    /// Since when a subject has answered none of this node's probes. `None` if it was not probed often enough.
     fn absent_since(&self, _subject: &Subject) -> Option<Duration> {
         None
     }
 
-    /// The other observers of a subject. Empty in a full mesh, where everybody observes everybody.
+    /// The other observers of a subject. Empty in a full mesh, where each node observes all others.
     fn observers(&self, subject: &Subject) -> Vec<Key>;
 }

@@ -1,4 +1,4 @@
-//! What leaves the quorum, in order, and how long it has to wait for the disk.
+//! The quorum's output queue, which holds each output back until the state that it depends on is persisted.
 
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
@@ -25,17 +25,17 @@ pub enum Output {
         view: Arc<View>,
         /// The view before, if there was one.
         before: Option<Arc<View>>,
-        /// Whether this node's own ballot decided the view. Then this node is the one to tell others.
+        /// Whether this node's own ballot decided the view. If so, this node disseminates it.
         decided_here: bool,
     },
-    /// A member has to be called directly, because its observers did not settle a question.
+    /// A member must be probed directly, because the poll of its observers was inconclusive.
     Call {
         /// The member.
         member: Key,
-        /// The number of the question, which comes back with the answer.
+        /// The number of the poll, which the reply repeats.
         question: u32,
     },
-    /// This life is over, or began too low. Another one has to begin above the floor.
+    /// This incarnation has ended or started too low. The node must restart above the tombstone floor.
     BelowFloor {
         /// The floor of the view that has just been stored.
         floor: Incarnation,
@@ -44,7 +44,7 @@ pub enum Output {
     Event(Event),
 }
 
-/// Outputs in order, each held back until the changes that it depends on are on the disk.
+/// Outputs in order, each held back until the changes that it depends on are persisted.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Outputs {
     queue: VecDeque<(u64, Output)>,
@@ -53,12 +53,12 @@ pub struct Outputs {
 
 impl Outputs {
     const MAX: usize = 4096;
-    /// The most views that wait for the disk. Beyond that, the newest two are told as one step.
+    /// The maximum number of views that wait for a write. Beyond that, the newest two are merged into one output.
     const ADOPTED_MAX: usize = 64;
 
-    /// Queues an output that may leave once `version` is on the disk.
+    /// Queues an output that may leave once `version` is persisted.
     pub fn push(&mut self, output: Output, version: u64) {
-        // While a disk hangs, messages may be lost, as in a network. Decisions are not.
+        // While a write hangs, messages may be dropped, as in a network. Decisions are never dropped.
         if self.queue.len() >= Self::MAX
             && let Some(at) = self.queue.iter().position(|(_, output)| matches!(output, Output::Send { .. }))
         {
@@ -70,7 +70,7 @@ impl Outputs {
         }
     }
 
-    /// If too many views wait, merges this one into the newest of them. Gives back any other output.
+    /// Merges a view into the newest waiting one if too many wait. Returns any other output.
     fn merged(&mut self, output: Output, version: u64) -> Option<Output> {
         let Output::Adopted { view, before, decided_here } = output else { return Some(output) };
         if self.adopted() >= Self::ADOPTED_MAX {
@@ -85,9 +85,9 @@ impl Outputs {
         Some(Output::Adopted { view, before, decided_here })
     }
 
-    /// The next output whose changes are on the disk.
+    /// The next output whose changes are persisted.
     ///
-    /// An output that waits does not hold up others: that a lease has run out is reported even while the disk hangs.
+    /// A waiting output does not block others, so the expiry of a lease is reported even while a write hangs.
     pub fn pop(&mut self, written: u64) -> Option<Output> {
         let at = self.queue.iter().position(|(version, _)| *version <= written)?;
         self.queue.remove(at).map(|(_, output)| output)
@@ -117,13 +117,11 @@ impl Outputs {
     pub fn dropped(&self) -> u64 {
         self.dropped
     }
-}
 
-impl Outputs {
-    /// Hashes the outputs that wait for the disk, as a set: messages may be duplicated and reordered anyway.
+    /// Hashes the outputs that wait for a write, as a set, since the network duplicates and reorders messages anyway.
     ///
-    /// Questions belong to a schedule and events only inform the user, so both are left out.
-    pub(super) fn gist(&self, written: u64, into: &mut impl Hasher) {
+    /// Queries are periodic and events only inform the user, so both are left out.
+    pub(super) fn hash_state(&self, written: u64, into: &mut impl Hasher) {
         let mut waiting = std::collections::BTreeSet::new();
         for (version, output) in &self.queue {
             let mut hasher = std::hash::DefaultHasher::new();

@@ -1,6 +1,4 @@
-//! What the quorum asks of consensus: a compare-and-swap on the epoch, and nothing more.
-//!
-//! Lives here: the one trait through which the rest of the protocol sees consensus, and how [`Paxos`] fulfils it.
+//! The interface to consensus, which is a compare-and-swap on the epoch, and its implementation by [`Paxos`].
 
 use std::borrow::Cow;
 use std::fmt::Debug;
@@ -14,50 +12,50 @@ use crate::core::identity::{Incarnation, StorageId};
 use crate::core::paxos::{Paxos, RegisterMessage, Turn};
 use crate::core::rng::Rng;
 
-/// An engine that decides, for each view, the one delta that follows it.
+/// A consensus engine, which decides the one delta that follows each view.
 ///
-/// An engine must never let two deltas follow one view. Only voters use it. It is told of each newly stored view, and
-/// what it knew about earlier ones is void from then on.
+/// An engine must never let two deltas follow one view. Only voters run it. The quorum notifies it of each newly stored
+/// view, which invalidates its state about earlier views.
 pub trait Register: Debug {
-    /// Starts anew, because another view has been stored.
+    /// Resets the engine, because another view has been stored.
     fn rebase(&mut self, now: Duration);
 
     /// Tries to make `delta` follow the stored view. Returns the delta that does follow it, if that is known at once.
-    fn propose(&mut self, desk: &mut Desk<'_>, delta: Delta) -> Option<Delta>;
+    fn propose(&mut self, cx: &mut Desk<'_>, delta: Delta) -> Option<Delta>;
 
-    /// Takes a message about the stored view, sent by another voter's engine or by this one. Returns the delta that
-    /// follows the view, if that is known now.
+    /// Handles a message about the stored view from another voter's engine or from this one. Returns the delta that
+    /// follows the view, if it is now known.
     fn handle_message(
         &mut self,
-        desk: &mut Desk<'_>,
+        cx: &mut Desk<'_>,
         from: StorageId,
         message: &RegisterMessage,
     ) -> Option<Delta>;
 
-    /// Lets time pass. Returns the delta that follows the stored view, if that is known now.
-    fn handle_timeout(&mut self, desk: &mut Desk<'_>) -> Option<Delta>;
+    /// Handles timers. Returns the delta that follows the stored view, if it is now known.
+    fn handle_timeout(&mut self, cx: &mut Desk<'_>) -> Option<Delta>;
 
     /// When the engine wants [`handle_timeout`](Self::handle_timeout) to be called.
     fn poll_timeout(&self) -> Option<Duration>;
 
-    /// Whether the engine is trying to decide something, or is waiting before it tries again.
+    /// Whether the engine has a proposal in progress, or is backing off before a retry.
     fn is_busy(&self, now: Duration) -> bool;
 }
 
-/// What an engine may use during a call.
+/// The context of one call to a [`Register`]. Also named [`RegisterContext`](super::RegisterContext).
 #[derive(Debug)]
 pub struct Desk<'a> {
     /// The time, on the clock that timers use.
     pub now: Duration,
     /// The view that this voter has stored. The next one is to follow it.
     pub view: &'a View,
-    /// The fingerprint of that view.
+    /// The hash of that view.
     pub hash: u64,
-    /// The disk of this voter.
+    /// The storage id of this voter.
     pub own: StorageId,
-    /// The incarnation of this voter's present life.
+    /// The current incarnation of this voter.
     pub incarnation: Incarnation,
-    /// The durable state. Changes to it are on the disk before anything that depends on them leaves.
+    /// The hard state. A change is persisted before any message that depends on it is sent.
     pub journal: &'a mut Journal,
     /// The queue for messages to others.
     pub outputs: &'a mut Outputs,
@@ -66,7 +64,7 @@ pub struct Desk<'a> {
 }
 
 impl Desk<'_> {
-    /// Gives the embedded engine its turn: it sees the ballots, and its messages wait until those are on the disk.
+    /// Runs one step of the embedded engine. Its messages are held back until its ballots are persisted.
     fn turn<T>(&mut self, act: impl FnOnce(&mut Turn<'_>) -> T) -> T {
         let mut turn = Turn {
             now: self.now,
@@ -95,22 +93,22 @@ impl Register for Paxos {
         self.start_over(now);
     }
 
-    fn propose(&mut self, desk: &mut Desk<'_>, delta: Delta) -> Option<Delta> {
-        desk.turn(|turn| self.try_for(turn, delta));
+    fn propose(&mut self, cx: &mut Desk<'_>, delta: Delta) -> Option<Delta> {
+        cx.turn(|turn| self.try_for(turn, delta));
         None
     }
 
     fn handle_message(
         &mut self,
-        desk: &mut Desk<'_>,
+        cx: &mut Desk<'_>,
         from: StorageId,
         message: &RegisterMessage,
     ) -> Option<Delta> {
-        desk.turn(|turn| self.hear(turn, from, message))
+        cx.turn(|turn| self.hear(turn, from, message))
     }
 
-    fn handle_timeout(&mut self, desk: &mut Desk<'_>) -> Option<Delta> {
-        desk.turn(|turn| self.wake(turn));
+    fn handle_timeout(&mut self, cx: &mut Desk<'_>) -> Option<Delta> {
+        cx.turn(|turn| self.wake(turn));
         None
     }
 

@@ -1,4 +1,4 @@
-//! How a node takes part in the quorum, and the arithmetic of leases.
+//! The quorum's settings, and the checks and arithmetic of the lease length.
 
 use std::time::Duration;
 
@@ -7,12 +7,12 @@ use crate::core::identity::NodeId;
 use crate::error::ConfigError;
 use crate::range::duration;
 
-/// How a node takes part in the quorum. All durations are on its own clocks.
+/// The quorum settings of a node. All durations are measured on its own clocks.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Settings {
-    /// The founders' names, as this node was told them. Empty for a node that only follows.
+    /// The configured names of the initial voters. Empty for a node that only joins an existing cluster.
     pub founders: Vec<NodeId>,
-    /// How long a voucher lasts, L_v, in a history that this node founds.
+    /// The lease length, L_v, of a cluster that this node bootstraps.
     pub vouch_for: VouchFor,
     /// The largest relative error of a clock's rate, ρ.
     pub rho: f64,
@@ -24,7 +24,7 @@ pub struct Settings {
     pub ballot_timeout: Duration,
     /// How old an answer may be and still count: T.
     pub answer_max: Duration,
-    /// How long a node must have been deaf or isolated to count as silent: W. If vouchers last longer, so long.
+    /// How long a node must be deaf or isolated to count as silent: W. The lease length applies if it is longer.
     pub deaf_after: Duration,
 }
 
@@ -35,12 +35,12 @@ impl Settings {
     ///
     /// [`ConfigError`] if they are not. It names the setting that does not fit.
     pub fn check_vouch(&self, length: Duration) -> Result<(), ConfigError> {
-        // W grows with the length of vouchers.
+        // W grows with the lease length.
         let demands = self.demands();
         Demands { deaf_after: demands.deaf_after.max(length), ..demands }.check(length)
     }
 
-    /// Whether leases of this length outlast the time between two heartbeats by enough.
+    /// Whether leases of this length are long enough for the heartbeat interval.
     ///
     /// # Errors
     ///
@@ -55,14 +55,14 @@ impl Settings {
     }
 }
 
-/// How long the holder of a voucher may rely on it, L_n: its length, less what two clocks may drift apart at a rate of
-/// `rho` each, less a margin.
+/// How long the holder of a voucher may rely on it, L_n: its length, minus the drift of two clocks that each err by a
+/// rate of `rho`, minus a margin.
 pub fn lease_of(voucher: VouchFor, rho: f64, margin: Duration) -> Duration {
     let length = voucher.get().as_secs_f64() * (1.0 - rho) / (1.0 + rho);
     Duration::try_from_secs_f64(length).unwrap_or_default().saturating_sub(margin)
 }
 
-/// What a configuration demands of the length of vouchers: of the one that it begins with, and of any that is asked for later.
+/// The constraints that a configuration puts on the initial lease length and on any later one.
 pub(crate) struct Demands {
     pub(crate) interval: Duration,
     pub(crate) drift: f64,
@@ -71,7 +71,7 @@ pub(crate) struct Demands {
 }
 
 impl Demands {
-    /// Whether vouchers can be that long.
+    /// Checks a lease length against these constraints.
     pub(crate) fn check(&self, lease: Duration) -> Result<(), ConfigError> {
         let &Self { interval, drift, margin, deaf_after } = self;
         if !lease.subsec_nanos().is_multiple_of(1_000_000) {

@@ -1,331 +1,229 @@
-//! Learning what has been decided: step by step, or as a whole view when too far behind.
+//! Fetching and serving decisions: delta by delta, or as a snapshot of the view for a node that is too far behind.
 
-mod state;
+mod snapshot;
 
+use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::Duration;
 
-pub(crate) use self::state::*;
-use crate::core::chain::{Delta, Epoch, View};
+use self::snapshot::{Download, Header, Snapshots};
+use super::context::Context;
+use super::message::{Message, Recipient};
+use crate::core::chain::{Delta, Epoch, GenesisId, View};
 use crate::core::event::Event;
-use crate::core::identity::{Identity, Incarnation};
-use crate::core::quorum::machine::Quorum;
-use crate::core::quorum::message::{Message, Recipient};
-use crate::core::quorum::output::Output;
-use crate::core::quorum::register::Register;
-use crate::core::standing::Standing;
+use crate::core::identity::Identity;
 use crate::hash;
 use crate::wire::{self, Bytes, Minor};
 
-/// Learning.
-impl<R: Register> Quorum<R> {
-    /// Takes the epoch that another node has shown. If there is one, a history exists, and this node founds none.
-    pub fn hear_of_history(&mut self, epoch: Option<Epoch>) {
-        self.bootstrap.begun |= epoch.is_some();
-    }
+/// The maximum number of decisions kept. A node that is further behind gets a snapshot.
+const LOG_MAX: usize = 64;
+/// The maximum number of decisions sent in reply to one fetch.
+const BATCH_MAX: usize = 8;
+/// For how many ballot timeouts a node looks for deltas before it accepts a snapshot or refusal that ends its
+/// incarnation.
+const DELTA_WAIT_TIMEOUTS: u32 = 10;
 
-    /// Takes the epoch that a neighbour says it has stored, and asks for what is missing here.
-    pub fn handle_epoch(&mut self, from: Recipient, epoch: Option<Epoch>) {
-        self.hear_of_history(epoch);
-        if epoch > self.journal.newest_epoch() {
-            self.fetch(from);
+#[derive(Debug, Clone, Default)]
+pub(super) struct Catchup {
+    /// The latest decisions, oldest first.
+    log: VecDeque<Decision>,
+    snapshots: Snapshots,
+    /// Until when this node rejects snapshots that would end its incarnation. The first such snapshot sets it.
+    snapshot_wait_until: Option<Duration>,
+    /// Until when this node ignores refusals by members that may be a view ahead. The first such refusal sets it.
+    refusal_wait_until: Option<Duration>,
+    /// The earliest time of the next fetch. A reply to the last one lifts this limit.
+    not_before: Duration,
+}
+
+#[derive(Debug, Clone)]
+struct Decision {
+    epoch: Epoch,
+    /// The hash of the previous view.
+    before: u64,
+    delta: Delta,
+}
+
+impl Decision {
+    fn message(&self) -> Message {
+        Message::Decided { epoch: self.epoch, before: self.before, delta: self.delta.clone() }
+    }
+}
+
+/// Fetching.
+impl Catchup {
+    /// Requests the missing views, unless this node has only just done so.
+    pub(super) fn fetch(&mut self, cx: &mut Context, from: Recipient) {
+        if cx.now.boot >= self.not_before && !cx.outdated {
+            self.not_before = cx.now.boot + cx.settings.ballot_timeout / 2;
+            let (after, snapshot) = (cx.hard_state.newest_epoch(), self.snapshots.position());
+            cx.send(from, Message::Fetch { after, snapshot });
         }
     }
 
-    /// Asks the voters in turn for new views, as a node that has no neighbours to tell it. When thousands die, it would soon have missed
-    /// so many that it could not know whether its own life has ended in one of them.
-    pub(crate) fn follow_voters(&mut self, turn: u64) {
-        let Some(voters) = self.view().map(|view| &view.electorate.voters) else { return };
-        let voter = voters.keys().nth(turn as usize % voters.len().max(1)).copied();
-        if let Some(voter) = voter {
-            // Nobody knows whether there is anything new, so this must not keep back a question to somebody who has shown that.
-            let not_before = std::mem::take(&mut self.catchup.not_before);
-            self.fetch(Recipient::Voter(voter));
-            self.catchup.not_before = not_before;
-        }
+    /// Fetches from one voter. When thousands of nodes die, a node without neighbours would otherwise miss so many
+    /// views that it could not tell whether one of them evicted it.
+    pub(super) fn poll_voter(&mut self, cx: &mut Context, turn: u64) {
+        let Some(voters) = cx.view().map(|view| &view.electorate.voters) else { return };
+        let Some(&voter) = voters.keys().nth(turn as usize % voters.len().max(1)) else { return };
+        // This fetch is speculative, so it must not delay one from a node that is known to have a newer view.
+        let not_before = std::mem::take(&mut self.not_before);
+        self.fetch(cx, Recipient::Voter(voter));
+        self.not_before = not_before;
     }
 
-    /// Asks for missing views, unless this node has only just asked.
-    pub(crate) fn fetch(&mut self, from: Recipient) {
-        let now = self.now.boot;
-        if now >= self.catchup.not_before && !self.outdated {
-            self.catchup.not_before = now + self.settings.ballot_timeout / 2;
-            let reading = self.catchup.reading.as_ref();
-            let snapshot = reading.map(|reading| (reading.epoch, reading.bytes.len() as u32));
-            let after = self.journal.newest_epoch();
-            self.send(from, Message::Fetch { after, snapshot });
-        }
-    }
-
-    pub(crate) fn on_decided(&mut self, from: Recipient, epoch: Epoch, before: u64, delta: &Delta) {
-        let known = self.journal.newest_epoch();
-        match known {
+    /// Whether a decision directly follows the newest view. If there is a gap, fetches the missing ones.
+    pub(super) fn accepts_decision(
+        &mut self,
+        cx: &mut Context,
+        from: Recipient,
+        epoch: Epoch,
+        before: u64,
+    ) -> bool {
+        match cx.hard_state.newest_epoch() {
             Some(known) if epoch <= known => {}
-            Some(known) if epoch == known.next() => {
-                if before != self.newest_hash {
-                    // This step belongs to another history, or is damaged.
-                    self.refused += 1;
-                    return;
-                }
-                self.catchup.not_before = Duration::ZERO;
-                self.learn(delta, false);
+            Some(known) if epoch == known.next() && before == cx.newest_hash => {
+                self.not_before = Duration::ZERO;
+                return true;
             }
-            _ => self.fetch(from),
+            // The decision belongs to another cluster, or is corrupt.
+            Some(known) if epoch == known.next() => cx.refused += 1,
+            _ => self.fetch(cx, from),
         }
+        false
     }
 
-    /// Takes in a decision about the newest view.
-    pub(crate) fn learn(&mut self, delta: &Delta, decided_here: bool) {
-        let Some(newest) = self.journal.newest().view.clone() else { return };
-        let Ok(view) = newest.after(delta) else {
-            // What was decided can always follow. If it seems not to, the view here must be damaged.
-            self.refused += 1;
-            return;
+    /// Logs a decision about the newest view, and returns the next view.
+    pub(super) fn append(&mut self, cx: &mut Context, delta: &Delta) -> Option<Arc<View>> {
+        let Ok(view) = cx.newest_view()?.after(delta) else {
+            // A decided delta always applies, so the local view must be corrupt.
+            cx.refused += 1;
+            return None;
         };
         if view.level() > Minor::OURS {
-            self.mark_outdated();
-            return;
+            self.mark_outdated(cx);
+            return None;
         }
-        let step = Step { epoch: view.epoch, before: self.newest_hash, delta: delta.clone() };
-        if self.catchup.steps.len() >= Catchup::STEPS_MAX {
-            self.catchup.steps.pop_front();
+        if self.log.len() >= LOG_MAX {
+            self.log.pop_front();
         }
-        self.catchup.steps.push_back(step);
-        self.adopt(view, Some(newest), decided_here);
+        self.log.push_back(Decision { epoch: view.epoch, before: cx.newest_hash, delta: delta.clone() });
+        Some(view)
     }
 
-    /// Stays at the present view, since this release cannot follow the next one.
-    fn mark_outdated(&mut self) {
-        if !std::mem::replace(&mut self.outdated, true) {
-            self.catchup.reading = None;
-            self.emit(Event::Outdated { id: self.identity.id.clone(), reads: Minor::OURS });
+    /// Handles a part of a snapshot. Returns the view once it is complete and verified. `cluster` is the cluster id
+    /// that the bootstrap has bound this node to, if any (I1).
+    pub(super) fn on_part(
+        &mut self,
+        cx: &mut Context,
+        from: Recipient,
+        header: Header,
+        at: u32,
+        part: &Bytes,
+        cluster: Option<GenesisId>,
+    ) -> Option<View> {
+        if !self.snapshots.add_part(cx, header, at, part) {
+            return None;
+        }
+        let Some(Download { header: (epoch, hash, _), bytes, .. }) = self.snapshots.take_complete() else {
+            self.not_before = Duration::ZERO;
+            self.fetch(cx, from);
+            return None;
+        };
+        let view: Option<View> = wire::unpack(&bytes).ok();
+        // A snapshot that matches its hash and cannot be read is not corrupt: a later release has written it.
+        if view.as_ref().is_none_or(|view| view.level() > Minor::OURS) && hash::bytes(&bytes) == hash {
+            self.mark_outdated(cx);
+            return None;
+        }
+        let cluster = cx.newest_view().map(|known| known.genesis).or(cluster);
+        let view =
+            view.filter(|v| v.epoch == epoch && v.hash() == hash && cluster.is_none_or(|id| id == v.genesis));
+        cx.refused += u64::from(view.is_none());
+        view
+    }
+
+    /// Stays at the current view, because this release cannot read the next one.
+    fn mark_outdated(&mut self, cx: &mut Context) {
+        if !std::mem::replace(&mut cx.outdated, true) {
+            self.snapshots.cancel_download();
+            cx.emit(Event::Outdated { id: cx.identity.id.clone(), reads: Minor::OURS });
         }
     }
 
-    /// Hands a view to the disk. It is in force once it is written.
-    fn adopt(&mut self, view: Arc<View>, known: Option<Arc<View>>, decided_here: bool) {
-        self.newest_hash = view.hash();
-        self.note_own_eviction(&view);
-        self.catchup.reading = None;
-        (self.catchup.sought_until, self.catchup.spared_until) = (None, None);
-        let before = self.journal.view().cloned();
-        self.journal.change(|durable| {
-            durable.vouch_for_max = durable.vouch_for_max.max(Some(view.vouch_for.at(Minor::FIRST)));
-            durable.ballots = Default::default();
-            durable.view = Some(view.clone());
-        });
-        let output = Output::Adopted { view, before: known, decided_here };
-        self.outputs.push(output, self.journal.version());
-        self.on_stored(before.as_deref());
+    /// Whether to keep looking for the deltas that lead to `view`. A node that has just started can serve only
+    /// snapshots, but others may have the deltas.
+    pub(super) fn prefers_deltas(&mut self, cx: &Context, view: &View) -> bool {
+        let near =
+            cx.newest_view().is_some_and(|known| view.epoch.get() - known.epoch.get() <= LOG_MAX as u64);
+        near && still_waits(cx, &mut self.snapshot_wait_until)
     }
 
-    /// If another view is stored than `before`, does what follows from that.
-    pub(crate) fn on_stored(&mut self, before: Option<&View>) {
-        let Some(view) = self.view().cloned() else { return };
-        if before.map(|before| before.epoch) == Some(view.epoch) {
-            return;
-        }
-        let newest = self.journal.newest_epoch() == Some(view.epoch);
-        self.hash = if newest { self.newest_hash } else { view.hash() };
-        self.apply_own_eviction(&view);
-        self.note_floor(before, &view);
-        self.vouched.adopt(&view);
-        self.register.rebase(self.now.boot);
-        if before.is_none_or(|before| before.gone != view.gone) {
-            // A life has ended, so evictions are making progress: the first voter gets its time again for the rest.
-            // Other views do not restart that wait, or a death that the first voter cannot propose would wait behind
-            // leases.
-            self.cases.unripe();
-        }
-        if before.is_none_or(|before| before.suspended != view.suspended) {
-            self.cases.gathering = None;
-        }
-        self.requests.waiters.adopt(before, &view, self.now.boot);
-        self.cases.start_over(before, &view, self.now.boot);
-        self.inquiries.start_over(before, &view);
-        self.on_electorate(before, &view);
-        self.update_standing();
-        self.settle_leases(&view);
+    /// Whether this node still waits for deltas that a refusing member may already have.
+    pub(super) fn awaits_floor(&mut self, cx: &Context) -> bool {
+        still_waits(cx, &mut self.refusal_wait_until)
     }
 
-    /// Whether this node has all steps from `shown` to `until`, and none of them ends the life `whom`.
-    pub(crate) fn is_spared_since(&self, shown: Epoch, whom: &Identity, until: Epoch) -> bool {
-        let mut since = self.catchup.steps.iter().filter(|step| step.epoch > shown && step.epoch <= until);
-        let known = since.clone().next().is_some_and(|first| first.epoch == shown.next());
-        known && !since.any(|step| step.delta.ends(whom))
+    pub(super) fn on_learned(&mut self) {
+        self.snapshots.cancel_download();
+        (self.snapshot_wait_until, self.refusal_wait_until) = (None, None);
+    }
+
+    pub(super) fn clear_log(&mut self) {
+        self.log.clear();
+    }
+
+    /// Whether the log has all decisions after `from` up to `until`, and none of them ends the incarnation `whom`.
+    pub(super) fn survives(&self, whom: &Identity, from: Epoch, until: Epoch) -> bool {
+        let mut since = self.log.iter().filter(|entry| entry.epoch > from && entry.epoch <= until).peekable();
+        since.peek().is_some_and(|first| first.epoch == from.next())
+            && !since.any(|entry| entry.delta.ends(whom))
     }
 }
 
 /// Serving.
-impl<R: Register> Quorum<R> {
-    pub(crate) fn on_fetch(&mut self, to: Recipient, after: Option<Epoch>, snapshot: Option<(Epoch, u32)>) {
-        let Some(view) = self.view().cloned() else { return };
-        let serving = self.catchup.serving.as_ref().map(|serving| serving.epoch);
-        match snapshot {
-            Some((epoch, at)) if Some(epoch) == serving && Some(epoch) > after => {
-                self.send_part(to, &view, after, at);
-            }
-            _ => self.serve(to, after),
-        }
-    }
-
-    /// Sends what follows the view `after`: the next steps, or the first part of a snapshot.
-    pub(crate) fn serve(&mut self, to: Recipient, after: Option<Epoch>) {
-        let Some(view) = self.view().cloned() else { return };
-        if after >= Some(view.epoch) {
-            return;
-        }
-        let next = after.map(Epoch::next);
-        let steps: Vec<Step> = self
-            .catchup
-            .steps
-            .iter()
-            .filter(|step| Some(step.epoch) >= next && step.epoch <= view.epoch)
-            .take(Catchup::ANSWER_MAX)
-            .cloned()
-            .collect();
-        if next.is_none() || steps.first().map(|step| step.epoch) != next {
-            self.send_part(to, &view, after, 0);
-            return;
-        }
-        for Step { epoch, before, delta } in steps {
-            self.send(to, Message::Decided { epoch, before, delta });
-        }
-    }
-
-    /// The newest step, for nodes that have the view before it.
-    pub fn newest_step(&self) -> Option<Message> {
-        let step = self.catchup.steps.back()?;
-        let Step { epoch, before, delta } = step.clone();
-        Some(Message::Decided { epoch, before, delta })
-    }
-
-    /// Sends a part of a snapshot to a node whose newest view is `after`.
-    fn send_part(&mut self, to: Recipient, view: &View, after: Option<Epoch>, at: u32) {
-        let now = self.now.boot;
-        // A new reader gets a recent snapshot, so that the steps kept here lead on from it. A snapshot that is being
-        // read stays the same to its end; otherwise nobody could finish it while views come quickly.
-        let near =
-            |s: &Upload| view.epoch.get().saturating_sub(s.epoch.get()) < Catchup::STEPS_MAX as u64 / 2;
-        // A new reader also needs a later view than it has.
-        let helps = |s: &Upload| at != 0 || near(s) && Some(s.epoch) > after;
-        let good = |s: &Upload| now < s.until && helps(s);
-        if !self.catchup.serving.as_ref().is_some_and(good) {
-            let whole = wire::pack(view);
-            self.catchup.serving = Some(Upload { epoch: view.epoch, hash: self.hash, whole, until: now });
-        }
-        let Some(serving) = &mut self.catchup.serving else { return };
-        serving.until = now + Catchup::SERVED_FOR;
-        let Some(rest) = serving.whole.get(at as usize..).filter(|rest| !rest.is_empty()) else { return };
-        let (epoch, hash, len) = (serving.epoch, serving.hash, serving.whole.len() as u32);
-        let part = Bytes::of(rest);
-        self.send(to, Message::Snapshot { epoch, hash, len, at, part });
-    }
-
-    pub(crate) fn on_snapshot(
+impl Catchup {
+    pub(super) fn on_fetch(
         &mut self,
-        from: Recipient,
-        epoch: Epoch,
-        hash: u64,
-        (len, at): (u32, u32),
-        part: &Bytes,
+        cx: &mut Context,
+        to: Recipient,
+        after: Option<Epoch>,
+        at: Option<(Epoch, u32)>,
     ) {
-        if Some(epoch) <= self.journal.newest_epoch() || len > Catchup::SNAPSHOT_MAX {
-            return;
-        }
-        let now = self.now.boot;
-        let fits =
-            |r: &Download| (r.epoch, r.hash, r.len) == (epoch, hash, len) && r.bytes.len() as u32 == at;
-        let mut reading = match self.catchup.reading.take() {
-            Some(reading) if fits(&reading) => reading,
-            // Do not begin another snapshot while this one makes progress: several nodes may serve different ones, and
-            // answers may cross.
-            Some(reading)
-                if at != 0
-                    || (reading.epoch, reading.hash) == (epoch, hash)
-                    || now < reading.grew + Catchup::STUCK_AFTER * self.settings.ballot_timeout =>
-            {
-                self.catchup.reading = Some(reading);
-                return;
+        match at {
+            Some((epoch, at)) if self.snapshots.serves(epoch) && Some(epoch) > after => {
+                self.snapshots.send_part(cx, to, after, at, LOG_MAX);
             }
-            _ if at == 0 => Download { epoch, hash, len, bytes: Vec::new(), grew: now },
-            _ => return,
-        };
-        reading.bytes.extend_from_slice(part.get());
-        reading.grew = now;
-        let complete = reading.bytes.len() as u32 >= len;
-        if !complete {
-            self.catchup.reading = Some(reading);
-            self.catchup.not_before = Duration::ZERO;
-            self.fetch(from);
-            return;
-        }
-        self.verify_snapshot(&reading);
-    }
-
-    /// Whether the skipped views may still be learnt step by step. A node that has just started can serve only whole
-    /// views, but others may have the steps.
-    fn hopes_for_steps(&mut self, view: &View, known: Option<&View>) -> bool {
-        let near =
-            known.is_some_and(|known| view.epoch.get() - known.epoch.get() <= Catchup::STEPS_MAX as u64);
-        let until = self.now.boot + Catchup::STEPS_SOUGHT_FOR * self.settings.ballot_timeout;
-        near && self.now.boot < *self.catchup.sought_until.get_or_insert(until)
-    }
-
-    /// Whether this node still waits for steps that a refusing member may already have.
-    fn waits_for_floor(&mut self) -> bool {
-        let until = self.now.boot + Catchup::STEPS_SOUGHT_FOR * self.settings.ballot_timeout;
-        self.now.boot < *self.catchup.spared_until.get_or_insert(until)
-    }
-
-    /// Whether this life ignores a refusal as being below `floor`.
-    ///
-    /// It does if it has outlived that floor. If it has yet to see the floor, it also does so for a while, provided
-    /// that it is in quorum or was once above a floor: the refusing member may be a few steps ahead, and know hardly
-    /// anybody. Waiting loses nothing. In quorum, this life cannot be dead (S4); otherwise nobody vouches for it, and
-    /// it may do nothing.
-    pub fn spared_by_floor(&mut self, floor: Incarnation) -> bool {
-        let unseen = self.view().is_some_and(|view| view.floor < Some(floor));
-        let waits = match self.standing() {
-            Standing::InQuorum => true,
-            Standing::Unvoted => self.above_floor && !self.ended && !self.below_floor,
-            _ => false,
-        };
-        self.outlives_floor(floor) || (unseen && waits && self.waits_for_floor())
-    }
-
-    /// Checks a complete snapshot, and takes it in.
-    fn verify_snapshot(&mut self, reading: &Download) {
-        let whole: Option<View> = wire::unpack(&reading.bytes).ok();
-        // What is whole and cannot be read is no damage: a later release has written it.
-        let readable = whole.as_ref().is_some_and(|view| view.level() <= Minor::OURS);
-        if !readable && hash::bytes(&reading.bytes) == reading.hash {
-            self.mark_outdated();
-            return;
-        }
-        let sound = |view: &View| {
-            // A founder follows only the history of the list that it has agreed to, unless that list is void (I1).
-            let known = self.journal.newest().view.as_ref().map(|known| known.genesis);
-            let genesis = known.or_else(|| self.promised());
-            let known = genesis.is_none_or(|genesis| genesis == view.genesis);
-            view.epoch == reading.epoch && view.hash() == reading.hash && known
-        };
-        let Some(view) = whole.filter(sound) else {
-            self.refused += 1;
-            return;
-        };
-        let known = self.journal.newest().view.clone();
-        let floor_before = known.as_ref().and_then(|view| view.floor);
-        let risen =
-            view.floor.filter(|&floor| Some(floor) > floor_before && floor >= self.identity.incarnation);
-        if risen.is_some() && self.hopes_for_steps(&view, known.as_deref()) {
-            return;
-        }
-        let unvoted = risen.is_some() && self.on_floor_passed_unseen();
-        self.catchup.steps.clear();
-        self.adopt(Arc::new(view), known, false);
-        if let Some(floor) = risen.filter(|_| unvoted) {
-            self.outputs.push(Output::BelowFloor { floor }, self.journal.version());
+            _ => self.serve(cx, to, after),
         }
     }
+
+    /// Sends what follows the view `after`: the next decisions, or the first part of a snapshot.
+    pub(super) fn serve(&mut self, cx: &mut Context, to: Recipient, after: Option<Epoch>) {
+        let Some(stored) = cx.view().map(|view| view.epoch).filter(|epoch| Some(*epoch) > after) else {
+            return;
+        };
+        let next = after.map(Epoch::next);
+        let mut batch =
+            self.log.iter().filter(|entry| Some(entry.epoch) >= next && entry.epoch <= stored).peekable();
+        if batch.peek().is_some_and(|first| Some(first.epoch) == next) {
+            batch.take(BATCH_MAX).for_each(|entry| cx.send(to, entry.message()));
+        } else {
+            self.snapshots.send_part(cx, to, after, 0, LOG_MAX);
+        }
+    }
+
+    pub(super) fn newest_decision(&self) -> Option<Message> {
+        self.log.back().map(Decision::message)
+    }
+
+    /// The length of the log, and the size of the snapshots in bytes.
+    pub(super) fn sizes(&self) -> (usize, usize) {
+        (self.log.len(), self.snapshots.size())
+    }
+}
+
+/// Whether a wait for deltas is still running. The first call starts it.
+fn still_waits(cx: &Context, until: &mut Option<Duration>) -> bool {
+    cx.now.boot < *until.get_or_insert(cx.now.boot + DELTA_WAIT_TIMEOUTS * cx.settings.ballot_timeout)
 }

@@ -1,10 +1,12 @@
-//! Suspension, restoration and eviction.
+//! How voters suspend, restore and evict nodes.
+//!
+//! A voter runs a `suspicion` round for each suspect, in which it queries all voters for their `opinion`. A voter that
+//! does not observe the suspect first runs an `observer_poll`, whose replies are counted in `tally`. A majority of
+//! *suspect* answers suspends the node, and a majority of `certificates` then evicts it.
 
 mod certificates;
 mod observer_poll;
-mod state;
+pub(super) mod opinion;
+pub(super) mod state;
 mod suspicion;
 mod tally;
-
-pub(crate) use state::{Eviction, SuspicionRound};
-pub(crate) use tally::{ObserverPoll, ObserverPolls};

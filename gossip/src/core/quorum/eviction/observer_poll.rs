@@ -1,256 +1,195 @@
-//! Evidence from observers, in clusters that are too large for voters to observe every node.
+//! Observer polls, for clusters that are too large for the voters to observe every node.
 //!
-//! A voter that is asked about a subject it does not observe asks those that do, and repeats the question to those that
-//! do not answer. If fewer than half of them answer (they may have died together), or if they disagree, the voter calls
-//! the subject itself (E1).
+//! A voter that is queried about a subject it does not observe polls the nodes that do, and retries those that do not
+//! reply. If fewer than half of them reply (they may have died together), or if they disagree, the voter probes the
+//! subject directly (E1).
 
-use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::{Eviction, ObserverPoll, ObserverPolls};
-use crate::core::chain::{Subject, VOTERS_MAX, View};
-use crate::core::clock::Now;
+use super::opinion::Evidence;
+use super::state::{Eviction, ROUNDS_MAX, SLOW_QUERY_INTERVALS};
+use super::tally::ObserverPoll;
+use crate::core::chain::{Subject, VOTERS_MAX};
 use crate::core::identity::{Incarnation, NodeId};
 use crate::core::opinion::Opinion;
-use crate::core::quorum::machine::Quorum;
 use crate::core::quorum::message::{Message, Recipient};
-use crate::core::quorum::observations::Witness;
-use crate::core::quorum::output::Output;
-use crate::core::quorum::register::Register;
+use crate::core::quorum::{context::Context, output::Output, vouchers::Vouchers};
 
-impl<R: Register> Quorum<R> {
-    /// Asks the observers of a subject on behalf of a voter.
-    pub(crate) fn inquire(&mut self, witness: &dyn Witness, asker: Recipient, asked: u32, subject: &Subject) {
-        if let Some(poll) = self.inquiries.open.get_mut(subject) {
-            // The outcome answers only the first question of each voter. For a later one, the testimony collected so
-            // far may be too old (D1).
-            let waits = poll.askers.iter().any(|(to, _)| *to == asker);
-            if !waits && poll.askers.len() < VOTERS_MAX {
-                poll.askers.push((asker, asked));
-            }
-            return;
-        }
-        if self.inquiries.open.len() >= ObserverPolls::MAX {
-            return;
-        }
-        self.inquiries.next_question = self.inquiries.next_question.wrapping_add(1);
-        let question = self.inquiries.next_question;
-        let poll = ObserverPoll {
-            question,
-            until: self.now.boot,
-            observers: witness.observers(subject),
-            answers: BTreeMap::new(),
-            askers: vec![(asker, asked)],
-            asked: 0,
-            calls: 0,
-            unreachable: false,
-        };
-        self.inquiries.open.insert(subject.clone(), poll);
-        self.advance_polls(witness);
-    }
+/// How often the observers are polled within one ballot timeout, and the subject probed within another, so that one
+/// lost datagram does not change the outcome.
+const TRIES: u32 = 3;
 
-    /// Asks the observers that have not answered yet.
-    fn ask_observers(&mut self, subject: &Subject) {
-        let Some(poll) = self.inquiries.open.get_mut(subject) else { return };
-        poll.asked += 1;
-        poll.until = self.now.boot + self.settings.ballot_timeout / ObserverPoll::TRIES;
-        let question = poll.question;
-        let silent = poll.observers.iter().filter(|observer| !poll.answers.contains_key(observer));
-        for observer in silent.copied().collect::<Vec<_>>() {
-            let poll = Message::Inquire { question, subject: subject.clone() };
-            self.send(Recipient::Member(observer), poll);
-        }
-    }
-
-    /// As an observer: says what this node observes itself, and nothing else.
-    ///
-    /// If it hears the subject, but the subject has long called itself isolated, the answer is *unsure*. This node
-    /// cannot tell whether the voters reach the subject. They find out when they call it (T4).
-    pub(crate) fn on_inquire(
+impl Eviction {
+    /// Polls the observers of a subject on behalf of a voter's query.
+    pub(super) fn start_poll(
         &mut self,
-        witness: &dyn Witness,
-        voter: Recipient,
-        question: u32,
-        subject: &Subject,
+        cx: &mut Context,
+        ev: Evidence<'_>,
+        by: (Recipient, u32),
+        of: &Subject,
     ) {
-        let Some(seen) = witness.sight(subject) else { return };
-        let opinion = match seen.opinion {
-            _ if seen.outlived => Opinion::Suspect,
-            Opinion::Trust if seen.deaf => Opinion::Suspect,
-            Opinion::Trust if seen.isolated => Opinion::Unsure,
-            opinion => opinion,
-        };
-        let silent = match opinion {
-            Opinion::Suspect if !seen.is_of_silence() => Duration::MAX,
-            Opinion::Suspect => self.now.boot.saturating_sub(seen.heard),
-            _ => Duration::ZERO,
-        };
-        let silent_ms = u32::try_from(silent.as_millis()).unwrap_or(u32::MAX);
-        self.send(voter, Message::Testimony { question, opinion, silent_ms });
+        if let Some(poll) = self.polls.get_mut(of) {
+            // The outcome answers only each voter's first query. For a later one, the replies may be too old (D1).
+            if poll.askers.iter().all(|(to, _)| *to != by.0) && poll.askers.len() < VOTERS_MAX {
+                poll.askers.push(by);
+            }
+        } else if self.polls.len() < ROUNDS_MAX {
+            self.last_poll = self.last_poll.wrapping_add(1);
+            let (number, until, observers) = (self.last_poll, cx.now.boot, ev.seen.observers(of));
+            let poll = ObserverPoll { number, until, observers, askers: vec![by], ..ObserverPoll::default() };
+            self.polls.insert(of.clone(), poll);
+            self.advance_polls(cx, ev);
+        }
     }
 
-    /// Takes an observer's answer. The caller has checked who sent it.
+    /// Handles an observer's reply. The caller has checked who sent it.
     pub(crate) fn on_observer_reply(
         &mut self,
-        witness: &dyn Witness,
+        cx: &mut Context,
+        ev: Evidence<'_>,
         from: Recipient,
-        question: u32,
-        testimony: (Opinion, Duration),
+        number: u32,
+        reply: (Opinion, Duration),
     ) {
-        let Recipient::Member(observer) = from else { return };
-        let Some((subject, poll)) = self.inquiries.open.iter_mut().find(|(_, i)| i.question == question)
-        else {
-            return;
-        };
-        if !poll.observers.contains(&observer) {
-            return;
-        }
-        poll.answers.insert(observer, testimony);
-        if let Some(opinion) = poll.settled() {
-            let subject = subject.clone();
-            self.conclude_from_silence(witness, &subject, opinion);
-        }
-    }
-
-    /// Takes an answer to this voter's own call. Any life of the subject's name may have sent it.
-    pub fn handle_pong(&mut self, now: Now, question: u32, id: &NodeId, incarnation: Incarnation) {
-        self.advance(now);
-        let called = |(subject, poll): &(&Subject, &ObserverPoll)| {
-            poll.calls > 0 && poll.question == question && subject.id == *id
-        };
-        let subject = self.inquiries.open.iter().find(called).map(|(subject, _)| subject.clone());
-        match subject {
-            Some(subject) if incarnation > subject.incarnation => {
-                self.conclude(&subject, Opinion::Suspect);
-                // A later life has answered, so this one is over. That counts at once: there is no silence to wait for.
-                if let Some(view) = self.voting().cloned() {
-                    self.certify_on_evidence(&view, &subject);
-                }
+        if let Recipient::Member(observer) = from
+            && let Some((subject, poll)) = self.polls.iter_mut().find(|(_, poll)| poll.number == number)
+            && poll.observers.contains(&observer)
+        {
+            poll.replies.insert(observer, reply);
+            if let Some(opinion) = poll.majority() {
+                let subject = subject.clone();
+                self.conclude_from_silence(cx, ev, &subject, opinion);
             }
-            Some(subject) if incarnation == subject.incarnation => {
-                self.conclude(&subject, Opinion::Trust);
-                self.end_silence(&subject);
-            }
-            _ => {}
         }
     }
 
-    /// Notes that a call is impossible, because this node does not know where the subject is.
-    pub fn handle_uncallable(&mut self, question: u32) {
-        let called = |poll: &&mut ObserverPoll| poll.calls > 0 && poll.question == question;
-        if let Some(poll) = self.inquiries.open.values_mut().find(called) {
-            poll.unreachable = true;
+    pub(crate) fn on_probe_reply(
+        &mut self,
+        cx: &mut Context,
+        vouchers: &Vouchers,
+        number: u32,
+        id: &NodeId,
+        incarnation: Incarnation,
+    ) {
+        let probed = self.polls.iter().find(|(subject, poll)| poll.has_probed(number) && subject.id == *id);
+        let Some(subject) = probed.map(|(subject, _)| subject.clone()) else { return };
+        if incarnation > subject.incarnation {
+            // A later incarnation has replied, so this one has ended. There is no silence to wait for.
+            self.conclude(cx, &subject, Opinion::Suspect);
+            self.certify_polled(cx, vouchers, &subject);
+        } else if incarnation == subject.incarnation {
+            self.conclude_observed(cx, &subject, Opinion::Trust);
         }
     }
 
-    /// Takes the next step in each inquiry whose time is up: asks the observers again, calls the subject, or concludes.
-    /// A subject without observers is called at once.
-    pub(crate) fn advance_polls(&mut self, witness: &dyn Witness) {
-        let now = self.now.boot;
-        let due = |poll: &ObserverPoll| poll.until <= now;
-        let over: Vec<Subject> =
-            self.inquiries.open.iter().filter(|(_, i)| due(i)).map(|(subject, _)| subject.clone()).collect();
-        for subject in over {
-            // This voter may have begun to observe the subject itself. Then its own opinion is the answer.
-            let view = self.voting().cloned();
-            if let Some(own) = view.as_ref().and_then(|view| self.opinion(view, witness, &subject)) {
-                self.conclude(&subject, own);
-                if own != Opinion::Suspect {
-                    self.end_silence(&subject);
-                }
+    pub(crate) fn on_address_unknown(&mut self, number: u32) {
+        if let Some(poll) = self.polls.values_mut().find(|poll| poll.has_probed(number)) {
+            poll.address_unknown = true;
+        }
+    }
+
+    /// Takes the next step in each poll whose timer is due: polls the observers again, probes the subject, or
+    /// concludes. A subject without observers is probed at once.
+    pub(crate) fn advance_polls(&mut self, cx: &mut Context, ev: Evidence<'_>) {
+        let now = cx.now.boot;
+        let due = self.polls.iter().filter(|(_, poll)| poll.until <= now);
+        for subject in due.map(|(subject, _)| subject.clone()).collect::<Vec<_>>() {
+            // This voter may have begun to observe the subject itself. Its own opinion is then the answer.
+            if let Some(own) = cx.voting().and_then(|view| ev.opinion(cx, view, &subject)) {
+                self.conclude_observed(cx, &subject, own);
                 continue;
             }
-            let crowd = self.cases.is_mass_failure();
-            let young = now < self.begun + self.deaf_after();
-            let Some(poll) = self.inquiries.open.get_mut(&subject) else { continue };
-            let asked = poll.asked >= ObserverPoll::TRIES || poll.observers.is_empty();
-            let agreed = asked.then(|| poll.at_the_end()).flatten();
-            // A death needs calls of its own. Between those of the roll, a suspended node may have come back.
-            let accused = view.as_ref().is_some_and(|view| subject.suspended_since(view).is_some());
-            let absent = || crowd && !accused && witness.absent_since(&subject).is_some();
-            let called = poll.calls >= ObserverPoll::TRIES || asked && absent();
-            let called = called.then(|| match poll.unanswered() {
-                // The subject was never called: this voter has just started, and has yet to learn who the members are.
-                Opinion::Suspect if poll.unreachable && young => Opinion::Unsure,
-                opinion => opinion,
-            });
-            match agreed.or(called) {
-                Some(opinion) => self.conclude_from_silence(witness, &subject, opinion),
-                None if !asked => self.ask_observers(&subject),
-                None => {
-                    poll.calls += 1;
-                    poll.until = now + self.settings.ballot_timeout / ObserverPoll::TRIES;
-                    let question = poll.question;
-                    self.outputs.push(Output::Call { member: subject.id.key(), question }, 0);
+            let mass_failure = self.is_mass_failure();
+            let Some(poll) = self.polls.get_mut(&subject) else { continue };
+            let polled = poll.tries >= TRIES || poll.observers.is_empty();
+            // An eviction needs probes of its own: a suspended node may have come back between those of the sweep.
+            let suspended = cx.voting().is_some_and(|view| subject.suspended_since(view).is_some());
+            let absent = || mass_failure && !suspended && ev.seen.absent_since(&subject).is_some();
+            let probed =
+                (poll.probes >= TRIES || polled && absent()).then(|| match poll.after_failed_probes() {
+                    // No probe was sent: this voter has just started, and does not know the members yet.
+                    Opinion::Suspect if poll.address_unknown && now < cx.started + cx.deaf_after() => {
+                        Opinion::Unsure
+                    }
+                    opinion => opinion,
+                });
+            if let Some(opinion) = poll.unanimous().filter(|_| polled).or(probed) {
+                self.conclude_from_silence(cx, ev, &subject, opinion);
+                continue;
+            }
+            let question = poll.number;
+            poll.until = now + cx.settings.ballot_timeout / TRIES;
+            if polled {
+                poll.probes += 1;
+                cx.outputs.push(Output::Call { member: subject.id.key(), question }, 0);
+            } else {
+                poll.tries += 1;
+                for &observer in poll.observers.iter().filter(|key| !poll.replies.contains_key(key)) {
+                    cx.send(
+                        Recipient::Member(observer),
+                        Message::Inquire { question, subject: subject.clone() },
+                    );
                 }
             }
         }
     }
 
-    /// Concludes an inquiry whose outcome may rest on silence.
+    /// Concludes a poll whose outcome may rest on silence.
     ///
-    /// While this voter is reacquainting, silence says nothing, since the observers may have been cut off as well (D6).
-    /// No silence is certified before it has lasted for as long as a voucher does, whether or not this voter gave one
-    /// (D7).
-    fn conclude_from_silence(&mut self, witness: &dyn Witness, subject: &Subject, opinion: Opinion) {
-        let Some(view) = self.voting().cloned() else {
-            self.conclude(subject, opinion);
-            return;
-        };
+    /// While this voter is recovering from a partition, silence proves nothing, since the observers may have been cut
+    /// off as well (D6). A silence is certified only after a full lease length, whether or not this voter gave a
+    /// voucher (D7).
+    fn conclude_from_silence(
+        &mut self,
+        cx: &mut Context,
+        ev: Evidence<'_>,
+        subject: &Subject,
+        opinion: Opinion,
+    ) {
+        let Some(view) = cx.voting().cloned() else { return self.conclude(cx, subject, opinion) };
         if opinion != Opinion::Suspect {
-            self.conclude(subject, opinion);
-            self.end_silence(subject);
-            return;
+            return self.conclude_observed(cx, subject, opinion);
         }
-        if self.is_recovering(&view, witness) {
-            self.conclude(subject, Opinion::Unsure);
-            return;
+        if ev.is_recovering(cx, &view) {
+            return self.conclude(cx, subject, Opinion::Unsure);
         }
-        let silent = self.inquiries.open.get(subject).and_then(ObserverPoll::silent);
-        let absent = witness.absent_since(subject).unwrap_or(self.now.boot);
-        self.conclude(subject, opinion);
-        let now = self.now.boot;
-        // Observers listen all the time. Calls that are far apart would miss that the subject was back in between (D7).
-        let patience = (self.cases.is_mass_failure() && silent.is_some())
-            .then(|| self.rank_delay(self.rank(&view, witness)));
-        let Some(round) = self.cases.open.get_mut(subject) else { return };
-        // Only calls can be unanswered. What observers say does not count here.
+        let (now, silent) = (cx.now.boot, self.polls.get(subject).and_then(ObserverPoll::silence));
+        let absent = ev.seen.absent_since(subject).unwrap_or(now);
+        self.conclude(cx, subject, opinion);
+        // Observers listen continuously, but infrequent probes would miss that the subject was back in between (D7).
+        let may_skip_queries = self.is_mass_failure() && silent.is_some();
+        let Some(round) = self.rounds.get_mut(subject) else { return };
+        // Only probes can be unanswered. The observers' replies do not count here.
         round.unanswered_since = silent.is_none().then(|| round.unanswered_since.unwrap_or(now).min(absent));
         let since = silent.map_or(round.unanswered_since.unwrap_or(now), |silent| now.saturating_sub(silent));
         let long_enough = since + view.vouch_for.get();
         if now >= long_enough {
-            self.certify_on_evidence(&view, subject);
+            self.certify_polled(cx, ev.vouchers, subject);
         } else if subject.suspended_since(&view).is_some() {
-            // Ask again when the silence has lasted long enough, with some time to spare: the next answer may take longer.
-            let due = long_enough + self.settings.interval / 8;
-            round.next = match patience {
-                // Each question makes all voters ask all observers. In a crowd, those in between would be most of the traffic.
-                Some(patience) => due.min(now + Eviction::PACE.1 * self.settings.interval) + patience / 4,
-                None => round.next.min(due),
+            // Query again when the silence is long enough, with a margin because the next reply may take longer.
+            let due = long_enough + cx.settings.interval / 8;
+            round.next_query = if may_skip_queries {
+                // Each query makes all voters poll all observers, which would be most of the traffic in a mass failure.
+                let delay = cx.rank_delay(cx.rank(&view, ev.seen)) / 4;
+                due.min(now + SLOW_QUERY_INTERVALS * cx.settings.interval) + delay
+            } else {
+                round.next_query.min(due)
             };
         }
     }
 
-    /// Notes that the subject has answered a call, or that somebody hears it.
-    fn end_silence(&mut self, subject: &Subject) {
-        if let Some(round) = self.cases.open.get_mut(subject) {
+    /// Concludes a poll, and ends the subject's silence unless the outcome is *suspect*.
+    fn conclude_observed(&mut self, cx: &mut Context, subject: &Subject, opinion: Opinion) {
+        self.conclude(cx, subject, opinion);
+        if let Some(round) = self.rounds.get_mut(subject).filter(|_| opinion != Opinion::Suspect) {
             round.unanswered_since = None;
         }
     }
 
-    /// Closes an inquiry, and tells all voters that asked.
-    fn conclude(&mut self, subject: &Subject, opinion: Opinion) {
-        let Some(poll) = self.inquiries.open.remove(subject) else { return };
-        for (to, question) in poll.askers {
-            self.send(to, Message::Answer { question, subject: subject.clone(), opinion });
-        }
-    }
-
-    fn certify_on_evidence(&mut self, view: &View, subject: &Subject) {
-        let suspension = view.suspended.get(&subject.id).filter(|s| s.incarnation == subject.incarnation);
-        let Some(since) = suspension.map(|s| s.since) else { return };
-        if self.vouching.until(subject).passed_on_both(self.now.into()) {
-            self.issue(view, subject, since);
+    /// Closes a poll, and answers all voters that wait for it.
+    fn conclude(&mut self, cx: &mut Context, subject: &Subject, opinion: Opinion) {
+        for (to, question) in self.polls.remove(subject).into_iter().flat_map(|poll| poll.askers) {
+            cx.send(to, Message::Answer { question, subject: subject.clone(), opinion });
         }
     }
 }

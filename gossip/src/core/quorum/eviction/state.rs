@@ -1,201 +1,145 @@
-//! Cases: the nodes under suspicion that a voter asks the others about.
+//! A voter's suspicion rounds and observer polls.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, VecDeque};
 use std::hash::{Hash, Hasher};
 use std::time::Duration;
 
-use crate::core::chain::{Epoch, SUSPENDED_MAX, Subject, View, majority};
+use super::tally::ObserverPoll;
+use crate::core::chain::{Epoch, SUSPENDED_MAX, Subject, Subjects, View, majority};
 use crate::core::identity::StorageId;
 use crate::core::opinion::Opinion;
+use crate::core::quorum::context::Context;
 
-/// All cases of a voter.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
+/// The maximum number of rounds, and of polls. Suspended subjects always have a round and take a quarter at most, so
+/// the voter can measure the silence of the next subjects while it decides on these.
+pub(super) const ROUNDS_MAX: usize = 4 * SUSPENDED_MAX;
+/// The number of intervals between two queries in a round that is old or takes turns with others.
+pub(super) const SLOW_QUERY_INTERVALS: u32 = 10;
+/// More rounds than this indicate a mass failure.
+const MASS_FAILURE_ROUNDS: usize = 16;
+
+#[derive(Debug, Clone, Default)]
 pub(crate) struct Eviction {
-    pub(crate) open: BTreeMap<Subject, SuspicionRound>,
-    /// Starts at random, so that a late answer to a former life of this node matches no question.
-    pub(crate) next_question: u32,
-    /// Since when there has been an eviction to propose.
-    pub(crate) ripe: Option<Duration>,
-    /// Since when there have been suspects to propose, while there is a crowd of cases.
-    pub(crate) gathering: Option<Duration>,
-    /// Whether there are more subjects than cases. Subjects take turns then, and `turn` is the last one that got a
-    /// case.
-    pub(crate) crowded: bool,
-    pub(crate) turn: Option<Subject>,
+    pub(super) rounds: BTreeMap<Subject, SuspicionRound>,
+    pub(super) polls: BTreeMap<Subject, ObserverPoll>,
+    /// These numbers start at random, so that a late reply to a previous incarnation of this node matches nothing.
+    pub(super) last_query: u32,
+    pub(super) last_poll: u32,
+    /// Since when an eviction has been ready to propose.
+    pub(super) eviction_ready: Option<Duration>,
+    /// Since when a suspension has been ready to propose, during a mass failure.
+    pub(super) suspension_ready: Option<Duration>,
+    /// Whether there are more subjects than rounds. Subjects then take turns, and `cursor` is the last to get a round.
+    pub(super) overloaded: bool,
+    pub(super) cursor: Option<Subject>,
 }
 
-#[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub(crate) struct SuspicionRound {
-    pub(crate) opened: Duration,
-    /// The latest questions, newest first, each with the time at which it was asked.
-    pub(crate) asked: VecDeque<(u32, Duration)>,
-    /// When to ask again.
-    pub(crate) next: Duration,
-    /// The newest answer of each voter, with the time at which its question was asked.
-    pub(crate) answers: BTreeMap<StorageId, (Opinion, Duration)>,
-    /// Since when the subject has answered none of this voter's calls, if the observers' word does not decide (D7).
-    pub(crate) unanswered_since: Option<Duration>,
+/// The queries, answers and certificates about one subject.
+#[derive(Debug, Clone, Default)]
+pub(super) struct SuspicionRound {
+    pub(super) opened: Duration,
+    /// The numbers and times of the latest queries, newest first.
+    pub(super) queries: VecDeque<(u32, Duration)>,
+    pub(super) next_query: Duration,
+    /// The newest answer of each voter, with the time of its query.
+    pub(super) answers: BTreeMap<StorageId, (Opinion, Duration)>,
+    /// Since when the subject has answered none of this voter's probes, if the observers are inconclusive (D7).
+    pub(super) unanswered_since: Option<Duration>,
     /// The voters that have certified, each with the suspension that its certificate is bound to.
-    pub(crate) certificates: BTreeMap<StorageId, Epoch>,
-    /// Whether this voter itself suspected the subject when it asked last.
-    pub(crate) suspected: bool,
+    pub(super) certificates: BTreeMap<StorageId, Epoch>,
+    /// Whether this voter itself suspected the subject at its last query.
+    pub(super) suspected: bool,
     /// The suspension that this voter itself has certified.
-    pub(crate) certified: Option<Epoch>,
-    /// When this voter may be able to certify: its vouchers have run out by then, and the silence has lasted long
-    /// enough.
-    pub(crate) certifiable: Option<Duration>,
-}
-
-impl Subject {
-    /// The epoch since which `view` has this subject suspended, if it does.
-    pub(crate) fn suspended_since(&self, view: &View) -> Option<Epoch> {
-        view.suspension(&self.id, self.incarnation).map(|suspension| suspension.since)
-    }
-}
-
-impl Subject {
-    /// The epoch since which `view` has this very life suspended, not one after it.
-    pub(crate) fn suspended_in(&self, view: &View) -> Option<Epoch> {
-        let suspension = view.suspended.get(&self.id).filter(|s| s.incarnation == self.incarnation);
-        suspension.map(|suspension| suspension.since)
-    }
-}
-
-impl SuspicionRound {
-    /// Whether a majority of the voters gave this answer to questions asked at `since` or later.
-    pub(crate) fn is_answered(&self, view: &View, opinion: Opinion, since: Duration) -> bool {
-        let said = |voter: &StorageId| {
-            self.answers.get(voter).is_some_and(|(said, asked)| *said == opinion && *asked >= since)
-        };
-        majority(&view.electorate.voters, said)
-    }
-
-    /// Whether this voter's last answer about the subject is anything but *suspect*.
-    ///
-    /// The age of that answer does not matter: a voter that has said nothing since may be down, and then the others can
-    /// certify without it.
-    pub(crate) fn is_heard_by(&self, voter: &StorageId) -> bool {
-        self.answers.get(voter).is_some_and(|(said, _)| *said != Opinion::Suspect)
-    }
+    pub(super) certified: Option<Epoch>,
+    /// When this voter may be able to certify: its vouchers have expired by then, and the silence is long enough.
+    pub(super) certifiable: Option<Duration>,
 }
 
 impl Eviction {
-    /// The number of intervals between two questions: for a new case, and for one that is old or takes turns with
-    /// others.
-    pub(crate) const PACE: (u32, u32) = (2, 10);
-    /// The age, in intervals, from which a case is old.
-    pub(crate) const OLD: u32 = 100;
-    /// For this many intervals after its return, a voter counts as having only just come back (D6).
-    pub(crate) const RECOVERY_INTERVALS: u32 = 10;
-    /// How many questions are remembered per case. An answer to an earlier one is ignored.
-    pub(crate) const QUESTIONS_MAX: usize = 4;
-    /// With more cases than this, many nodes seem to have failed together.
-    pub(crate) const FEW: usize = 16;
-    /// The most cases at a time. Suspended subjects always have one, and take up a quarter of the cases at most: while they are
-    /// decided on, it is found out for how long the next ones have been silent.
-    pub(crate) const MAX: usize = 4 * SUSPENDED_MAX;
-
-    pub(crate) fn new(first_question: u32) -> Self {
-        Self {
-            open: BTreeMap::new(),
-            next_question: first_question,
-            ripe: None,
-            gathering: None,
-            crowded: false,
-            turn: None,
-        }
+    pub(crate) fn new(last_query: u32, last_poll: u32) -> Self {
+        Self { last_query, last_poll, ..Self::default() }
     }
 
     pub(crate) fn due(&self) -> Option<Duration> {
-        let due = |round: &SuspicionRound| [Some(round.next), round.certifiable].into_iter().flatten().min();
-        self.open.values().filter_map(due).min()
+        let rounds = self.rounds.values().flat_map(|round| [Some(round.next_query), round.certifiable]);
+        rounds.flatten().chain(self.polls.values().map(|poll| poll.until)).min()
     }
 
-    /// The case of a subject, opened at `now` if there is none. The subject must be suspended, or it must be its turn.
-    pub(crate) fn of(&mut self, subject: &Subject, now: Duration) -> &mut SuspicionRound {
-        self.open.entry(subject.clone()).or_insert_with(|| SuspicionRound {
-            opened: now,
-            asked: VecDeque::new(),
-            next: now,
-            answers: BTreeMap::new(),
-            unanswered_since: None,
-            certificates: BTreeMap::new(),
-            suspected: false,
-            certified: None,
-            certifiable: None,
-        })
-    }
-
-    /// Chooses subjects when there are too few cases for all: those that are suspended (D4), those whose case `stays`,
-    /// and as many others as there is room for, in turn (L1).
-    pub(crate) fn take_turns(
-        &mut self,
-        subjects: BTreeSet<Subject>,
-        suspended: impl Fn(&Subject) -> bool,
-        stays: impl Fn(&SuspicionRound) -> bool,
-    ) -> BTreeSet<Subject> {
-        let (mut chosen, others): (BTreeSet<_>, BTreeSet<_>) = subjects.into_iter().partition(suspended);
-        let is_open = |subject: &Subject| self.open.get(subject).is_some_and(&stays);
-        let (open, mut waiting): (Vec<_>, Vec<_>) = others.into_iter().partition(is_open);
-        let next = waiting.partition_point(|subject| Some(subject) <= self.turn.as_ref());
-        waiting.rotate_left(next);
-        let room = Self::MAX - chosen.len();
-        let stay = open.len().min(room);
-        waiting.truncate(room - stay);
-        self.turn = waiting.last().cloned().or(self.turn.take());
-        chosen.extend(open.into_iter().take(stay).chain(waiting));
-        chosen
-    }
-
-    /// A new view is in force. Drops all answers about subjects that it suspends or restores.
-    ///
-    /// Otherwise the slowest voter would suspend a node again that the fastest has just had restored.
-    pub(crate) fn start_over(&mut self, before: Option<&View>, view: &View, now: Duration) {
-        for (subject, round) in &mut self.open {
-            if before.and_then(|before| subject.suspended_since(before)) != subject.suspended_since(view) {
-                round.asked.clear();
-                round.answers.clear();
-                round.next = now;
-                // A new suspension continues the silence that led to it. A restoration ends the silence, even if it was
-                // stored together with the next suspension.
-                let begins = before.and_then(|before| subject.suspended_since(before)).is_none();
-                round.unanswered_since =
-                    round.unanswered_since.filter(|_| begins && subject.suspended_since(view).is_some());
-            }
-        }
-    }
-
-    /// Takes a pause of this voter out of the silences of the nodes that it calls.
-    pub(crate) fn stalled(&mut self, length: Duration) {
-        for since in self.open.values_mut().filter_map(|round| round.unanswered_since.as_mut()) {
-            *since += length;
-        }
-    }
-
-    /// Since when there has been an eviction to propose: since `now`, if there was none before.
-    pub(crate) fn ripe_since(&mut self, now: Duration) -> Duration {
-        *self.ripe.get_or_insert(now)
+    /// The round of a subject, opened at `now` if there is none. The subject must be suspended, or it must be its turn.
+    pub(super) fn round(&mut self, subject: &Subject, now: Duration) -> &mut SuspicionRound {
+        let new = || SuspicionRound { opened: now, next_query: now, ..SuspicionRound::default() };
+        self.rounds.entry(subject.clone()).or_insert_with(new)
     }
 
     /// Whether many nodes seem to have failed together.
     pub(crate) fn is_mass_failure(&self) -> bool {
-        self.open.len() > Self::FEW
+        self.rounds.len() > MASS_FAILURE_ROUNDS
     }
 
-    pub(crate) fn unripe(&mut self) {
-        self.ripe = None;
+    /// How long to wait during a mass failure for more subjects to fill a delta.
+    pub(super) fn batch_delay(&self, cx: &Context, subjects: &Subjects) -> Duration {
+        let more = self.is_mass_failure() && !subjects.is_full();
+        if more { cx.settings.ballot_timeout / 16 } else { Duration::ZERO }
     }
-}
 
-impl Eviction {
-    /// Hashes what has been answered and certified.
-    pub(crate) fn gist(&self, now: Duration, into: &mut impl Hasher) {
-        for (subject, round) in &self.open {
+    /// Drops all answers and polls about the subjects that a newly stored view suspends or restores.
+    ///
+    /// Otherwise the slowest voter would suspend a node again that the fastest has just restored, and what observers
+    /// said earlier could lead to a certificate. Voters that wait for a dropped poll repeat their query.
+    pub(crate) fn on_stored(&mut self, before: Option<&View>, view: &View, now: Duration) {
+        // Evictions are making progress, so the first voter gets its head start again. Other views do not restart that
+        // wait, or an eviction that the first voter cannot propose would be starved by lease requests.
+        self.eviction_ready.take_if(|_| before.is_none_or(|before| before.gone != view.gone));
+        self.suspension_ready.take_if(|_| before.is_none_or(|before| before.suspended != view.suspended));
+        let earlier = |subject: &Subject| before.and_then(|before| subject.suspended_since(before));
+        self.polls.retain(|subject, _| earlier(subject) == subject.suspended_since(view));
+        for (subject, round) in &mut self.rounds {
+            if earlier(subject) != subject.suspended_since(view) {
+                round.queries.clear();
+                round.answers.clear();
+                round.next_query = now;
+                // A new suspension continues the silence that led to it. A restoration ends the silence, even if it was
+                // stored together with the next suspension.
+                round.unanswered_since.take_if(|_| earlier(subject).is_some());
+            }
+        }
+    }
+
+    /// Subtracts a pause of this voter from the silence of the nodes that it probes.
+    pub(crate) fn on_local_pause(&mut self, length: Duration) {
+        for since in self.rounds.values_mut().filter_map(|round| round.unanswered_since.as_mut()) {
+            *since += length;
+        }
+    }
+
+    /// The numbers of rounds and of polls.
+    pub(crate) fn sizes(&self) -> (usize, usize) {
+        (self.rounds.len(), self.polls.len())
+    }
+
+    pub(crate) fn hash_state(&self, now: Duration, into: &mut impl Hasher) {
+        for (subject, round) in &self.rounds {
             (subject, &round.certificates, round.certified).hash(into);
             round.unanswered_since.map(|since| now.saturating_sub(since)).hash(into);
             for (voter, (opinion, asked)) in &round.answers {
                 (voter, opinion, now.saturating_sub(*asked)).hash(into);
             }
         }
+    }
+}
+
+impl SuspicionRound {
+    /// Whether a majority of the voters gave this answer to queries that are still fresh (D1).
+    pub(super) fn has_majority(&self, cx: &Context, view: &View, opinion: Opinion) -> bool {
+        let since = cx.now.boot.saturating_sub(cx.settings.answer_max);
+        majority(&view.electorate.voters, |voter| {
+            self.answers.get(voter).is_some_and(|(answer, asked)| *answer == opinion && *asked >= since)
+        })
+    }
+
+    /// Whether a voter's last answer is anything but *suspect*. Its age does not matter: a voter that has not answered
+    /// since may be down, and the others can then certify without it.
+    pub(super) fn is_heard_by(&self, voter: &StorageId) -> bool {
+        self.answers.get(voter).is_some_and(|(answer, _)| *answer != Opinion::Suspect)
     }
 }

@@ -1,268 +1,192 @@
-//! Cases: the nodes under suspicion that a voter asks the others about.
+//! Suspicion rounds: a voter queries all voters about a suspect, and proposes to suspend or restore it.
 //!
-//! Only answers to this voter's own questions count, and only while they are fresh (D1). Silence does not count while a
-//! majority depends on voters that have only just come back (D6). A suspended node stays a case at every voter until it
-//! is restored or dead (D4).
+//! Only answers to this voter's own queries count, and only while they are fresh (D1). Silence does not count while a
+//! majority depends on voters that have only just come back (D6). Every voter keeps a round for a suspended node until
+//! it is restored or evicted (D4).
 
 use std::collections::BTreeSet;
-use std::time::Duration;
 
-use super::{Eviction, SuspicionRound};
-use crate::core::chain::{Delta, SUSPENDED_MAX, Subject, Subjects, View, majority};
+use super::opinion::{Evidence, suspended};
+use super::state::{Eviction, ROUNDS_MAX, SLOW_QUERY_INTERVALS, SuspicionRound};
+use crate::core::chain::{Delta, SUSPENDED_MAX, Subject, Subjects, View};
 use crate::core::identity::{Identity, StorageId};
 use crate::core::opinion::Opinion;
-use crate::core::quorum::machine::Quorum;
 use crate::core::quorum::message::{Message, Recipient};
-use crate::core::quorum::observations::Witness;
-use crate::core::quorum::register::Register;
+use crate::core::quorum::{context::Context, observations::Witness};
 
-impl<R: Register> Quorum<R> {
-    /// Opens cases, asks about those that are open, and closes those that are over.
-    pub(crate) fn update_rounds(&mut self, witness: &dyn Witness) {
-        let Some(view) = self.voting().cloned() else {
-            self.cases.open.clear();
-            return;
-        };
-        let suspended = view.suspended.iter();
-        let mut subjects: BTreeSet<Subject> =
-            suspended.map(|(id, s)| Subject { id: id.clone(), incarnation: s.incarnation }).collect();
-        let suspects = witness.suspects().into_iter().chain(self.doubtful_owners(&view, witness));
-        let doubted = |subject: &Subject| {
-            let good = view.is_good(&subject.id, subject.incarnation);
-            good && self.opinion(&view, witness, subject).is_none_or(|opinion| opinion == Opinion::Suspect)
-        };
-        subjects.extend(suspects.filter(doubted));
-        self.cases.crowded = subjects.len() > Eviction::MAX;
-        if self.cases.crowded {
-            let suspended = |subject: &Subject| subject.suspended_since(&view).is_some();
-            let now = self.now.boot;
-            let since = now.saturating_sub(self.settings.answer_max);
-            // A turn ends when the next question is due, unless a majority suspects the subject (D4).
-            let stays = |round: &SuspicionRound| {
-                let lasts = round.asked.is_empty() || now < round.next;
-                lasts || round.is_answered(&view, Opinion::Suspect, since)
-            };
-            subjects = self.cases.take_turns(subjects, suspended, stays);
+/// The number of intervals between two queries in a new round.
+const QUERY_INTERVALS: u32 = 2;
+/// The age, in intervals, from which a round is old.
+const OLD_INTERVALS: u32 = 100;
+/// How many queries a round remembers. An answer to an earlier one is ignored.
+const QUERIES_MAX: usize = 4;
+
+impl Eviction {
+    /// Opens and closes rounds, and sends the queries that are due.
+    pub(crate) fn update_rounds(&mut self, cx: &mut Context, ev: Evidence<'_>) {
+        let Some(view) = cx.voting().cloned() else { return self.rounds.clear() };
+        let mut subjects: BTreeSet<Subject> = suspended(&view).map(|(subject, _)| subject).collect();
+        let suspects = ev.seen.suspects().into_iter().chain(unheard_owners(&view, ev.seen));
+        let good = suspects.filter(|subject| view.is_good(&subject.id, subject.incarnation));
+        subjects.extend(good.filter(|subject| ev.allows(cx, &view, subject, Opinion::Suspect)));
+        self.overloaded = subjects.len() > ROUNDS_MAX;
+        if self.overloaded {
+            subjects = self.take_turns(cx, &view, subjects);
         }
-        self.cases.open.retain(|subject, _| subjects.contains(subject));
-        let rank = self.rank(&view, witness);
-        for (subject, round) in &mut self.cases.open {
-            // Whoever is heard again after it was suspended may hold a lease that is about to run out.
-            let back = || {
-                witness.sight(subject).is_some_and(|seen| seen.opinion == Opinion::Trust && !seen.outlived)
-            };
+        self.rounds.retain(|subject, _| subjects.contains(subject));
+        let rank = cx.rank(&view, ev.seen);
+        for (subject, round) in &mut self.rounds {
+            // Query at once about a suspended node that is heard again: it may hold a lease that is about to expire.
+            let back = || ev.seen.sight(subject).is_some_and(|s| s.opinion == Opinion::Trust && !s.outlived);
             if round.suspected && subject.suspended_since(&view).is_some() && back() {
-                (round.suspected, round.next) = (false, self.now.boot);
+                (round.suspected, round.next_query) = (false, cx.now.boot);
             }
         }
         let mut subjects = Vec::from_iter(subjects);
-        if self.cases.crowded {
-            // Voters that are asked about too many subjects at once answer about the first ones only. Begin with
-            // another subject each time, so that these are not always the same.
-            let first = self.rng.below(subjects.len());
+        if self.overloaded {
+            // A voter that gets too many queries at once answers only the first ones, so start at a random subject.
+            let first = cx.rng.below(subjects.len());
             subjects.rotate_left(first);
         }
         for subject in subjects {
-            self.ask_about(&view, witness, &subject, rank);
+            self.query(cx, ev.seen, &view, &subject, rank);
         }
     }
 
-    /// Lease owners that this voter does not hear, or hears in a later life (I4).
-    fn doubtful_owners(&self, view: &View, witness: &dyn Witness) -> BTreeSet<Subject> {
-        let heard = |owner: &Identity| {
-            witness.identity(&owner.id).is_some_and(|now| now.incarnation <= owner.incarnation)
+    /// Chooses subjects when there are too few rounds for all: those that are suspended (D4), those whose turn
+    /// continues, and as many others as fit, in rotation (L1).
+    fn take_turns(&mut self, cx: &Context, view: &View, subjects: BTreeSet<Subject>) -> BTreeSet<Subject> {
+        // A turn ends when the next query is due, unless a majority suspects the subject (D4).
+        let continues = |round: &SuspicionRound| {
+            let lasts = round.queries.is_empty() || cx.now.boot < round.next_query;
+            lasts || round.has_majority(cx, view, Opinion::Suspect)
         };
-        // This runs once an interval, and allocates nothing while all owners are heard.
-        let owners = view.leases.iter().map(|(_, grant)| &grant.owner).filter(|owner| !heard(owner));
-        owners.map(|owner| Subject { id: owner.id.clone(), incarnation: owner.incarnation }).collect()
+        let (mut chosen, others): (BTreeSet<_>, BTreeSet<_>) =
+            subjects.into_iter().partition(|subject| subject.suspended_since(view).is_some());
+        let (open, mut waiting): (Vec<_>, Vec<_>) =
+            others.into_iter().partition(|subject| self.rounds.get(subject).is_some_and(continues));
+        let next = waiting.partition_point(|subject| Some(subject) <= self.cursor.as_ref());
+        waiting.rotate_left(next);
+        let room = ROUNDS_MAX - chosen.len();
+        let kept = open.len().min(room);
+        waiting.truncate(room - kept);
+        self.cursor = waiting.last().cloned().or(self.cursor.take());
+        chosen.extend(open.into_iter().take(kept).chain(waiting));
+        chosen
     }
 
-    /// Asks all voters, this one included, about a subject if the next question is due.
-    fn ask_about(&mut self, view: &View, witness: &dyn Witness, subject: &Subject, rank: u32) {
-        let (now, interval) = (self.now.boot, self.settings.interval);
-        let (rank_delay, timeout) = (self.rank_delay(rank), self.settings.ballot_timeout);
-        let question = self.cases.next_question.wrapping_add(1);
-        let by_turns = self.cases.crowded && subject.suspended_since(view).is_none();
-        let round = self.cases.of(subject, now);
-        if now < round.opened + rank_delay || now < round.next {
-            round.next = round.next.max(round.opened + rank_delay);
+    /// Queries all voters, including this one, about a subject if the next query is due.
+    fn query(&mut self, cx: &mut Context, seen: &dyn Witness, view: &View, subject: &Subject, rank: u32) {
+        let (now, interval, question) = (cx.now.boot, cx.settings.interval, self.last_query.wrapping_add(1));
+        let takes_turns = self.overloaded && subject.suspended_since(view).is_none();
+        let round = self.round(subject, now);
+        round.next_query = round.next_query.max(round.opened + cx.rank_delay(rank));
+        if now < round.next_query {
             return;
         }
-        let old = by_turns || now > round.opened + Eviction::OLD * interval;
-        let pace = if old { Eviction::PACE.1 } else { Eviction::PACE.0 };
-        round.next = now + (pace * interval).max(timeout) * (1 + rank);
-        round.suspected = witness.sight(subject).is_some_and(|seen| seen.opinion != Opinion::Trust);
-        round.asked.push_front((question, now));
-        round.asked.truncate(Eviction::QUESTIONS_MAX);
-        self.cases.next_question = question;
-        self.send_voters(view, &Message::Ask { question, subject: subject.clone() });
+        let slow = takes_turns || now > round.opened + OLD_INTERVALS * interval;
+        let pace = if slow { SLOW_QUERY_INTERVALS } else { QUERY_INTERVALS };
+        round.next_query = now + (pace * interval).max(cx.settings.ballot_timeout) * (1 + rank);
+        round.suspected = seen.sight(subject).is_some_and(|seen| seen.opinion != Opinion::Trust);
+        round.queries.push_front((question, now));
+        round.queries.truncate(QUERIES_MAX);
+        self.last_query = question;
+        cx.send_voters(view, &Message::Ask { question, subject: subject.clone() });
     }
 
-    pub(crate) fn on_ask(
+    pub(crate) fn on_query(
         &mut self,
-        witness: &dyn Witness,
-        sender: Recipient,
+        cx: &mut Context,
+        ev: Evidence<'_>,
+        (sender, question): (Recipient, u32),
         from: StorageId,
-        question: u32,
         subject: &Subject,
     ) {
-        let Some(view) = self.voting().cloned() else { return };
-        if !view.electorate.votes(&from) {
-            return;
-        }
-        let answer = match self.opinion(&view, witness, subject) {
-            Some(Opinion::Suspect) | None if self.is_cut_off(&view, witness, &from, subject) => {
-                Some(Opinion::Unsure)
-            }
+        let Some(view) = cx.voting().filter(|view| view.electorate.votes(&from)) else { return };
+        let answer = match ev.opinion(cx, view, subject) {
+            Some(Opinion::Suspect) | None if ev.is_cut_off(cx, view, &from, subject) => Some(Opinion::Unsure),
             opinion => opinion,
         };
         match answer {
-            Some(opinion) => {
-                self.send(sender, Message::Answer { question, subject: subject.clone(), opinion });
-            }
-            None => self.inquire(witness, sender, question, subject),
+            Some(opinion) => cx.send(sender, Message::Answer { question, subject: subject.clone(), opinion }),
+            None => self.start_poll(cx, ev, (sender, question), subject),
         }
-        self.repeat_certificate(sender, subject);
-    }
-
-    /// Whether the subject may seem silent only because the network was cut (D6).
-    ///
-    /// That is so if this voter does not yet hear the voter that asks, or is reacquainting. It is never so for a
-    /// suspended subject, or for a life that is known to be over.
-    fn is_cut_off(&self, view: &View, witness: &dyn Witness, asker: &StorageId, subject: &Subject) -> bool {
-        let over = subject.id == self.identity.id || witness.sight(subject).is_some_and(|seen| seen.outlived);
-        let name = view.electorate.voters.get(asker);
-        let heard = name.is_some_and(|name| witness.heard_since(asker, name).is_some());
-        let cut = (!heard && *asker != self.identity.storage) || self.is_recovering(view, witness);
-        cut && !over && subject.suspended_since(view).is_none()
-    }
-
-    /// Whether this voter is reacquainting (D6): some voters have only just come back, and there is no majority without
-    /// them. Other nodes may not have been heard again yet.
-    pub(crate) fn is_recovering(&self, view: &View, witness: &dyn Witness) -> bool {
-        let length = Eviction::RECOVERY_INTERVALS * self.settings.interval;
-        let voters = &view.electorate.voters;
-        let since = |voter: &StorageId| witness.heard_since(voter, voters.get(voter)?);
-        let lately = |since: Duration| self.now.boot < since + length;
-        let settled = |voter: &StorageId| {
-            *voter == self.identity.storage || since(voter).is_some_and(|since| !lately(since))
-        };
-        voters.keys().any(|voter| since(voter).is_some_and(lately)) && !majority(voters, settled)
-    }
-
-    /// What this voter thinks of a silent subject: *suspect*, or *unsure* while it is reacquainting.
-    fn suspect_unless_recovering(&self, view: &View, witness: &dyn Witness) -> Opinion {
-        if self.is_recovering(view, witness) { Opinion::Unsure } else { Opinion::Suspect }
-    }
-
-    pub(crate) fn on_answer(&mut self, from: StorageId, question: u32, subject: &Subject, opinion: Opinion) {
-        let is_own = |view: &View| view.electorate.votes(&from);
-        if !self.voting().is_some_and(|view| is_own(view)) {
-            return;
+        // The sender may have missed this voter's certificate.
+        if let Some(since) = self.rounds.get(subject).and_then(|round| round.certified) {
+            cx.send(sender, Message::Certificate { subject: subject.clone(), since });
         }
-        if let Some(round) = self.cases.open.get_mut(subject)
-            && let Some((_, asked)) = round.asked.iter().find(|(asked, _)| *asked == question)
-            && round.answers.get(&from).is_none_or(|(_, of)| of <= asked)
+    }
+
+    pub(crate) fn on_answer(
+        &mut self,
+        cx: &Context,
+        from: StorageId,
+        query: u32,
+        of: &Subject,
+        answer: Opinion,
+    ) {
+        if cx.voting().is_some_and(|view| view.electorate.votes(&from))
+            && let Some(round) = self.rounds.get_mut(of)
+            && let Some((_, asked)) = round.queries.iter().find(|(number, _)| *number == query)
+            && round.answers.get(&from).is_none_or(|(_, known)| known <= asked)
         {
-            round.answers.insert(from, (opinion, *asked));
+            round.answers.insert(from, (answer, *asked));
         }
-    }
-
-    /// This voter's answer about a subject. `None` if it has to ask the observers first.
-    pub(crate) fn opinion(&self, view: &View, witness: &dyn Witness, subject: &Subject) -> Option<Opinion> {
-        if subject.id == self.identity.id {
-            // A node that answers is alive. Without its own word, one of two voters could never be restored. It also
-            // knows best that its former lives are over.
-            let over = subject.incarnation < self.identity.incarnation;
-            return Some(if over { Opinion::Suspect } else { Opinion::Trust });
-        }
-        let seen = witness.sight(subject)?;
-        let zombie = seen.isolated
-            && view.suspension(&subject.id, subject.incarnation).is_none()
-            && self.in_quorum_for(self.deaf_after());
-        Some(match seen.opinion {
-            _ if seen.outlived => Opinion::Suspect,
-            Opinion::Trust if seen.deaf || zombie => self.suspect_unless_recovering(view, witness),
-            // Others may still reach the subject, or this voter may be cut off itself. But a majority of voters that
-            // has not heard the subject for so long does not vouch for it either, and its leases must not stay taken
-            // for ever (T4).
-            Opinion::Unsure if self.now.boot >= seen.heard + self.deaf_after() => {
-                self.suspect_unless_recovering(view, witness)
-            }
-            Opinion::Suspect => self.suspect_unless_recovering(view, witness),
-            opinion => opinion,
-        })
     }
 
     /// The restoration or suspension that fresh answers from a majority call for, if any.
-    pub(crate) fn next_suspension_change(&mut self, view: &View, witness: &dyn Witness) -> Option<Delta> {
-        let since = self.now.boot.saturating_sub(self.settings.answer_max);
-        let says = |round: &SuspicionRound, opinion: Opinion| round.is_answered(view, opinion, since);
-        let suspended =
-            |s: &Subject| view.suspended.get(&s.id).is_some_and(|x| x.incarnation == s.incarnation);
-        // This voter does not act on others' answers if its own present opinion contradicts them.
-        let agrees = |subject: &Subject, opinion: Opinion| {
-            self.opinion(view, witness, subject).is_none_or(|own| own == opinion)
+    pub(crate) fn next_suspension(&mut self, cx: &Context, ev: Evidence<'_>, view: &View) -> Option<Delta> {
+        // This voter does not act on the answers of others if its own current opinion contradicts them.
+        let agreed = |subject: &Subject, round: &SuspicionRound, opinion: Opinion| {
+            round.has_majority(cx, view, opinion) && ev.allows(cx, view, subject, opinion)
         };
-        let trusted = |(subject, round): &(&Subject, &SuspicionRound)| {
-            suspended(subject) && says(round, Opinion::Trust) && agrees(subject, Opinion::Trust)
-        };
-        if let Some((subject, _)) = self.cases.open.iter().find(trusted) {
+        let mut restorable =
+            self.rounds.iter().filter(|(subject, _)| subject.suspended_exactly(view).is_some());
+        if let Some((subject, _)) = restorable.find(|(subject, round)| agreed(subject, round, Opinion::Trust))
+        {
             return Some(Delta::Restore(subject.clone()));
         }
         let mut suspects = Subjects::default();
-        for (subject, round) in &self.cases.open {
-            let Subject { id, incarnation } = subject;
-            let room = view.suspended.len() + suspects.len() < SUSPENDED_MAX;
-            // A former life must be dead or restored before this one is suspended (D5), so no suspension in force is
-            // replaced.
-            if room
+        for (subject @ Subject { id, incarnation }, round) in &self.rounds {
+            // A previous incarnation must be evicted or restored first (D5), so no current suspension is replaced.
+            if view.suspended.len() + suspects.len() < SUSPENDED_MAX
                 && !view.suspended.contains(id)
                 && view.is_good(id, *incarnation)
-                && says(round, Opinion::Suspect)
-                && agrees(subject, Opinion::Suspect)
+                && agreed(subject, round, Opinion::Suspect)
             {
                 // Subjects that do not fit are left for the next view.
                 let _ = suspects.insert(id.clone(), *incarnation);
             }
         }
-        // A voter that is suspended or gone itself leaves suspensions to the others, who see more, unless its rank is
-        // 0. A voter that is reacquainting proposes none (D6).
-        let rank = self.rank(view, witness);
-        let own = view.is_good(&self.identity.id, self.identity.incarnation) || rank == 0;
-        let propose = !suspects.is_empty() && own && !self.is_recovering(view, witness);
-        (propose && self.is_time_for(&suspects, rank)).then_some(Delta::Suspend(suspects))
-    }
-
-    /// Whether it is time to propose these suspects. A few are proposed at once: voters ask in the order of their ranks, so the
-    /// first knows first. In a crowd all know at about the same time, and must not compete. Then each decision is to name as many
-    /// as it can, too.
-    fn is_time_for(&mut self, suspects: &Subjects, rank: u32) -> bool {
-        if !self.cases.is_mass_failure() {
-            self.cases.gathering = None;
-            return true;
+        // A voter that is suspended or has a tombstone itself leaves suspensions to the others, which see more, unless
+        // its rank is 0. A voter that is recovering from a partition proposes none (D6).
+        let (now, rank) = (cx.now.boot, cx.rank(view, ev.seen));
+        let may = view.is_good(&cx.identity.id, cx.identity.incarnation) || rank == 0;
+        if suspects.is_empty() || !may || ev.is_recovering(cx, view) {
+            return None;
         }
-        let since = *self.cases.gathering.get_or_insert(self.now.boot);
-        self.now.boot >= since + self.rank_delay(rank) + self.batch_delay(suspects)
+        // A few suspects are proposed at once: voters query in rank order, so the first voter knows first. In a mass
+        // failure all know at about the same time and must not compete, and each delta should be as full as possible.
+        self.suspension_ready = self.is_mass_failure().then(|| self.suspension_ready.unwrap_or(now));
+        let delay = cx.rank_delay(rank) + self.batch_delay(cx, &suspects);
+        self.suspension_ready.is_none_or(|since| now >= since + delay).then_some(Delta::Suspend(suspects))
     }
 
-    /// How long to wait in a crowd for others to join these subjects.
-    pub(crate) fn batch_delay(&self, subjects: &Subjects) -> Duration {
-        let more = self.cases.is_mass_failure() && !subjects.is_full();
-        if more { self.settings.ballot_timeout / 16 } else { Duration::ZERO }
+    /// Whether this voter knows of a verdict in progress (D2). An old round counts only if its subject is suspended,
+    /// because a single broken link may keep a round open indefinitely.
+    pub(crate) fn is_pending(&self, cx: &Context, view: &View) -> bool {
+        let recently = cx.now.boot.saturating_sub(OLD_INTERVALS * cx.settings.interval);
+        self.rounds.iter().any(|(subject, round)| {
+            (round.opened >= recently || subject.suspended_since(view).is_some()) && !round.queries.is_empty()
+        })
     }
+}
 
-    /// Whether this voter knows of a verdict or a change of voters that is under way (D2).
-    ///
-    /// An old case does not count unless its subject is suspended: a single broken link may keep such a case open for
-    /// good.
-    pub(crate) fn verdict_is_pending(&self) -> bool {
-        let Some(view) = self.view() else { return false };
-        let recently = self.now.boot.saturating_sub(Eviction::OLD * self.settings.interval);
-        let pending = |(subject, round): (&Subject, &SuspicionRound)| {
-            let lively = round.opened >= recently || subject.suspended_since(view).is_some();
-            lively && !round.asked.is_empty()
-        };
-        view.electorate.next.is_some() || self.cases.open.iter().any(pending)
-    }
+/// The lease owners that this voter does not hear, or hears in a later incarnation (I4).
+fn unheard_owners(view: &View, seen: &dyn Witness) -> BTreeSet<Subject> {
+    let heard =
+        |owner: &Identity| seen.identity(&owner.id).is_some_and(|it| it.incarnation <= owner.incarnation);
+    // This runs once an interval, and allocates nothing while all owners are heard.
+    let owners = view.leases.iter().map(|(_, grant)| &grant.owner).filter(|owner| !heard(owner));
+    owners.map(|owner| Subject { id: owner.id.clone(), incarnation: owner.incarnation }).collect()
 }

@@ -1,113 +1,69 @@
-//! Inquiries: what a voter has asked observers, and what they have said.
+//! The replies to one observer poll, and the outcome that they lead to (E1).
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::state::Eviction;
-use crate::core::chain::{Subject, View};
 use crate::core::identity::Key;
 use crate::core::opinion::Opinion;
 use crate::core::quorum::message::Recipient;
 
-/// Inquiries under way.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub(crate) struct ObserverPolls {
-    pub(crate) open: BTreeMap<Subject, ObserverPoll>,
-    /// Starts at random, so that a late answer to a former life of this node matches no question.
-    pub(crate) next_question: u32,
-}
-
-#[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub(crate) struct ObserverPoll {
-    pub(crate) question: u32,
-    pub(crate) until: Duration,
-    pub(crate) observers: Vec<Key>,
-    /// What each observer says and, if it suspects the subject, for how long it has not heard it.
-    pub(crate) answers: BTreeMap<Key, (Opinion, Duration)>,
-    /// The voters that wait for the outcome, each with the number of its question.
-    pub(crate) askers: Vec<(Recipient, u32)>,
-    /// How often the observers have been asked. Those that have answered are not asked again.
-    pub(crate) asked: u32,
-    /// How often the subject itself has been called, because too few observers answered or they disagreed.
-    pub(crate) calls: u32,
-    /// Whether those calls were impossible, because this voter does not know where the subject is.
-    pub(crate) unreachable: bool,
-}
-
-impl ObserverPolls {
-    /// The most inquiries at a time: as many as a voter has cases.
-    pub(crate) const MAX: usize = Eviction::MAX;
-
-    pub(crate) fn new(first_question: u32) -> Self {
-        Self { open: BTreeMap::new(), next_question: first_question }
-    }
-
-    pub(crate) fn len(&self) -> usize {
-        self.open.len()
-    }
-
-    /// A new view is in force. Drops all inquiries about subjects that it suspends or restores: what observers said
-    /// before certifies nothing now. The voters that wait for an answer will ask again.
-    pub(crate) fn start_over(&mut self, before: Option<&View>, view: &View) {
-        self.open.retain(|subject, _| {
-            before.and_then(|before| subject.suspended_since(before)) == subject.suspended_since(view)
-        });
-    }
-
-    pub(crate) fn due(&self) -> Option<Duration> {
-        self.open.values().map(|poll| poll.until).min()
-    }
+#[derive(Debug, Clone, Default)]
+pub(super) struct ObserverPoll {
+    pub(super) number: u32,
+    /// When the next step is due.
+    pub(super) until: Duration,
+    pub(super) observers: Vec<Key>,
+    /// Each observer's opinion and, if it suspects the subject, for how long it has not heard it.
+    pub(super) replies: BTreeMap<Key, (Opinion, Duration)>,
+    /// The voters that wait for the outcome, each with the number of its query.
+    pub(super) askers: Vec<(Recipient, u32)>,
+    /// How often the observers have been polled. Those that have replied are not polled again.
+    pub(super) tries: u32,
+    /// How often the subject has been probed, because too few observers replied or they disagreed.
+    pub(super) probes: u32,
+    /// Whether those probes could not be sent, because this voter does not know the subject's address.
+    pub(super) address_unknown: bool,
 }
 
 impl ObserverPoll {
-    /// How often observers are asked within one ballot timeout, and how often the subject is called within another. No
-    /// observer's word, and no answer of the subject, should be lost with a single datagram.
-    pub(crate) const TRIES: u32 = 3;
-
-    pub(crate) fn count(&self, opinion: Opinion) -> usize {
-        self.answers.values().filter(|(said, _)| *said == opinion).count()
+    pub(super) fn has_probed(&self, number: u32) -> bool {
+        self.probes > 0 && self.number == number
     }
 
-    /// What more than half of all observers say, if so many agree. Missing answers cannot change that.
-    pub(crate) fn settled(&self) -> Option<Opinion> {
-        let all = self.observers.len();
-        [Opinion::Suspect, Opinion::Trust].into_iter().find(|&opinion| 2 * self.count(opinion) > all)
+    fn count(&self, opinion: Opinion) -> usize {
+        self.replies.values().filter(|(reply, _)| *reply == opinion).count()
     }
 
-    /// For how long no observer that suspects the subject has heard it. `None` if the observers' word does not decide,
-    /// and all that counts against the subject is that it does not answer calls.
-    pub(crate) fn silent(&self) -> Option<Duration> {
-        if self.settled().or_else(|| self.at_the_end()) != Some(Opinion::Suspect) {
-            return None;
-        }
-        let suspect = |(said, silent): &(Opinion, Duration)| (*said == Opinion::Suspect).then_some(*silent);
-        self.answers.values().filter_map(suspect).min()
+    /// The opinion of more than half of all observers, if so many agree. Missing replies cannot change it.
+    pub(super) fn majority(&self) -> Option<Opinion> {
+        [Opinion::Suspect, Opinion::Trust].into_iter().find(|&it| 2 * self.count(it) > self.observers.len())
     }
 
-    /// How many observers have made up their minds: they say *suspect* or *trust*.
-    pub(crate) fn decided(&self) -> usize {
-        self.count(Opinion::Suspect) + self.count(Opinion::Trust)
-    }
-
-    /// What the observers say, if at least half of them have answered and all answers agree.
+    /// The observers' opinion, if at least half of them have replied and all replies agree.
     ///
-    /// *Unsure* is an answer too. If some observers hear the subject and others do not, the subject's own answer is
-    /// worth more, and the word of one observer more or less must not decide.
-    pub(crate) fn at_the_end(&self) -> Option<Opinion> {
-        let all = self.answers.len();
-        let enough = 2 * all >= self.observers.len();
-        [Opinion::Suspect, Opinion::Trust]
-            .into_iter()
-            .find(|&opinion| enough && all > 0 && self.count(opinion) == all)
+    /// *Unsure* counts as a reply. If some observers hear the subject and others do not, the subject's own reply to a
+    /// probe is better evidence, and a single observer must not tip the outcome.
+    pub(super) fn unanimous(&self) -> Option<Opinion> {
+        let all = self.replies.len();
+        let enough = all > 0 && 2 * all >= self.observers.len();
+        [Opinion::Suspect, Opinion::Trust].into_iter().find(|&opinion| enough && self.count(opinion) == all)
     }
 
-    /// The outcome if the subject has not answered this voter's calls either. A call or its answer may have been lost,
-    /// so this does not tip the balance when as many observers hear the subject as do not.
-    pub(crate) fn unanswered(&self) -> Opinion {
+    /// For how long no observer that suspects the subject has heard it. `None` if the observers are inconclusive, so
+    /// that failed probes are the only evidence against the subject.
+    pub(super) fn silence(&self) -> Option<Duration> {
+        self.majority().or_else(|| self.unanimous()).filter(|&opinion| opinion == Opinion::Suspect)?;
+        let suspecting = self.replies.values().filter(|(reply, _)| *reply == Opinion::Suspect);
+        suspecting.map(|(_, silent)| *silent).min()
+    }
+
+    /// The outcome if the subject has not answered this voter's probes either. A probe or its reply may have been lost,
+    /// so this does not break a tie between the observers.
+    pub(super) fn after_failed_probes(&self) -> Opinion {
         let (suspect, trust) = (self.count(Opinion::Suspect), self.count(Opinion::Trust));
         match () {
             () if trust == 0 || suspect > trust => Opinion::Suspect,
-            () if trust > suspect && 2 * self.decided() >= self.observers.len() => Opinion::Trust,
+            () if trust > suspect && 2 * (suspect + trust) >= self.observers.len() => Opinion::Trust,
             () => Opinion::Unsure,
         }
     }

@@ -1,60 +1,95 @@
-//! This node's own leases: asking for them, holding them, losing them, giving them back.
+//! This node's own leases, and its other pending requests to the voters.
 //!
-//! A lease has two parts (T1). The entry in the view is removed only by a release, a death or a farewell. The handle in
-//! this process ends at the first moment when no majority vouches for the node, and never revives.
+//! A lease has two parts (T1). The entry in the view is removed only by a release, an eviction or a graceful leave. The
+//! handle in this process becomes invalid as soon as no majority vouches for the node, and never becomes valid again.
 
+use std::collections::BTreeMap;
+use std::hash::{Hash, Hasher};
 use std::time::Duration;
 
-use super::{PendingRequest, Wanted};
-use crate::core::chain::{Epoch, Grant, LEASES_MAX, LeaseName, Names, View, VouchFor};
+use crate::core::chain::{Epoch, Grant, LEASES_MAX, LeaseName, Names, View, Voters, VouchFor};
 use crate::core::event::Event;
-use crate::core::quorum::machine::Quorum;
+use crate::core::identity::Identity;
+use crate::core::quorum::context::Context;
 use crate::core::quorum::message::{Message, Recipient, Wish};
-use crate::core::quorum::register::Register;
 use crate::core::standing::{Denial, LeaseState, Standing};
-use crate::error::ConfigError;
-use crate::wire::Minor;
 
-/// Commands.
-impl<R: Register> Quorum<R> {
-    /// Asks for a lease until it is granted, or until [`release`](Self::release) is called.
-    ///
-    /// If the lease is being given back, the node asks for it anew after that. Returns false if the node already holds
-    /// the lease or asks for it, or if it has too many leases.
-    pub fn acquire(&mut self, lease: &LeaseName) -> bool {
-        let full = self.leases.wanted.len() >= LEASES_MAX;
-        match self.leases.wanted.get_mut(lease) {
+/// A request for other voters or for a higher cluster version expires after this time, so that it cannot take effect
+/// when the operator no longer expects it.
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// The local state of a lease.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Wanted {
+    /// The node is waiting to be granted the lease.
+    Grant {
+        /// The number of its request.
+        request: u64,
+    },
+    /// The node holds the lease.
+    Held {
+        /// The fencing token of the lease.
+        token: Epoch,
+    },
+    /// The node is releasing the lease. The handle is invalid.
+    Return {
+        /// The fencing token of the lease.
+        token: Epoch,
+        /// Whether to request the lease again afterwards.
+        again: bool,
+    },
+}
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Leases {
+    wanted: BTreeMap<LeaseName, Wanted>,
+    /// The requests that are not about a lease: to leave, to change the voters (or abort a change), to change the lease
+    /// length, and to raise the cluster version. There is at most one of each.
+    pending: Vec<PendingRequest>,
+    last_number: u64,
+    /// When to send the requests again.
+    due: Option<Duration>,
+    /// How many voters have been tried without success, and since when the current one has been tried.
+    tries: usize,
+    tried_since: Option<Duration>,
+}
+
+#[derive(Debug, Clone)]
+struct PendingRequest {
+    number: u64,
+    kind: Wish,
+    /// The voters and the time when the request was submitted.
+    voters: Option<Voters>,
+    since: Duration,
+}
+
+/// Commands and queries.
+impl Leases {
+    /// Request numbers start at a random value, so that a denial for a previous incarnation matches no request.
+    pub(crate) fn new(last_number: u64) -> Self {
+        Self { last_number, ..Self::default() }
+    }
+
+    pub(crate) fn acquire(&mut self, cx: &mut Context, standing: Standing, lease: &LeaseName) -> bool {
+        let full = self.wanted.len() >= LEASES_MAX;
+        match self.wanted.get_mut(lease) {
             Some(Wanted::Return { again, .. }) => !std::mem::replace(again, true),
-            Some(Wanted::Grant { .. } | Wanted::Held { .. }) => false,
-            None if full => false,
-            None => {
+            None if !full => {
                 self.want(lease.clone());
-                self.send_now();
+                self.send_now(cx, standing);
                 true
             }
+            _ => false,
         }
     }
 
-    fn want(&mut self, lease: LeaseName) {
-        let request = self.leases.number();
-        self.leases.wanted.insert(lease, Wanted::Grant { request });
-    }
-
-    /// Gives a lease back, or stops asking for it. Returns false if there was nothing to give back.
-    ///
-    /// The handle is dead before anybody is told.
-    pub fn release(&mut self, lease: &LeaseName) -> bool {
-        match self.leases.wanted.get_mut(lease) {
-            Some(Wanted::Grant { .. }) => {
-                // If the lease is granted after all, that matches no pending request, and the lease is given back at
-                // once.
-                self.leases.wanted.remove(lease);
-                true
-            }
-            Some(Wanted::Held { token }) => {
-                let token = *token;
-                self.leases.wanted.insert(lease.clone(), Wanted::Return { token, again: false });
-                self.send_now();
+    pub(crate) fn release(&mut self, cx: &mut Context, standing: Standing, lease: &LeaseName) -> bool {
+        match self.wanted.get_mut(lease) {
+            // If the lease is granted after all, the grant matches no request and is released at once.
+            Some(Wanted::Grant { .. }) => self.wanted.remove(lease).is_some(),
+            Some(&mut Wanted::Held { token }) => {
+                self.wanted.insert(lease.clone(), Wanted::Return { token, again: false });
+                self.send_now(cx, standing);
                 true
             }
             Some(Wanted::Return { again, .. }) => std::mem::take(again),
@@ -62,171 +97,126 @@ impl<R: Register> Quorum<R> {
         }
     }
 
-    /// Gives back all leases and, if `on_record`, asks the voters to record that this node has left.
-    ///
-    /// All handles are dead before anybody is told.
-    pub fn leave(&mut self, on_record: bool) {
-        for lease in self.leases.wanted.keys().cloned().collect::<Vec<_>>() {
-            self.release(&lease);
+    /// Releases all leases, and drops all other requests.
+    pub(crate) fn cancel_all(&mut self, cx: &mut Context, standing: Standing) {
+        for lease in self.wanted.keys().cloned().collect::<Vec<_>>() {
+            self.release(cx, standing, &lease);
         }
-        // The node does not wait for anything else that it has asked for.
-        self.leases.pending_requests.clear();
-        if on_record {
-            self.submit(Wish::Leave);
-        }
+        self.pending.clear();
     }
 
-    /// Asks for these nodes to become the voters.
-    pub fn change_voters(&mut self, voters: Names) {
-        self.submit(Wish::Change { voters, since: Epoch::GENESIS });
-    }
-
-    /// Asks for vouchers to be good for `length` from now on.
-    ///
-    /// A voter proposes this only if its own settings allow that length. No node asks for it by itself.
-    ///
-    /// # Errors
-    ///
-    /// [`ConfigError`] if this node's own settings do not allow that length. Nothing is asked for then.
-    pub fn set_vouch(&mut self, length: Duration) -> Result<(), ConfigError> {
-        self.settings.check_vouch(length)?;
-        let length = VouchFor::clamped(length);
-        // A wish for the present length would never be done, since no view follows from it. It would stay open, and
-        // undo what somebody else wants later.
-        if self.view().is_some_and(|view| view.vouch_for == length) {
-            let is_length = |wish: &Wish| matches!(wish, Wish::SetVouch { .. }) && wish.raises_to().is_none();
-            self.leases.pending_requests.retain(|pending| !is_length(&pending.wish));
-            self.emit(Event::RequestDenied { reason: Denial::Unchanged });
+    pub(crate) fn set_length(&mut self, cx: &mut Context, standing: Standing, length: VouchFor) {
+        // A request for the current length would never complete, since no view follows from it. It would stay pending
+        // and undo a later change by another node.
+        if cx.view().is_some_and(|view| view.vouch_for == length) {
+            self.pending.retain(|p| !matches!(p.kind, Wish::SetVouch { .. }) || p.kind.raises_to().is_some());
+            cx.emit(Event::RequestDenied { reason: Denial::Unchanged });
         } else {
-            self.submit(Wish::SetVouch { length });
-        }
-        Ok(())
-    }
-
-    /// Asks for views of this level ([`View::level`]). A voter proposes that only if it hears all voters, and all can follow.
-    pub fn raise_level(&mut self, level: Minor) {
-        if let Some(length) = self.view().map(|view| view.vouch_for.at(level)) {
-            self.submit(Wish::SetVouch { length });
+            self.submit(cx, standing, Wish::SetVouch { length });
         }
     }
 
-    /// Asks the voters to take back a seal before they would do so by themselves. No node asks for it by itself.
-    pub fn unseal(&mut self) {
-        self.submit(Wish::Unseal { since: Epoch::GENESIS });
+    /// Submits a request, which replaces any earlier one about the same thing.
+    pub(crate) fn submit(&mut self, cx: &mut Context, standing: Standing, kind: Wish) {
+        let of_voters = |kind: &Wish| matches!(kind, Wish::Change { .. } | Wish::Unseal { .. });
+        let class = |kind: &Wish| (std::mem::discriminant(kind), kind.raises_to().is_some());
+        self.pending.retain(|p| !(of_voters(&p.kind) && of_voters(&kind) || class(&p.kind) == class(&kind)));
+        let (number, voters) = (self.next_number(), cx.view().map(|view| view.electorate.voters.clone()));
+        self.pending.push(PendingRequest { number, kind, voters, since: cx.now.boot });
+        self.send_now(cx, standing);
     }
 
-    fn submit(&mut self, wish: Wish) {
-        let voters = self.view().map(|view| view.electorate.voters.clone());
-        let number = self.leases.number();
-        self.leases.take_up(PendingRequest { number, wish, voters, since: self.now.boot });
-        self.send_now();
+    /// Continues with the leases of the previous process of this incarnation (H1).
+    pub(crate) fn take_over(&mut self, leases: Vec<(LeaseName, Epoch)>) {
+        self.wanted.extend(leases.into_iter().map(|(lease, token)| (lease, Wanted::Held { token })));
     }
 
-    /// The token of a lease whose handle is alive now. It is good until [`lease_until`](Self::lease_until).
-    pub fn holds(&self, lease: &LeaseName) -> Option<Epoch> {
-        match self.leases.wanted.get(lease) {
-            Some(Wanted::Held { token }) if self.standing() == Standing::InQuorum => Some(*token),
-            _ => None,
-        }
+    pub(crate) fn token(&self, lease: &LeaseName) -> Option<Epoch> {
+        if let Wanted::Held { token } = self.wanted.get(lease)? { Some(*token) } else { None }
     }
 
-    /// All leases that this node holds, asks for, or is giving back.
-    pub fn leases(&self) -> impl Iterator<Item = (&LeaseName, Wanted)> {
-        self.leases.wanted.iter().map(|(lease, wanted)| (lease, *wanted))
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (&LeaseName, Wanted)> {
+        self.wanted.iter().map(|(lease, wanted)| (lease, *wanted))
     }
 
-    /// Whether nothing is left to ask of the voters: no lease is held, asked for or being given back, and no other
-    /// request is open.
-    pub fn owes_nothing(&self) -> bool {
-        self.leases.wanted.is_empty() && self.leases.pending_requests.is_empty()
+    pub(crate) fn is_idle(&self) -> bool {
+        self.wanted.is_empty() && self.pending.is_empty()
     }
 
-    /// Makes the node ask for what it wants at the next opportunity.
-    pub(crate) fn send_soon(&mut self) {
-        self.leases.due = Some(self.now.boot);
+    pub(crate) fn needs_vouchers(&self) -> bool {
+        !self.wanted.is_empty()
     }
 
-    /// Whether this node needs to be vouched for.
-    pub fn wants_vouchers(&self) -> bool {
-        !self.leases.wanted.is_empty()
-    }
-
-    fn send_now(&mut self) {
-        self.send_soon();
-        self.send_requests();
-    }
-}
-
-/// What views and time do to leases.
-impl<R: Register> Quorum<R> {
-    fn lease_event(&mut self, lease: &LeaseName, token: Option<Epoch>, state: LeaseState) {
-        self.emit(Event::Lease { lease: lease.clone(), token, state });
-    }
-
-    /// Ends all handles for ever, because no majority vouches for this node any more: by its clocks, or because this life is on
-    /// record as dead.
-    pub(crate) fn end_leases(&mut self, standing: Standing) {
-        let how = if standing == Standing::Evicted { LeaseState::Lost } else { LeaseState::Expired };
-        let held: Vec<(LeaseName, Epoch)> = self.held().collect();
-        for (lease, token) in held {
-            self.leases.wanted.insert(lease.clone(), Wanted::Return { token, again: false });
-            self.lease_event(&lease, Some(token), how);
-        }
-        self.leases.due = Some(self.now.boot);
-    }
-
-    pub(crate) fn warn_leases(&mut self, remaining: Duration) {
-        let held: Vec<(LeaseName, Epoch)> = self.held().collect();
-        for (lease, token) in held {
-            self.lease_event(&lease, Some(token), LeaseState::Endangered { remaining });
-        }
-    }
-
-    /// Takes a warning back, since a majority is heard again.
-    pub(crate) fn report_safe(&mut self) {
-        let held: Vec<(LeaseName, Epoch)> = self.held().collect();
-        for (lease, token) in held {
-            self.emit(Event::LeaseSafe { lease, token });
-        }
-    }
-
-    fn held(&self) -> impl Iterator<Item = (LeaseName, Epoch)> {
-        self.leases.wanted.iter().filter_map(|(lease, wanted)| match wanted {
-            Wanted::Held { token } => Some((lease.clone(), *token)),
+    pub(crate) fn requested_voters(&self) -> Option<(&Names, Duration)> {
+        self.pending.iter().find_map(|request| match &request.kind {
+            Wish::Change { voters, .. } => Some((voters, request.since)),
             _ => None,
         })
     }
 
-    /// Does what a newly stored view means for this node's leases: some are granted, lost or given back.
-    pub(crate) fn settle_leases(&mut self, view: &View) {
-        let own = self.identity.clone();
-        let owned = |grant: &&Grant| grant.owner == own;
-        let granted: Vec<(LeaseName, Grant)> = view
-            .leases
-            .iter()
-            .filter(|(_, grant)| grant.owner == own)
-            .map(|(lease, grant)| (lease.clone(), grant.clone()))
-            .collect();
-        for (lease, grant) in granted {
-            self.settle_grant(lease, &grant);
+    pub(crate) fn due(&self) -> Option<Duration> {
+        self.due
+    }
+
+    pub(crate) fn hash_state(&self, into: &mut impl Hasher) {
+        (&self.wanted, self.last_number).hash(into);
+        self.pending.iter().for_each(|p| (p.number, &p.kind, &p.voters).hash(into));
+    }
+
+    fn want(&mut self, lease: LeaseName) {
+        let request = self.next_number();
+        self.wanted.insert(lease, Wanted::Grant { request });
+    }
+
+    fn next_number(&mut self) -> u64 {
+        self.last_number = self.last_number.wrapping_add(1);
+        self.last_number
+    }
+}
+
+/// The effects of the quorum status and of new views.
+impl Leases {
+    /// Handles a change of the quorum status. Outside the quorum, all handles become invalid for good.
+    pub(crate) fn on_standing(&mut self, cx: &mut Context, standing: Standing) {
+        let how = if standing == Standing::Evicted { LeaseState::Lost } else { LeaseState::Expired };
+        for (lease, wanted) in self.wanted.iter_mut().filter(|_| standing != Standing::InQuorum) {
+            if let Wanted::Held { token } = *wanted {
+                *wanted = Wanted::Return { token, again: false };
+                report(cx, lease, Some(token), how);
+            }
         }
-        let token_in = |lease: &LeaseName| view.leases.get(lease).filter(owned).map(|grant| grant.token);
-        let over: Vec<(LeaseName, Wanted)> = self
-            .leases
-            .wanted
-            .iter()
-            .filter(|(lease, wanted)| match wanted {
-                Wanted::Grant { .. } => false,
-                Wanted::Held { token } | Wanted::Return { token, .. } => token_in(lease) != Some(*token),
-            })
-            .map(|(lease, wanted)| (lease.clone(), *wanted))
-            .collect();
-        for (lease, wanted) in over {
-            self.leases.wanted.remove(&lease);
+        self.due = Some(cx.now.boot);
+    }
+
+    /// Warns that all held leases expire in `remaining`. With `None`, withdraws that warning.
+    pub(crate) fn report_danger(&self, cx: &mut Context, remaining: Option<Duration>) {
+        for (lease, wanted) in self.iter() {
+            let Wanted::Held { token } = wanted else { continue };
+            match remaining {
+                Some(remaining) => report(cx, lease, Some(token), LeaseState::Endangered { remaining }),
+                None => cx.emit(Event::LeaseSafe { lease: lease.clone(), token }),
+            }
+        }
+    }
+
+    /// Applies a newly stored view, which may grant, revoke or release leases, and complete other requests.
+    pub(crate) fn on_stored(&mut self, cx: &mut Context, view: &View, standing: Standing) {
+        let own = cx.identity.clone();
+        for (lease, grant) in view.leases.iter().filter(|(_, grant)| grant.owner == own) {
+            self.on_grant(cx, standing, lease, grant);
+        }
+        let owns = |lease: &LeaseName, token: Epoch| {
+            view.leases.get(lease).is_some_and(|grant| grant.owner == own && grant.token == token)
+        };
+        let ended = self.wanted.extract_if(.., |lease, wanted| match *wanted {
+            Wanted::Grant { .. } => false,
+            Wanted::Held { token } | Wanted::Return { token, .. } => !owns(lease, token),
+        });
+        for (lease, wanted) in ended.collect::<Vec<_>>() {
             match wanted {
-                Wanted::Held { token } => self.lease_event(&lease, Some(token), LeaseState::Lost),
+                Wanted::Held { token } => report(cx, &lease, Some(token), LeaseState::Lost),
                 Wanted::Return { token, again } => {
-                    self.lease_event(&lease, Some(token), LeaseState::Released);
+                    report(cx, &lease, Some(token), LeaseState::Released);
                     if again {
                         self.want(lease);
                     }
@@ -234,192 +224,153 @@ impl<R: Register> Quorum<R> {
                 Wanted::Grant { .. } => {}
             }
         }
-        let pending_requests = std::mem::take(&mut self.leases.pending_requests);
-        self.leases.pending_requests =
-            pending_requests.into_iter().filter(|pending| !self.is_done(pending, view)).collect();
-        self.drop_overtaken(view);
-        if self.owes_nothing() {
-            self.leases.first_voter_again();
+        self.pending.retain(|request| !request.is_done(&own, view));
+        self.drop_superseded(cx, view);
+        if self.is_idle() {
+            self.reset_voter();
         } else {
-            // What was in the way may be gone, so ask again. But the turn of the present voter goes on: otherwise each
-            // decision of others would return the turn to the first voter, even if that is out of reach (L3).
-            self.send_soon();
+            // The view may have removed an obstacle, so retry. Keep the current voter: otherwise every decision would
+            // send this node back to the first voter, even if that one is unreachable (L3).
+            self.due = Some(cx.now.boot);
         }
     }
 
-    /// Takes a lease that the view grants to this process: either the one asked for, or one to be given back at once.
-    fn settle_grant(&mut self, lease: LeaseName, grant: &Grant) {
-        match self.leases.wanted.get(&lease) {
-            Some(Wanted::Grant { request }) if *request == grant.request => {
-                if self.standing() == Standing::InQuorum {
-                    self.leases.wanted.insert(lease.clone(), Wanted::Held { token: grant.token });
-                    self.lease_event(&lease, Some(grant.token), LeaseState::Granted);
-                } else {
-                    // The grant came too late to be used, and the lease is still wanted.
-                    self.leases.wanted.insert(lease, Wanted::Return { token: grant.token, again: true });
-                }
+    /// Handles a lease that the view grants to this process. Any grant but the requested one is released at once.
+    fn on_grant(&mut self, cx: &mut Context, standing: Standing, lease: &LeaseName, grant: &Grant) {
+        let token = grant.token;
+        let next = match self.wanted.get(lease) {
+            Some(&Wanted::Grant { request })
+                if request == grant.request && standing == Standing::InQuorum =>
+            {
+                report(cx, lease, Some(token), LeaseState::Granted);
+                Wanted::Held { token }
             }
-            Some(Wanted::Held { token } | Wanted::Return { token, .. }) if *token == grant.token => {}
-            before => {
-                // This is the grant of an earlier request. It is given back, and asked for again if the lease is still
-                // wanted.
-                let again = matches!(before, Some(Wanted::Grant { .. } | Wanted::Return { again: true, .. }));
-                let unwanted = Wanted::Return { token: grant.token, again };
-                self.leases.wanted.insert(lease, unwanted);
+            Some(Wanted::Held { token } | Wanted::Return { token, .. }) if *token == grant.token => return,
+            // The grant came too late to be used, or answers an earlier request. Request the lease again if it is
+            // wanted.
+            Some(Wanted::Grant { .. } | Wanted::Return { again: true, .. }) => {
+                Wanted::Return { token, again: true }
             }
+            _ => Wanted::Return { token, again: false },
+        };
+        self.wanted.insert(lease.clone(), next);
+    }
+
+    pub(crate) fn on_denied(&mut self, cx: &mut Context, number: u64, reason: Denial) {
+        let denied = Wanted::Grant { request: number };
+        if let Some((lease, _)) = self.wanted.extract_if(.., |_, wanted| *wanted == denied).next() {
+            report(cx, &lease, None, LeaseState::Denied(reason));
+        }
+        self.deny(cx, reason, |request| request.number == number);
+    }
+
+    /// Drops the pending requests that match, and reports the reason if there were any.
+    fn deny(&mut self, cx: &mut Context, reason: Denial, matches: impl Fn(&PendingRequest) -> bool) {
+        if self.pending.extract_if(.., |request| matches(request)).count() > 0 {
+            cx.emit(Event::RequestDenied { reason });
         }
     }
 
-    fn is_done(&self, pending: &PendingRequest, view: &View) -> bool {
-        match &pending.wish {
-            Wish::Leave => view.is_gone(&self.identity.id, self.identity.incarnation),
-            Wish::SetVouch { length } => match pending.wish.raises_to() {
-                Some(level) => view.level() >= level,
+    /// Drops a request for other voters once the voters have changed in another way. The newest decision stands.
+    fn drop_superseded(&mut self, cx: &mut Context, view: &View) {
+        let Some(request) = self.pending.iter_mut().find(|request| request.changes_voters()) else { return };
+        let voters = request.voters.get_or_insert_with(|| view.electorate.voters.clone());
+        if view.electorate.next.is_none() && *voters != view.electorate.voters {
+            self.deny(cx, Denial::Overtaken, PendingRequest::changes_voters);
+        }
+    }
+
+    /// Drops expired requests for a higher cluster version, and for other voters unless the change is in progress.
+    fn drop_expired(&mut self, cx: &mut Context) {
+        let (now, joint) = (cx.now.boot, cx.view().is_some_and(|view| view.electorate.next.is_some()));
+        let expired = |request: &PendingRequest| now >= request.since + REQUEST_TIMEOUT;
+        self.deny(cx, Denial::Lapsed, |request| !joint && request.changes_voters() && expired(request));
+        self.deny(cx, Denial::Lapsed, |request| request.kind.raises_to().is_some() && expired(request));
+    }
+}
+
+/// Sending requests.
+impl Leases {
+    fn send_now(&mut self, cx: &mut Context, standing: Standing) {
+        self.due = Some(cx.now.boot);
+        self.send_requests(cx, standing);
+    }
+
+    /// Sends all requests that can be granted now to one voter, if the retry timer is due.
+    pub(crate) fn send_requests(&mut self, cx: &mut Context, standing: Standing) {
+        let (now, timeout) = (cx.now.boot, 2 * cx.settings.ballot_timeout);
+        if self.due.take_if(|due| *due <= now).is_none() {
+            return;
+        }
+        self.drop_expired(cx);
+        let Some(view) = cx.view().cloned() else {
+            self.due = (!self.is_idle()).then_some(now + timeout);
+            return;
+        };
+        let requests = self.requests(&view, standing);
+        if requests.is_empty() {
+            return self.reset_voter();
+        }
+        if standing == Standing::Evicted {
+            return;
+        }
+        self.due = Some(now + timeout);
+        if *self.tried_since.get_or_insert(now) + timeout <= now {
+            (self.tries, self.tried_since) = (self.tries + 1, Some(now));
+        }
+        let voters = &view.electorate.voters;
+        let Some(&voter) = voters.keys().nth(self.tries % voters.len().max(1)) else { return };
+        for (number, wish) in requests {
+            cx.send(Recipient::Voter(voter), Message::Request { owner: cx.identity.clone(), number, wish });
+        }
+    }
+
+    fn requests(&self, view: &View, standing: Standing) -> Vec<(u64, Wish)> {
+        let leases = self.iter().filter_map(|(lease, wanted)| match wanted {
+            // Request only a free lease, and only in quorum: a grant that arrives outside the quorum is lost.
+            Wanted::Grant { request } if standing == Standing::InQuorum && !view.leases.contains(lease) => {
+                Some((request, Wish::Acquire { lease: lease.clone() }))
+            }
+            Wanted::Return { token, .. } => Some((0, Wish::Release { lease: lease.clone(), token })),
+            Wanted::Grant { .. } | Wanted::Held { .. } => None,
+        });
+        // Name the current voter configuration each time, since a request may outlive the one that it began under.
+        let others = self.pending.iter().map(|p| (p.number, p.kind.clone().bound_to(view.electorate.since)));
+        leases.chain(others).collect()
+    }
+
+    /// Sends the next request to the first voter again, which so receives the requests of all nodes.
+    fn reset_voter(&mut self) {
+        (self.tries, self.tried_since) = (0, None);
+    }
+}
+
+impl PendingRequest {
+    fn changes_voters(&self) -> bool {
+        matches!(self.kind, Wish::Change { .. })
+    }
+
+    fn is_done(&self, own: &Identity, view: &View) -> bool {
+        let config = &view.electorate;
+        match &self.kind {
+            Wish::Leave => view.is_gone(&own.id, own.incarnation),
+            Wish::SetVouch { length } => match self.kind.raises_to() {
+                Some(version) => view.level() >= version,
                 None => view.vouch_for == *length,
             },
-            Wish::Unseal { .. } => view.electorate.next.is_none(),
+            Wish::Unseal { .. } => config.next.is_none(),
+            // The same names may stand for new storage ids, so the ids must have changed. An abort changes neither.
             Wish::Change { voters, .. } => {
-                let names: Vec<_> = view.electorate.voters.iter().map(|(_, name)| name).collect();
-                // The same names may stand for new disks, so the disks must have changed. Taking a seal back changes
-                // neither.
-                pending.voters.as_ref() != Some(&view.electorate.voters)
-                    && view.electorate.next.is_none()
-                    && names.len() == voters.len()
-                    && names.iter().all(|name| voters.contains(name))
+                self.voters.as_ref() != Some(&config.voters)
+                    && config.next.is_none()
+                    && config.voters.len() == voters.len()
+                    && config.voters.iter().all(|(_, name)| voters.contains(name))
             }
             Wish::Acquire { .. } | Wish::Release { .. } => false,
         }
     }
+}
 
-    /// The voters that this node has asked for and not got yet, and since when.
-    pub(crate) fn asked_for(&self) -> Option<(&Names, Duration)> {
-        self.leases.pending_requests.iter().find_map(|pending| match &pending.wish {
-            Wish::Change { voters, .. } => Some((voters, pending.since)),
-            _ => None,
-        })
-    }
-
-    /// The open wish for other voters.
-    fn wanted_voters(&mut self) -> Option<&mut PendingRequest> {
-        self.leases.pending_requests.iter_mut().find(|pending| matches!(pending.wish, Wish::Change { .. }))
-    }
-
-    /// Gives up the wish for other voters, and says why.
-    fn give_up_change(&mut self, reason: Denial) {
-        self.leases.pending_requests.retain(|pending| !matches!(pending.wish, Wish::Change { .. }));
-        self.emit(Event::RequestDenied { reason });
-    }
-
-    /// Gives up a wish for other voters once the voters have changed in another way since: the newest decision stands,
-    /// however long ago somebody asked for something else.
-    fn drop_overtaken(&mut self, view: &View) {
-        let Some(pending) = self.wanted_voters() else { return };
-        let voters = pending.voters.get_or_insert_with(|| view.electorate.voters.clone());
-        if view.electorate.next.is_none() && *voters != view.electorate.voters {
-            self.give_up_change(Denial::Overtaken);
-        }
-    }
-
-    /// Gives up a wish for other voters that could not be met for too long, unless the change is under way; and one for a higher
-    /// level.
-    fn drop_expired(&mut self) {
-        let (now, sealed) = (self.now.boot, self.view().is_some_and(|view| view.electorate.next.is_some()));
-        if !sealed
-            && self.wanted_voters().is_some_and(|pending| now >= pending.since + PendingRequest::TIMEOUT)
-        {
-            self.give_up_change(Denial::Lapsed);
-        }
-        let lapsed = |pending: &PendingRequest| {
-            pending.wish.raises_to().is_some() && now >= pending.since + PendingRequest::TIMEOUT
-        };
-        let open = self.leases.pending_requests.len();
-        self.leases.pending_requests.retain(|pending| !lapsed(pending));
-        if self.leases.pending_requests.len() < open {
-            self.emit(Event::RequestDenied { reason: Denial::Lapsed });
-        }
-    }
-
-    /// If it is time, asks a voter for everything that is wanted and can be had.
-    pub(crate) fn send_requests(&mut self) {
-        let now = self.now.boot;
-        if self.leases.due.is_none_or(|due| due > now) {
-            return;
-        }
-        self.leases.due = None;
-        self.drop_expired();
-        let Some(view) = self.view().cloned() else {
-            if !self.owes_nothing() {
-                self.leases.due = Some(now + 2 * self.settings.ballot_timeout);
-            }
-            return;
-        };
-        let pending_requests = self.pending_requests(&view);
-        if pending_requests.is_empty() {
-            self.leases.first_voter_again();
-            return;
-        }
-        if self.standing() == Standing::Evicted {
-            return;
-        }
-        let turn = 2 * self.settings.ballot_timeout;
-        self.leases.due = Some(now + turn);
-        let tries = self.leases.tries_at(now, turn);
-        let voters = &view.electorate.voters;
-        let Some((&voter, _)) = voters.iter().nth(tries % voters.len().max(1)) else { return };
-        for PendingRequest { number, wish, .. } in pending_requests {
-            let message = Message::Request { owner: self.identity.clone(), number, wish };
-            self.send(Recipient::Voter(voter), message);
-        }
-    }
-
-    fn pending_requests(&self, view: &View) -> Vec<PendingRequest> {
-        let in_quorum = self.standing() == Standing::InQuorum;
-        let mut pending_requests: Vec<PendingRequest> = Vec::new();
-        for (lease, wanted) in &self.leases.wanted {
-            match *wanted {
-                // Ask only for a lease that is free, and only in quorum: a grant that comes while no majority vouches
-                // is lost.
-                Wanted::Grant { request } if in_quorum && !view.leases.contains(lease) => {
-                    let wish = Wish::Acquire { lease: lease.clone() };
-                    pending_requests.push(PendingRequest {
-                        number: request,
-                        wish,
-                        voters: None,
-                        since: self.now.boot,
-                    });
-                }
-                Wanted::Return { token, .. } => {
-                    let wish = Wish::Release { lease: lease.clone(), token };
-                    pending_requests.push(PendingRequest {
-                        number: 0,
-                        wish,
-                        voters: None,
-                        since: self.now.boot,
-                    });
-                }
-                Wanted::Grant { .. } | Wanted::Held { .. } => {}
-            }
-        }
-        // Name the present electorate each time, since a wish may outlive the electorate that it was first about.
-        let dated = |pending: PendingRequest| PendingRequest {
-            wish: pending.wish.dated(view.electorate.since),
-            ..pending
-        };
-        pending_requests.extend(self.leases.pending_requests.iter().cloned().map(dated));
-        pending_requests
-    }
-
-    pub(crate) fn on_denied(&mut self, number: u64, reason: Denial) {
-        let refused = |wanted: &Wanted| matches!(wanted, Wanted::Grant { request } if *request == number);
-        let lease = self.leases.wanted.iter().find(|(_, w)| refused(w)).map(|(lease, _)| lease.clone());
-        if let Some(lease) = lease {
-            self.leases.wanted.remove(&lease);
-            self.lease_event(&lease, None, LeaseState::Denied(reason));
-        }
-        let open = self.leases.pending_requests.len();
-        self.leases.pending_requests.retain(|pending| pending.number != number);
-        if self.leases.pending_requests.len() < open {
-            self.emit(Event::RequestDenied { reason });
-        }
-    }
+fn report(cx: &mut Context, lease: &LeaseName, token: Option<Epoch>, state: LeaseState) {
+    cx.emit(Event::Lease { lease: lease.clone(), token, state });
 }

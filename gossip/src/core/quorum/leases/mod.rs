@@ -1,11 +1,5 @@
-//! Leases and other requests to the voters.
+//! Leases and other requests to the voters: the requesting node's side (`holder`) and the voter's side (`queue`).
 
-mod holder;
-mod queue;
-mod queue_state;
-mod state;
+pub(super) mod holder;
+pub(super) mod queue;
 mod waiters;
-
-pub(crate) use queue_state::{Request, RequestQueue};
-pub use state::Wanted;
-pub(crate) use state::{Leases, PendingRequest};

@@ -1,166 +1,222 @@
-//! A voter's side of requests: what other nodes have asked it to have decided.
+//! A voter's queue of the requests that nodes have asked it to propose.
 
-use super::{Request, RequestQueue};
-use crate::core::chain::{Delta, Inapplicable, View};
+use std::collections::{BTreeMap, VecDeque};
+use std::hash::{Hash, Hasher};
+use std::time::Duration;
+
+use super::waiters::Waiters;
+use crate::core::chain::{Delta, Inapplicable, Subject, View};
 use crate::core::identity::{Identity, NodeId, StorageId};
-use crate::core::quorum::machine::Quorum;
 use crate::core::quorum::message::{Message, Recipient, Wish};
-use crate::core::quorum::observations::Witness;
-use crate::core::quorum::register::Register;
+use crate::core::quorum::{catchup::Catchup, context::Context, observations::Witness, reconfig::Reconfig};
 use crate::core::standing::Denial;
 use crate::wire::Minor;
 
-impl<R: Register> Quorum<R> {
+/// The maximum length of the queue. Beyond that a request is dropped, and its sender retries.
+const QUEUE_MAX: usize = 256;
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct RequestQueue {
+    /// The requests, oldest first, each with its expiry. A node that still wants it has retried by then.
+    queue: VecDeque<(Request, Duration)>,
+    /// Since when a grant has been held back because a verdict is pending.
+    held_back: Option<Duration>,
+    waiters: Waiters,
+    /// Until when a free lease is reserved for a node that has waited longer than all that have requested it again.
+    reserved: Option<Duration>,
+}
+
+#[derive(Debug, Clone, Hash)]
+pub(crate) struct Request {
+    pub(crate) owner: Identity,
+    pub(crate) number: u64,
+    pub(crate) kind: Wish,
+    pub(crate) from: Recipient,
+}
+
+impl RequestQueue {
     pub(crate) fn on_request(
         &mut self,
-        witness: &dyn Witness,
-        from: Recipient,
-        owner: &Identity,
-        number: u64,
-        wish: &Wish,
+        cx: &mut Context,
+        seen: &dyn Witness,
+        catchup: &mut Catchup,
+        reconfig: &mut Reconfig,
+        request: Request,
     ) {
-        let Some(view) = self.voting().cloned() else { return };
-        if matches!(wish, Wish::Acquire { .. }) && !can_follow(owner, &view) {
+        let Some(view) = cx.voting().cloned() else { return };
+        let Request { owner, number, kind, from } = &request;
+        let acquires = matches!(kind, Wish::Acquire { .. });
+        if acquires && !can_follow(owner, &view) {
             return;
         }
-        // Once the floor has passed a life, its end may no longer be on record. It gets a lease only if this voter
-        // hears it.
-        let passed = matches!(wish, Wish::Acquire { .. }) && view.floor >= Some(owner.incarnation);
-        let forgotten = passed && witness.identity(&owner.id).as_ref() != Some(owner);
+        // Once the floor has passed an incarnation, its tombstone may have been dropped. It gets a lease only if this
+        // voter hears it.
+        let passed = acquires && view.floor >= Some(owner.incarnation);
+        let forgotten = passed && seen.identity(&owner.id).as_ref() != Some(owner);
         if forgotten || view.is_gone(&owner.id, owner.incarnation) || view.outranks(owner).is_some() {
-            // The owner does not know yet that it has to begin another life. The newest view tells it.
+            // The sender does not know yet that it needs a new incarnation. The newest view tells it.
             if Minor::announced(owner.boot).can_be_sent(view.level()) {
-                self.serve(from, None);
+                catchup.serve(cx, *from, None);
             }
             return;
         }
         // This voter does not propose a length that its own settings forbid. It does not deny the request either, since
         // another voter's settings may allow it. Once proposed, every voter accepts it: a value that some accept and
-        // others refuse would block everything that follows (P3).
-        let refused = match (wish.raises_to(), wish) {
-            // A voter that could not follow would be lost.
-            (Some(level), _) => !self.voters_read(&view, witness, level),
-            (None, Wish::SetVouch { length }) => self.settings.check_vouch(length.get()).is_err(),
+        // others refuse would block all later decisions (P3).
+        let refused = match (kind.raises_to(), kind) {
+            // The cluster would lose a voter that does not support the version.
+            (Some(version), _) => !voters_support(cx, seen, &view, version),
+            (None, Wish::SetVouch { length }) => cx.settings.check_vouch(length.get()).is_err(),
             _ => false,
         };
-        if refused || wish.is_void(view.electorate.since) {
+        if refused || kind.is_stale(view.electorate.since) {
             return;
         }
-        if let Wish::Change { voters, .. } = wish {
-            self.begin_change(&view, from, number, voters);
-            return;
+        match kind {
+            Wish::Change { voters, .. } => return reconfig.on_request(cx, &view, (*from, *number), voters),
+            Wish::Acquire { lease } => self.waiters.ask(lease, &owner.id, cx.now.boot),
+            _ => {}
         }
-        if let Wish::Acquire { lease } = wish {
-            self.requests.waiters.ask(lease, &owner.id, self.now.boot);
-        }
-        let request = Request {
-            owner: owner.clone(),
-            number,
-            wish: wish.clone(),
-            from,
-            until: self.now.boot + 8 * self.settings.ballot_timeout,
-        };
-        let same = |r: &Request| r.owner == *owner && r.number == number && r.wish == *wish;
-        match self.requests.waiting.iter_mut().find(|r| same(r)) {
-            Some(known) => *known = request,
-            None => {
-                self.requests.make_room();
-                self.requests.waiting.push_back(request);
-            }
+        let known =
+            self.queue.iter().position(|(r, _)| (&r.owner, r.number, &r.kind) == (owner, *number, kind));
+        let entry = (request, cx.now.boot + 8 * cx.settings.ballot_timeout);
+        if let Some(at) = known {
+            self.queue[at] = entry;
+        } else {
+            self.make_room();
+            self.queue.push_back(entry);
         }
     }
 
-    /// Whether this voter hears all others from their disks, and all can follow views of this level.
-    fn voters_read(&self, view: &View, witness: &dyn Witness, level: Minor) -> bool {
-        let reads = |(disk, name): (&StorageId, &NodeId)| {
-            let heard = witness.identity(name).filter(|heard| heard.storage == *disk);
-            let able = || heard.is_some_and(|heard| Minor::announced(heard.boot) >= level);
-            *disk == self.identity.storage || (witness.trusts(disk, name) && able())
-        };
-        level <= Minor::OURS && view.electorate.voters.iter().all(reads)
+    /// If the queue is full, drops the oldest request of the node that has most, so that no node can starve the others.
+    fn make_room(&mut self) {
+        if self.queue.len() < QUEUE_MAX {
+            return;
+        }
+        let mut of: BTreeMap<&NodeId, (usize, usize)> = BTreeMap::new();
+        for (at, (request, _)) in self.queue.iter().enumerate() {
+            of.entry(&request.owner.id).or_insert((0, at)).0 += 1;
+        }
+        let oldest = of.into_values().max_by_key(|(count, at)| (*count, std::cmp::Reverse(*at)));
+        oldest.and_then(|(_, at)| self.queue.remove(at));
     }
 
-    /// The next request that can be granted, unless it has to wait. Drops those before it, which cannot.
-    pub(crate) fn next_request(&mut self, view: &View, witness: &dyn Witness) -> Option<Delta> {
-        let now = self.now.boot;
-        self.requests.waiting.retain(|request| request.until > now);
-        self.requests.reserved = None;
+    /// The delta of the first request that can be granted, unless it must wait. Drops the requests before it. `urgent`
+    /// says whether a verdict or a change of voters is pending.
+    pub(crate) fn next_delta(
+        &mut self,
+        cx: &mut Context,
+        seen: &dyn Witness,
+        view: &View,
+        urgent: impl Fn(&Context) -> bool,
+    ) -> Option<Delta> {
+        self.queue.retain(|(_, until)| *until > cx.now.boot);
         loop {
-            self.prefer_the_longest_wait();
-            let request = self.requests.waiting.front()?;
-            // Another process of the same name may own a lease. A request of this one must not end that (I2).
-            let heeded = can_follow(&request.owner, view) || !matches!(request.wish, Wish::Acquire { .. });
-            // A voter may have gone since, and come back with an earlier release.
-            let able = request.wish.raises_to().is_none_or(|level| self.voters_read(view, witness, level));
-            let valid = heeded
-                && able
-                && !request.wish.is_void(view.electorate.since)
-                && view.outranks(&request.owner).is_none();
+            self.prefer_longest_wait();
+            let (request, _) = self.queue.front()?;
+            let Request { owner, kind, .. } = request;
+            let valid = (can_follow(owner, view) || !matches!(kind, Wish::Acquire { .. }))
+                // A voter may have been downgraded since the request arrived.
+                && kind.raises_to().is_none_or(|version| voters_support(cx, seen, view, version))
+                && !kind.is_stale(view.electorate.since)
+                // Another process of the same name may own a lease, which this request must not end (I2).
+                && view.outranks(owner).is_none();
             let outcome = request.delta().filter(|_| valid).map(|delta| view.after(&delta).map(|_| delta));
-            if let Some(Ok(ripe)) = outcome {
-                return (!self.is_reserved(&ripe) && self.may_grant(&ripe)).then_some(ripe);
+            if let Some(Ok(delta)) = outcome {
+                return self.may_propose(cx, &delta, urgent).then_some(delta);
             }
             let (to, number) = (request.from, request.number);
-            self.requests.waiting.pop_front();
+            self.queue.pop_front();
             if let Some(reason) = outcome.and_then(Result::err).and_then(denial) {
-                self.send(to, Message::Denied { number, reason });
+                cx.send(to, Message::Denied { number, reason });
             }
         }
     }
 
-    /// If the first request is for a lease, puts the one of whoever has waited for it longest in its place.
-    fn prefer_the_longest_wait(&mut self) {
-        let RequestQueue { waiting, waiters, .. } = &mut self.requests;
-        let Some(Wish::Acquire { lease }) = waiting.front().map(|request| &request.wish) else { return };
-        let same =
-            |request: &Request| matches!(&request.wish, Wish::Acquire { lease: other } if other == lease);
-        let wanted = waiting.iter().enumerate().filter(|(_, request)| same(request));
-        let first = wanted.min_by_key(|(_, request)| waiters.since(lease, &request.owner.id));
+    /// If the first request is for a lease, swaps it with that of the node that has waited longest for this lease.
+    fn prefer_longest_wait(&mut self) {
+        let Some((Request { kind: kind @ Wish::Acquire { lease }, .. }, _)) = self.queue.front() else {
+            return;
+        };
+        let rivals = self.queue.iter().enumerate().filter(|(_, (request, _))| request.kind == *kind);
+        let first = rivals.min_by_key(|(_, (request, _))| self.waiters.since(lease, &request.owner.id));
         if let Some(at) = first.map(|(at, _)| at) {
-            waiting.swap(0, at);
+            self.queue.swap(0, at);
         }
     }
 
-    /// Whether a lease is left for a moment to somebody who has waited for longer.
-    fn is_reserved(&mut self, delta: &Delta) -> bool {
-        let Delta::Acquire { lease, owner, .. } = delta else { return false };
-        let (now, patience) = (self.now.boot, self.settings.ballot_timeout / 4);
-        let since = self.requests.waiters.since(lease, &owner.id);
-        self.requests.reserved = self.requests.waiters.reserved(lease, since, now, patience);
-        self.requests.reserved.is_some()
+    /// Whether this delta may be proposed now. A grant waits while the lease is reserved for an earlier waiter, and for
+    /// one ballot timeout while a verdict or a change of voters is pending (D2).
+    fn may_propose(&mut self, cx: &Context, delta: &Delta, urgent: impl Fn(&Context) -> bool) -> bool {
+        let (now, timeout) = (cx.now.boot, cx.settings.ballot_timeout);
+        if let Delta::Acquire { lease, owner, .. } = delta {
+            self.reserved =
+                self.waiters.reserved(lease, self.waiters.since(lease, &owner.id), now, timeout / 4);
+            if self.reserved.is_some() || (urgent(cx) && now < *self.held_back.get_or_insert(now) + timeout) {
+                return false;
+            }
+        }
+        self.held_back = None;
+        true
     }
 
-    /// Whether this delta may be proposed now. A grant waits one ballot timeout for a pending verdict or change of
-    /// voters (D2).
-    fn may_grant(&mut self, delta: &Delta) -> bool {
-        if !matches!(delta, Delta::Acquire { .. }) || !self.verdict_is_pending() {
-            self.requests.held_back = None;
-            return true;
-        }
-        let since = *self.requests.held_back.get_or_insert(self.now.boot);
-        let over = self.now.boot >= since + self.settings.ballot_timeout;
-        if over {
-            self.requests.held_back = None;
-        }
-        over
+    pub(crate) fn on_stored(&mut self, before: Option<&View>, view: &View, now: Duration) {
+        self.waiters.adopt(before, view, now);
+    }
+
+    pub(crate) fn due(&self) -> Option<Duration> {
+        self.reserved
+    }
+
+    pub(crate) fn clear_timer(&mut self) {
+        self.reserved = None;
+    }
+
+    pub(crate) fn len(&self) -> usize {
+        self.queue.len()
+    }
+
+    pub(crate) fn hash_state(&self, into: &mut impl Hasher) {
+        self.queue.iter().for_each(|(request, _)| request.hash(into));
     }
 }
 
-/// Whether a process can follow the views after this one. Otherwise it would never learn that it owns a lease, and the lease would be
-/// nobody's for as long as it lives.
+impl Request {
+    fn delta(&self) -> Option<Delta> {
+        let owner = self.owner.clone();
+        Some(match &self.kind {
+            Wish::Acquire { lease } => Delta::Acquire { lease: lease.clone(), owner, request: self.number },
+            Wish::Release { lease, token } => Delta::Release { lease: lease.clone(), owner, token: *token },
+            Wish::Leave => Delta::Leave(Subject { id: owner.id, incarnation: owner.incarnation }),
+            Wish::SetVouch { length } => Delta::SetVouch(*length),
+            Wish::Unseal { .. } => Delta::Unseal,
+            Wish::Change { .. } => return None,
+        })
+    }
+}
+
+/// Whether this voter hears all others with their storage ids, and all support this cluster version.
+fn voters_support(cx: &Context, seen: &dyn Witness, view: &View, version: Minor) -> bool {
+    let supports = |(storage, name): (&StorageId, &NodeId)| {
+        let heard = seen.identity(name).filter(|heard| heard.storage == *storage);
+        let able = || heard.is_some_and(|heard| Minor::announced(heard.boot) >= version);
+        *storage == cx.identity.storage || (seen.trusts(storage, name) && able())
+    };
+    version <= Minor::OURS && view.electorate.voters.iter().all(supports)
+}
+
+/// Whether a process can read the views after this one. Otherwise it would never learn that it owns a lease, and the
+/// lease would be unusable for as long as the process runs.
 fn can_follow(process: &Identity, view: &View) -> bool {
     Minor::announced(process.boot) >= view.level()
 }
 
-/// What to tell the node that asked. `None` if asking again may help, or if the next view says it all.
+/// The reply to the requesting node. `None` if a retry may succeed, or if the next view is answer enough.
 fn denial(reason: Inapplicable) -> Option<Denial> {
+    use Inapplicable::{Barred, EarlierLife, Full, Held, Moot, Sealed, Votes};
     match reason {
-        Inapplicable::Full => Some(Denial::Full),
-        Inapplicable::EarlierLife => Some(Denial::EarlierLife),
-        Inapplicable::Votes
-        | Inapplicable::Moot
-        | Inapplicable::Barred
-        | Inapplicable::Held
-        | Inapplicable::Sealed => None,
+        Full => Some(Denial::Full),
+        EarlierLife => Some(Denial::EarlierLife),
+        Votes | Moot | Barred | Held | Sealed => None,
     }
 }

@@ -1,4 +1,4 @@
-//! Who waits for a lease, and since when, as far as this voter has been asked.
+//! The order in which nodes have asked this voter for each lease.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -6,9 +6,10 @@ use std::time::Duration;
 use crate::core::chain::{LeaseName, View};
 use crate::core::identity::NodeId;
 
-/// Nodes that have asked for a lease and not got it since.
+/// Nodes that have requested a lease and have not been granted it since.
 ///
-/// A node asks only when the lease is free. Then all ask at about the same time, and the nearest would always be first.
+/// A node sends its request only when the lease is free. All waiters then send at about the same time, so without this
+/// record the nearest one would always win.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub(crate) struct Waiters {
     /// When each node asked first, and when it asked last.
@@ -18,19 +19,19 @@ pub(crate) struct Waiters {
 }
 
 impl Waiters {
-    /// The most that are remembered of either. Beyond that, the oldest is forgotten.
+    /// The maximum size of each map. Beyond that, the oldest entry is dropped.
     const MAX: usize = 256;
 
-    /// Notes that a node asks for a lease.
+    /// Records a request for a lease.
     pub(crate) fn ask(&mut self, lease: &LeaseName, owner: &NodeId, now: Duration) {
         self.asked.entry((lease.clone(), owner.clone())).or_insert((now, now)).1 = now;
         if self.asked.len() > Self::MAX {
-            let oldest = self.asked.iter().min_by_key(|(_, (_, last))| *last).map(|(who, _)| who.clone());
-            oldest.map(|who| self.asked.remove(&who));
+            let oldest = self.asked.iter().min_by_key(|(_, (_, last))| *last).map(|(key, _)| key.clone());
+            oldest.map(|key| self.asked.remove(&key));
         }
     }
 
-    /// Takes note of the leases that a new view grants or frees.
+    /// Records the leases that a new view grants or frees.
     pub(crate) fn adopt(&mut self, before: Option<&View>, view: &View, now: Duration) {
         for (lease, grant) in view.leases.iter() {
             self.asked.remove(&(lease.clone(), grant.owner.id.clone()));
@@ -51,27 +52,27 @@ impl Waiters {
         self.asked.get(&(lease.clone(), owner.clone())).map_or(Duration::MAX, |(first, _)| *first)
     }
 
-    /// Until when to leave a free lease to others that have waited for longer than `since`, and have yet to ask for it again. Each
-    /// gets this long, `patience`, to learn that the lease is free.
+    /// Until when a free lease is reserved for nodes that have waited since before `since` and have not repeated their
+    /// request yet. They have `grace` to learn that the lease is free.
     pub(crate) fn reserved(
         &mut self,
         lease: &LeaseName,
         since: Duration,
         now: Duration,
-        patience: Duration,
+        grace: Duration,
     ) -> Option<Duration> {
         let freed = *self.freed.get(lease)?;
-        let until = freed + patience;
-        let to_come = |(of, _): &(LeaseName, NodeId), first: Duration, last: Duration| {
+        let until = freed + grace;
+        let expected = |(of, _): &(LeaseName, NodeId), first: Duration, last: Duration| {
             of == lease && first < since && last <= freed
         };
         if now >= until {
-            // They no longer want it.
-            self.asked.retain(|who, (first, last)| !to_come(who, *first, *last));
+            // Those nodes no longer want the lease.
+            self.asked.retain(|key, (first, last)| !expected(key, *first, *last));
             self.freed.remove(lease);
             return None;
         }
-        self.asked.iter().any(|(who, (first, last))| to_come(who, *first, *last)).then_some(until)
+        self.asked.iter().any(|(key, (first, last))| expected(key, *first, *last)).then_some(until)
     }
 }
 
@@ -83,7 +84,7 @@ mod tests {
 
     /// A program may use a lease once and never again, for each of its jobs.
     #[test]
-    fn leases_that_nobody_wants_again_are_forgotten() {
+    fn leases_that_are_not_requested_again_are_forgotten() {
         let mut voters = Voters::default();
         assert!(voters.insert(StorageId([1; 16]), NodeId::new("n1").expect("a name")));
         let owner = Identity {

@@ -1,186 +1,214 @@
-//! Replacing voters, in two steps: seal, then change.
+//! Replacing voters in two steps: enter a joint configuration (`Delta::Seal`), then switch (`Delta::Change`).
 //!
-//! While an electorate is sealed, leases need majorities of both the old and the new voters. The change follows once a
-//! majority of the new voters has stored the seal, and a majority of the old ones has had it stored for so long that
-//! all vouchers they gave before have run out.
+//! In a joint configuration, leases need majorities of both the old and the new voters. The switch follows once a
+//! majority of the new voters has stored the joint configuration, and a majority of the old voters has had it stored
+//! for so long that all their earlier vouchers have expired.
 
-mod state;
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{Hash, Hasher};
+use std::time::Duration;
 
-pub(crate) use self::state::*;
+use super::context::Context;
+use super::message::{Message, Recipient};
+use super::observations::Witness;
 use crate::core::chain::{Delta, Epoch, Names, View, Voters, majority};
+use crate::core::clock::Moment;
 use crate::core::identity::{Identity, NodeId, StorageId};
-use crate::core::quorum::machine::Quorum;
-use crate::core::quorum::message::{Message, Recipient};
-use crate::core::quorum::observations::Witness;
-use crate::core::quorum::register::Register;
 use crate::core::standing::Denial;
 use crate::wire::Minor;
 
-/// Asking for a change.
-impl<R: Register> Quorum<R> {
-    /// As a voter: begins to collect the disks of the nodes that are to become voters.
-    pub(crate) fn begin_change(&mut self, view: &View, from: Recipient, number: u64, names: &Names) {
-        if names.is_empty() {
-            self.send(from, Message::Denied { number, reason: Denial::Voters });
-            return;
-        }
-        let under_way = self.reconfig.enlisting.as_ref().is_some_and(|e| e.names == *names);
-        if view.electorate.next.is_some() || under_way {
-            return;
-        }
-        let until = self.now.boot + 8 * self.settings.ballot_timeout;
-        let (names, found) = (names.clone(), Voters::default());
-        let recipients: Vec<Recipient> = names.keys().map(|name| Recipient::Member(name.key())).collect();
-        self.reconfig.enlisting = Some(Candidates { names, found, until, asker: (from, number) });
-        for recipient in recipients {
-            self.send(recipient, Message::Enlist);
-        }
-    }
+/// A joint configuration is aborted if no switch follows within this many lease lengths.
+const ABORT_AFTER_LEASES: u32 = 20;
+/// A new voter counts towards the switch if it has reported its progress within this many intervals.
+const FRESH_INTERVALS: u32 = 5;
+/// A new voter is lost if it is not heard and has sent no report for this many intervals. Reports are two intervals
+/// apart.
+const LOST_INTERVALS: u32 = 10;
 
-    /// As a node that may become a voter: says which disk and name it has. A node without a disk cannot vote.
-    pub(crate) fn on_enlist(&mut self, sender: Recipient) {
-        if self.identity.storage != StorageId::default() && !self.is_broken() {
-            let name = self.identity.id.clone();
-            self.send(sender, Message::Enlisted { name });
-        }
-    }
-
-    pub(crate) fn on_enlisted(&mut self, storage: StorageId, name: &NodeId) {
-        let next = self.view().and_then(|view| view.electorate.next.as_ref());
-        if next.is_some_and(|next| next.contains(&storage)) {
-            self.reconfig.present.insert(storage);
-        }
-        if let Some(enlisting) = &mut self.reconfig.enlisting
-            && enlisting.names.contains(name)
-            && storage != StorageId::default()
-        {
-            // If two disks answer for one name, the later answer counts.
-            enlisting.found.retain(|_, known| known != name);
-            let _ = enlisting.found.insert(storage, name.clone());
-        }
-    }
-
-    /// The next step of a change, if it is due.
-    pub(crate) fn next_reconfig(&mut self, view: &View, witness: &dyn Witness) -> Option<Delta> {
-        let now = self.now.boot;
-        let Some(next) = &view.electorate.next else {
-            self.reconfig.enlisting = self.reconfig.enlisting.take().filter(|e| now < e.until);
-            let enlisting = self.reconfig.enlisting.as_mut()?;
-            // An answer may be a late copy from a lost disk, or from before the level was raised. It is dropped if another disk is heard
-            // under that name, or a process that cannot follow views.
-            let level = view.level();
-            let outdated = |storage: &StorageId, name: &NodeId| {
-                let other =
-                    |heard: Identity| heard.storage != *storage || Minor::announced(heard.boot) < level;
-                witness.identity(name).is_some_and(other)
-            };
-            enlisting.found.retain(|storage, name| !outdated(storage, name));
-            if enlisting.found.len() < enlisting.names.len() {
-                return None;
-            }
-            let (found, (asker, number)) = (enlisting.found.clone(), enlisting.asker);
-            if found != view.electorate.voters {
-                return Some(Delta::Seal(found));
-            }
-            // Tell the node that asked. It would go on asking otherwise, and undo the next change that somebody else
-            // wants.
-            self.reconfig.enlisting = None;
-            self.send(asker, Message::Denied { number, reason: Denial::Unchanged });
-            return None;
-        };
-        let seal = view.electorate.since;
-        let heard = |voter: &StorageId| self.reconfig.heard.get(voter);
-        let certified = |voter: &StorageId| heard(voter).is_some_and(|(_, of)| *of == Some(seal));
-        let ago = |intervals: u32| now.saturating_sub(intervals * self.settings.interval);
-        // The vote must not go to nodes that have died since they stored the seal.
-        let has_it = |voter: &StorageId| {
-            let stored = heard(voter).is_some_and(|(epoch, _)| *epoch >= seal);
-            stored && self.reconfig.has_spoken_since(voter, ago(Reconfig::COUNTS))
-        };
-        let ready = majority(&view.electorate.voters, certified) && majority(next, has_it);
-        let lives = |voter: &StorageId| {
-            let heard = next.get(voter).is_some_and(|name| witness.trusts(voter, name));
-            heard
-                || *voter == self.identity.storage
-                || self.reconfig.has_spoken_since(voter, ago(Reconfig::LOST))
-        };
-        let lost = self.reconfig.sealed_at.boot <= ago(Reconfig::LOST) && !majority(next, lives);
-        let tired = self.reconfig.sealed_at.plus(Reconfig::PATIENCE * view.vouch_for.get());
-        let delta = match () {
-            () if ready => Delta::Change,
-            () if lost || tired.passed_on_both(self.now.into()) => Delta::Unseal,
-            () => return None,
-        };
-        let since = *self.reconfig.ripe.get_or_insert(now);
-        let rank_delay = self.rank_delay(self.rank(view, witness));
-        let due = now >= since + rank_delay;
-        (due && (delta != Delta::Change || self.are_present(next))).then_some(delta)
-    }
-
-    /// Right before the change, asks the next voters whether they are there. So the vote can go to dead nodes only if these die
-    /// during the ballot itself, which nobody can tell from dying right after it.
-    fn are_present(&mut self, next: &Voters) -> bool {
-        let (now, own) = (self.now.boot, self.identity.storage);
-        if self.reconfig.asked.is_none_or(|asked| now > asked + self.settings.ballot_timeout / 2) {
-            self.reconfig.asked = Some(now);
-            self.reconfig.present = next.contains(&own).then_some(own).into_iter().collect();
-            for &voter in next.keys().filter(|&&voter| voter != own) {
-                self.send(Recipient::Voter(voter), Message::Enlist);
-            }
-        }
-        majority(next, |voter| self.reconfig.present.contains(voter))
-    }
+/// This node's part in a change of voters. It is reset with each voter configuration.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Reconfig {
+    /// When this node stored the current configuration, or when it started, if that was later.
+    stored_at: Moment,
+    /// When all vouchers that it gave before then expire.
+    vouchers_expire: Moment,
+    /// Each voter's latest report: its newest stored epoch, and the joint configuration that it certifies.
+    progress: BTreeMap<StorageId, (Epoch, Option<Epoch>)>,
+    reported_at: BTreeMap<StorageId, Duration>,
+    /// When to repeat this node's own report.
+    due: Option<Duration>,
+    /// Since when the switch or the abort has been ready to propose.
+    ready_since: Option<Duration>,
+    candidates: Option<Candidates>,
+    /// When the new voters were last probed, and which have replied since.
+    probed_at: Option<Duration>,
+    present: BTreeSet<StorageId>,
 }
 
-/// Waiting for old vouchers to run out.
-impl<R: Register> Quorum<R> {
-    /// Starts over if a newly stored view has another electorate.
-    pub(crate) fn on_electorate(&mut self, before: Option<&View>, view: &View) {
-        if before.map(|before| before.electorate.since) != Some(view.electorate.since) {
-            self.reconfig = Reconfig::new(self.now.into(), self.vouching.last());
-            self.reconfig.due = view.electorate.next.is_some().then_some(self.now.boot);
+/// The requested voters, while their storage ids are being collected.
+#[derive(Debug, Clone)]
+struct Candidates {
+    names: Names,
+    found: Voters,
+    until: Duration,
+    /// The node that requested the change, and the number of its request.
+    requester: (Recipient, u64),
+}
+
+impl Reconfig {
+    pub(super) fn new(stored_at: Moment, vouchers_expire: Moment) -> Self {
+        Self { stored_at, vouchers_expire, ..Self::default() }
+    }
+
+    /// Schedules the first report if the newly stored configuration is joint.
+    pub(super) fn start(&mut self, view: &View, now: Duration) {
+        self.due = view.electorate.next.is_some().then_some(now);
+    }
+
+    pub(super) fn due(&self) -> Option<Duration> {
+        self.due
+    }
+
+    /// On a voter: starts to collect the storage ids of the requested voters.
+    pub(super) fn on_request(&mut self, cx: &mut Context, view: &View, by: (Recipient, u64), names: &Names) {
+        if names.is_empty() {
+            return cx.send(by.0, Message::Denied { number: by.1, reason: Denial::Voters });
+        }
+        if view.electorate.next.is_some() || self.candidates.as_ref().is_some_and(|c| c.names == *names) {
+            return;
+        }
+        let (found, until) = (Voters::default(), cx.now.boot + 8 * cx.settings.ballot_timeout);
+        self.candidates = Some(Candidates { names: names.clone(), found, until, requester: by });
+        for name in names.keys() {
+            cx.send(Recipient::Member(name.key()), Message::Enlist);
         }
     }
 
-    /// The seal, if all vouchers that this voter gave before it stored the seal have run out.
-    fn seal_certified(&self, view: &View) -> Option<Epoch> {
-        let over = self.reconfig.released.passed_on_both(self.now.into());
-        (over && view.electorate.votes(&self.identity.storage)).then_some(view.electorate.since)
+    /// On a candidate: replies with its name and storage id. A node without storage cannot vote.
+    pub(super) fn on_enlist(cx: &mut Context, sender: Recipient) {
+        if cx.identity.storage != StorageId::default() && !cx.hard_state.is_broken() {
+            cx.send(sender, Message::Enlisted { name: cx.identity.id.clone() });
+        }
     }
 
-    /// Tells all voters, old and new, which view this node has stored and whether it certifies the seal.
-    pub(crate) fn certify_seal(&mut self) {
-        let now = self.now.boot;
-        let Some(view) = self.view().cloned() else { return };
-        let Some(next) = &view.electorate.next else {
-            self.reconfig.due = None;
+    pub(super) fn on_enlisted(&mut self, cx: &Context, storage: StorageId, name: &NodeId) {
+        let next = cx.view().and_then(|view| view.electorate.next.as_ref());
+        if next.is_some_and(|next| next.contains(&storage)) {
+            self.present.insert(storage);
+        }
+        if let Some(candidates) = &mut self.candidates
+            && candidates.names.contains(name)
+            && storage != StorageId::default()
+        {
+            // If two storage ids reply for one name, the later reply counts.
+            candidates.found.retain(|_, known| known != name);
+            let _ = candidates.found.insert(storage, name.clone());
+        }
+    }
+
+    /// The next step of a change, if one is due.
+    pub(super) fn next_delta(&mut self, cx: &mut Context, seen: &dyn Witness, view: &View) -> Option<Delta> {
+        let Some(next) = &view.electorate.next else { return self.enter_joint(cx, seen, view) };
+        let (now, joint) = (cx.now.boot, view.electorate.since);
+        let ago = |intervals: u32| now.saturating_sub(intervals * cx.settings.interval);
+        let reported =
+            |voter: &StorageId, within| self.reported_at.get(voter).is_some_and(|at| *at >= ago(within));
+        let certified =
+            |voter: &StorageId| self.progress.get(voter).is_some_and(|(_, of)| *of == Some(joint));
+        // The vote must not pass to nodes that have died since they stored the joint configuration.
+        let stored = |voter: &StorageId| {
+            self.progress.get(voter).is_some_and(|(epoch, _)| *epoch >= joint)
+                && reported(voter, FRESH_INTERVALS)
+        };
+        let alive = |voter: &StorageId| {
+            let heard = next.get(voter).is_some_and(|name| seen.trusts(voter, name));
+            heard || *voter == cx.identity.storage || reported(voter, LOST_INTERVALS)
+        };
+        let lost = self.stored_at.boot <= ago(LOST_INTERVALS) && !majority(next, alive);
+        let deadline = self.stored_at.plus(ABORT_AFTER_LEASES * view.vouch_for.get());
+        let delta = match () {
+            () if majority(&view.electorate.voters, certified) && majority(next, stored) => Delta::Change,
+            () if lost || deadline.passed_on_both(cx.now.into()) => Delta::Unseal,
+            () => return None,
+        };
+        let due = now >= *self.ready_since.get_or_insert(now) + cx.rank_delay(cx.rank(view, seen));
+        (due && (delta != Delta::Change || self.are_present(cx, next))).then_some(delta)
+    }
+
+    /// The delta that enters the joint configuration, once all candidates have replied.
+    fn enter_joint(&mut self, cx: &mut Context, seen: &dyn Witness, view: &View) -> Option<Delta> {
+        self.candidates.take_if(|candidates| cx.now.boot >= candidates.until);
+        let Candidates { names, found, requester: (to, number), .. } = self.candidates.as_mut()?;
+        // A reply may be a late duplicate from lost storage, or from before the cluster version was raised. Drop it if
+        // the process heard under that name has another storage id, or does not support the version.
+        found.retain(|storage, name| {
+            let unfit =
+                |heard: Identity| heard.storage != *storage || Minor::announced(heard.boot) < view.level();
+            !seen.identity(name).is_some_and(unfit)
+        });
+        if found.len() < names.len() {
+            return None;
+        }
+        if *found != view.electorate.voters {
+            return Some(Delta::Seal(found.clone()));
+        }
+        // Without a denial the requester would keep retrying, and undo the next change that another node requests.
+        cx.send(*to, Message::Denied { number: *number, reason: Denial::Unchanged });
+        self.candidates = None;
+        None
+    }
+
+    /// Probes the new voters right before the switch. The vote can then pass to dead nodes only if they die during the
+    /// ballot itself, which is indistinguishable from dying right after it.
+    fn are_present(&mut self, cx: &mut Context, next: &Voters) -> bool {
+        let (now, own) = (cx.now.boot, cx.identity.storage);
+        if self.probed_at.is_none_or(|at| now > at + cx.settings.ballot_timeout / 2) {
+            self.probed_at = Some(now);
+            self.present = next.contains(&own).then_some(own).into_iter().collect();
+            for &voter in next.keys().filter(|&&voter| voter != own) {
+                cx.send(Recipient::Voter(voter), Message::Enlist);
+            }
+        }
+        majority(next, |voter| self.present.contains(voter))
+    }
+
+    /// Reports to all old and new voters which view this node has stored, and whether its earlier vouchers have
+    /// expired.
+    pub(super) fn announce_progress(&mut self, cx: &mut Context) {
+        let (now, own) = (cx.now.boot, cx.identity.storage);
+        let Some(view) = cx.view() else { return };
+        let config = &view.electorate;
+        let Some(next) = config.next.as_ref().filter(|_| config.vouches(&own) && !cx.hard_state.is_broken())
+        else {
+            self.due = None;
             return;
         };
-        let own = self.identity.storage;
-        if !view.electorate.vouches(&own) || self.is_broken() {
-            self.reconfig.due = None;
+        if self.due.is_some_and(|due| now < due) {
             return;
         }
-        if self.reconfig.due.is_some_and(|due| now < due) {
-            return;
-        }
-        self.reconfig.due = Some(now + 2 * self.settings.interval);
-        let message = Message::Sealed { epoch: view.epoch, certified: self.seal_certified(&view) };
-        let mut all: Vec<StorageId> = view.electorate.voters.keys().chain(next.keys()).copied().collect();
-        all.sort_unstable();
-        all.dedup();
-        for voter in all {
-            self.send(Recipient::Voter(voter), message.clone());
+        self.due = Some(now + 2 * cx.settings.interval);
+        let certifies = self.vouchers_expire.passed_on_both(cx.now.into()) && config.votes(&own);
+        let message = Message::Sealed { epoch: view.epoch, certified: certifies.then_some(config.since) };
+        for voter in config.voters.keys().chain(next.keys()).copied().collect::<BTreeSet<_>>() {
+            cx.send(Recipient::Voter(voter), message.clone());
         }
     }
 
-    pub(crate) fn on_sealed(&mut self, from: StorageId, epoch: Epoch, certified: Option<Epoch>) {
-        let Some(view) = self.view() else { return };
-        if view.electorate.next.is_some() && view.electorate.vouches(&from) {
-            // The newer of two messages counts, in whatever order they arrive.
-            let known = self.reconfig.heard.entry(from).or_insert((epoch, certified));
-            *known = (epoch, certified).max(*known);
-            self.reconfig.heard_at.insert(from, self.now.boot);
+    pub(super) fn on_progress(&mut self, cx: &Context, from: StorageId, at: Epoch, certified: Option<Epoch>) {
+        if cx.view().is_some_and(|view| view.electorate.next.is_some() && view.electorate.vouches(&from)) {
+            // The newer of two reports counts, in whatever order they arrive.
+            let known = self.progress.entry(from).or_insert((at, certified));
+            *known = (at, certified).max(*known);
+            self.reported_at.insert(from, cx.now.boot);
         }
+    }
+
+    pub(super) fn hash_state(&self, cx: &Context, into: &mut impl Hasher) {
+        // The expiry of earlier vouchers matters only in a joint configuration.
+        let (now, joint) = (cx.now.into(), cx.view().is_some_and(|view| view.electorate.next.is_some()));
+        (joint && !self.vouchers_expire.passed_on_both(now))
+            .then(|| self.vouchers_expire.left(now))
+            .hash(into);
+        self.progress.hash(into);
     }
 }

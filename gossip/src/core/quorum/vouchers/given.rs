@@ -1,4 +1,4 @@
-//! A voter's side of vouchers: what it has promised to whom, and when that runs out.
+//! The vouchers that a voter has given, and when they expire.
 
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
@@ -8,30 +8,31 @@ use crate::core::chain::{Subject, View};
 use crate::core::clock::Moment;
 use crate::core::identity::{Identity, Incarnation, NodeId, StorageId};
 
-/// Until when this voter has vouched for each life, under any view.
+/// Until when this voter has vouched for each incarnation, under any view.
+#[doc(hidden)]
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Vouching {
     /// By name and incarnation. An entry is forgotten once its time has passed.
     until: BTreeMap<(NodeId, Incarnation), Moment>,
-    /// A restart forgets all entries, so until this moment everybody counts as vouched for (V3).
+    /// A restart loses all entries, so every node counts as vouched for until this moment (V3).
     amnesty: Moment,
 }
 
 impl Vouching {
-    /// Begins at `start`. The disk has given vouchers of at most the length `longest` before.
+    /// Starts at `start`. Vouchers given before the restart lasted at most `longest`.
     pub fn new(start: Moment, longest: Option<Duration>) -> Self {
         Self { until: BTreeMap::new(), amnesty: longest.map_or(start, |longest| start.plus(longest)) }
     }
 
-    /// Vouches for a life whose heartbeat was received at `receipt`, if the stored view allows that.
+    /// Vouches for an incarnation whose heartbeat was received at `receipt`, if the stored view allows it.
     ///
-    /// Only the stored view decides (V2). Anything else would be forgotten in a restart.
+    /// Only the stored view decides (V2), because a restart would lose any other state.
     pub fn vouch(&mut self, view: &View, own: &StorageId, whom: &Identity, receipt: Moment) -> bool {
         if !view.electorate.vouches(own) || !view.is_good(&whom.id, whom.incarnation) {
             return false;
         }
         let until = receipt.plus(view.vouch_for.get());
-        // Only a life that is new here costs an allocation.
+        // Only a new incarnation costs an allocation.
         match self.until.get_mut(&(whom.id.clone(), whom.incarnation)) {
             Some(known) => *known = known.latest(until),
             None => {
@@ -41,32 +42,37 @@ impl Vouching {
         true
     }
 
-    /// When the last voucher for any life of a subject will have run out on both clocks.
+    /// When the last voucher for the subject, or for a lower incarnation of it, expires on both clocks.
     pub fn until(&self, subject: &Subject) -> Moment {
-        let lives = (subject.id.clone(), Incarnation::FIRST)..=(subject.id.clone(), subject.incarnation);
-        self.until.range(lives).fold(self.amnesty, |last, (_, until)| last.latest(*until))
+        let range = (subject.id.clone(), Incarnation::FIRST)..=(subject.id.clone(), subject.incarnation);
+        self.until.range(range).fold(self.amnesty, |last, (_, until)| last.latest(*until))
     }
 
-    /// When the last voucher of all will have run out on both clocks.
+    /// When the last voucher of all expires on both clocks.
     pub fn last(&self) -> Moment {
         self.until.values().fold(self.amnesty, |last, until| last.latest(*until))
     }
 
-    /// Forgets vouchers that have run out.
+    /// Forgets expired vouchers.
     pub fn forget(&mut self, now: Moment) {
         self.until.retain(|_, until| !until.passed_on_both(now));
     }
-}
 
-impl Vouching {
-    /// Hashes the vouchers that have not run out.
-    pub(crate) fn gist(&self, now: Moment, into: &mut impl Hasher) {
+    /// Hashes the unexpired vouchers.
+    pub(crate) fn hash_state(&self, now: Moment, into: &mut impl Hasher) {
         let left = |until: &Moment| (!until.passed_on_both(now)).then(|| until.left(now));
         left(&self.amnesty).hash(into);
-        for (life, until) in &self.until {
+        for (key, until) in &self.until {
             if let Some(left) = left(until) {
-                (life, left).hash(into);
+                (key, left).hash(into);
             }
         }
+    }
+}
+
+impl Moment {
+    /// The time until this moment on each clock. `None` if it has passed.
+    pub(crate) fn left(self, now: Self) -> (Option<Duration>, Option<Duration>) {
+        (self.boot.checked_sub(now.boot), self.raw.checked_sub(now.raw))
     }
 }

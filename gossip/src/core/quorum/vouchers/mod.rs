@@ -1,10 +1,214 @@
-//! Vouchers, given and received.
+//! Vouchers, which are the voters' liveness leases, and the quorum status that follows from them by this node's own
+//! clocks. A holder steps down in [`Vouchers::update_standing`].
 
-mod given;
-mod received;
-mod standing;
-mod state;
+pub(super) mod given;
+mod lifecycle;
+pub(super) mod received;
 
-pub use given::Vouching;
-pub use received::Vouched;
-pub(crate) use state::StandingState;
+use std::hash::{Hash, Hasher};
+use std::time::Duration;
+
+use self::{given::Vouching, lifecycle::Lifecycle, received::Vouched};
+use super::context::Context;
+use super::leases::holder::Leases;
+use super::settings::lease_of;
+use crate::core::chain::{Cause, Epoch, View, VouchFor};
+use crate::core::clock::Moment;
+use crate::core::event::Event;
+use crate::core::identity::{Identity, StorageId};
+use crate::core::standing::Standing;
+use crate::wire::Minor;
+
+#[derive(Debug, Clone)]
+pub(crate) struct Vouchers {
+    given: Vouching,
+    received: Vouched,
+    lifecycle: Lifecycle,
+    /// Whether this node always exchanges heartbeats with the voters, not only while it needs a lease.
+    renews: bool,
+    /// The status at the last update, and since when it has been the same.
+    standing: Standing,
+    since: Moment,
+    /// When to update the status even if there is no input.
+    due: Option<Duration>,
+    /// Whether the user has been warned that the vouchers are about to expire.
+    warned: bool,
+}
+
+impl Vouchers {
+    pub(super) fn new(cx: &Context) -> Self {
+        let mut vouchers = Self {
+            given: Vouching::new(cx.now.into(), cx.hard_state.stored().vouch_for_max.map(VouchFor::get)),
+            received: Vouched::default(),
+            lifecycle: Lifecycle::default(),
+            renews: true,
+            standing: Standing::default(),
+            since: Moment::default(),
+            due: None,
+            warned: false,
+        };
+        if let Some(view) = cx.view() {
+            vouchers.on_learned(cx, view);
+            vouchers.on_stored(cx, None, view);
+        }
+        vouchers
+    }
+
+    pub(super) fn given(&self) -> &Vouching {
+        &self.given
+    }
+
+    pub(super) fn received(&self) -> &Vouched {
+        &self.received
+    }
+
+    /// Continues with the vouchers of the previous process of this incarnation (H1).
+    pub(super) fn take_over(&mut self, received: Vouched, view: &View) {
+        (self.received, self.lifecycle.was_in_quorum) = (received, true);
+        self.received.adopt(view);
+    }
+
+    pub(super) fn lifecycle(&self) -> &Lifecycle {
+        &self.lifecycle
+    }
+
+    pub(super) fn standing(&self) -> Standing {
+        self.standing
+    }
+
+    pub(super) fn due(&self) -> Option<Duration> {
+        self.due
+    }
+
+    pub(super) fn set_renewing(&mut self, renews: bool) {
+        self.renews = renews;
+    }
+
+    pub(super) fn are_expected(&self, leases: &Leases) -> bool {
+        self.renews || leases.needs_vouchers()
+    }
+
+    pub(super) fn in_quorum_until(&self) -> Moment {
+        if self.standing == Standing::InQuorum { self.received.until() } else { Moment::default() }
+    }
+
+    /// Whether this node has been in quorum for this long.
+    pub(super) fn in_quorum_for(&self, cx: &Context, length: Duration) -> bool {
+        self.standing == Standing::InQuorum && self.since.plus(length).passed_on_both(cx.now.into())
+    }
+
+    pub(super) fn warns_by(&self, then: Duration) -> bool {
+        self.due.is_some_and(|due| self.warned || due < then)
+    }
+
+    pub(super) fn is_missing(&self, cx: &Context, voter: &StorageId) -> bool {
+        let Some(view) = cx.view() else { return false };
+        self.renews
+            && self.in_quorum_for(cx, 2 * view.vouch_for.get())
+            && view.is_good(&cx.identity.id, cx.identity.incarnation)
+            && !self.received.counts(voter, view.electorate.since, cx.now.into())
+    }
+
+    pub(super) fn give(&mut self, cx: &Context, to: &Identity, receipt: Moment) -> Option<(Epoch, VouchFor)> {
+        let view = cx.view().filter(|_| !cx.hard_state.is_broken())?;
+        let given = self.given.vouch(view, &cx.identity.storage, to, receipt);
+        // A node that does not support the cluster version still gets vouchers, and must be able to decode them.
+        given.then_some((view.electorate.since, view.vouch_for.at(Minor::FIRST)))
+    }
+
+    pub(super) fn receive(&mut self, cx: &Context, by: StorageId, at: Epoch, length: VouchFor, sent: Moment) {
+        self.received.count(by, at, sent, usable_length(cx, length));
+    }
+
+    pub(super) fn forget_expired(&mut self, now: Moment) {
+        self.given.forget(now);
+    }
+
+    /// Drops vouchers that will not be renewed. A lease granted on the basis of them could expire at once.
+    pub(super) fn waive(&mut self, cx: &mut Context, leases: &mut Leases) {
+        if let Some(view) = cx.view().filter(|_| !self.are_expected(leases)) {
+            self.received = Vouched::default();
+            self.received.adopt(view);
+            self.update_standing(cx, leases);
+        }
+    }
+
+    pub(super) fn on_learned(&mut self, cx: &Context, view: &View) {
+        self.lifecycle.on_learned(&cx.identity, view);
+    }
+
+    pub(super) fn on_stored(&mut self, cx: &Context, before: Option<&View>, view: &View) {
+        self.lifecycle.on_stored(&cx.identity, before, view);
+        self.received.adopt(view);
+    }
+
+    pub(super) fn on_refused(&mut self, cx: &mut Context, leases: &mut Leases) {
+        self.lifecycle.ended |= self.lifecycle.was_in_quorum;
+        self.update_standing(cx, leases);
+    }
+
+    /// Records that a skipped view may have evicted this incarnation, and that its tombstone may have been dropped
+    /// since.
+    ///
+    /// An incarnation that was in quorum treats itself as evicted. Any other never enters the quorum, and the node must
+    /// restart above the floor; the result is true then.
+    pub(super) fn on_floor_passed_unseen(&mut self, cx: &mut Context, leases: &mut Leases) -> bool {
+        self.on_refused(cx, leases);
+        self.lifecycle.below_floor |= !self.lifecycle.ended;
+        !self.lifecycle.ended
+    }
+
+    /// Recomputes the quorum status. Reports a change, and ends this node's leases if it is no longer in quorum.
+    pub(super) fn update_standing(&mut self, cx: &mut Context, leases: &mut Leases) {
+        let (now, standing) = (Moment::from(cx.now), self.current_standing(cx, leases));
+        if standing != self.standing {
+            (self.standing, self.since, self.warned) = (standing, now, false);
+            self.lifecycle.was_in_quorum |= standing == Standing::InQuorum;
+            leases.on_standing(cx, standing);
+            cx.emit(Event::Standing { standing, epoch: cx.view().map_or(Epoch::GENESIS, |view| view.epoch) });
+        }
+        self.due = None;
+        if standing == Standing::InQuorum {
+            // Just after the lease length was increased, the length of the vouchers at hand is what counts.
+            let decided = cx.view().map_or(Duration::ZERO, |view| usable_length(cx, view.vouch_for));
+            let until = self.received.until().boot;
+            let warn_at = until.saturating_sub(decided.min(self.received.length()) / 3);
+            let endangered = now.boot >= warn_at;
+            if std::mem::replace(&mut self.warned, endangered) != endangered {
+                leases.report_danger(cx, endangered.then(|| until.saturating_sub(now.boot)));
+            }
+            self.due = Some(if endangered { until } else { warn_at });
+        }
+    }
+
+    fn current_standing(&self, cx: &Context, leases: &Leases) -> Standing {
+        let Some(view) = cx.view().filter(|_| !self.lifecycle.below_floor) else { return Standing::Unvoted };
+        if self.lifecycle.ended {
+            return Standing::Evicted;
+        }
+        let Identity { id, incarnation, .. } = &cx.identity;
+        if let Some(gone) = view.gone.get(id).filter(|gone| *incarnation <= gone.incarnation) {
+            return if gone.cause == Cause::Dead { Standing::Evicted } else { Standing::Unvoted };
+        }
+        // The vouchers of a suspended node stay valid: it is not evicted, and its leases are not freed, before a
+        // majority has seen them expire (V5).
+        if !self.received.until().passed_on_either(cx.now.into()) {
+            return Standing::InQuorum;
+        }
+        // A lack of vouchers means nothing if none are expected.
+        let lost = self.are_expected(leases) && self.standing != Standing::Unvoted;
+        if lost { Standing::Isolated } else { Standing::Unvoted }
+    }
+
+    pub(super) fn hash_state(&self, cx: &Context, into: &mut impl Hasher) {
+        self.given.hash_state(cx.now.into(), into);
+        self.received.hash_state(cx.now.into(), into);
+        self.standing.hash(into);
+        self.lifecycle.hash_state(cx, into);
+    }
+}
+
+/// How long this node may rely on a voucher of this length.
+fn usable_length(cx: &Context, voucher: VouchFor) -> Duration {
+    lease_of(voucher, cx.settings.rho, cx.settings.margin)
+}

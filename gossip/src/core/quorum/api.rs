@@ -1,0 +1,272 @@
+//! The commands and queries of [`Quorum`]. Each delegates to the part that holds the rule.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use super::hard_state::StorageState;
+use super::leases::holder::Wanted;
+use super::machine::Quorum;
+use super::message::{Envelope, Message, Recipient, Wish};
+use super::register::Register;
+use crate::core::chain::{Epoch, GenesisId, LeaseName, Names, View, VouchFor};
+use crate::core::clock::{Moment, Now};
+use crate::core::identity::{Identity, Incarnation, NodeId, StorageId};
+use crate::core::standing::Standing;
+use crate::error::ConfigError;
+use crate::wire::Minor;
+
+/// Views, storage and bootstrap.
+impl<R: Register> Quorum<R> {
+    /// The view that this node has stored.
+    pub fn view(&self) -> Option<&Arc<View>> {
+        self.cx.view()
+    }
+
+    /// How many messages were refused.
+    pub fn refused(&self) -> u64 {
+        self.cx.refused
+    }
+
+    /// Whether the storage has failed, so that this node neither votes nor vouches.
+    pub fn is_broken(&self) -> bool {
+        self.cx.hard_state.is_broken()
+    }
+
+    /// Whether this node has stable storage, and whether it has failed.
+    pub fn storage(&self) -> StorageState {
+        self.cx.hard_state.storage()
+    }
+
+    /// Puts a message into an envelope with this node's cluster id and storage id.
+    pub fn envelope(&self, message: Message) -> Envelope {
+        let genesis = self.view().map_or(GenesisId(0), |view| view.genesis);
+        Envelope { genesis, from: self.cx.identity.storage, message }
+    }
+
+    /// Sets whether this node delays the bootstrap until its seeds answer, since they may know of an existing cluster.
+    pub fn set_waiting(&mut self, waits: bool) {
+        self.bootstrap.set_waiting(waits);
+    }
+
+    /// Records the epoch that any other node reports. If there is one, a cluster exists and this node bootstraps none.
+    pub fn hear_of_history(&mut self, epoch: Option<Epoch>) {
+        self.bootstrap.note_epoch(epoch);
+    }
+
+    /// Handles the epoch that a neighbour has stored, and fetches the views that this node lacks.
+    pub fn handle_epoch(&mut self, from: Recipient, epoch: Option<Epoch>) {
+        self.bootstrap.note_epoch(epoch);
+        if epoch > self.cx.hard_state.newest_epoch() {
+            self.catchup.fetch(&mut self.cx, from);
+        }
+    }
+
+    /// Polls the voters in turn for new views, for a node that has no neighbours to learn them from.
+    pub(crate) fn follow_voters(&mut self, turn: u64) {
+        self.catchup.poll_voter(&mut self.cx, turn);
+    }
+
+    /// The newest decision, for nodes that have the view before it.
+    pub fn newest_step(&self) -> Option<Message> {
+        self.catchup.newest_decision()
+    }
+}
+
+/// Evidence about other nodes.
+impl<R: Register> Quorum<R> {
+    /// Handles the reply to this voter's direct probe. Any incarnation of the subject may have sent it.
+    pub fn handle_pong(&mut self, now: Now, question: u32, id: &NodeId, incarnation: Incarnation) {
+        self.advance(now);
+        self.eviction.on_probe_reply(&mut self.cx, &self.vouchers, question, id, incarnation);
+    }
+
+    /// Records that a probe could not be sent, because this node does not know the subject's address.
+    pub fn handle_uncallable(&mut self, question: u32) {
+        self.eviction.on_address_unknown(question);
+    }
+
+    /// Records a local pause of `length`, which does not count as silence of other nodes (S8).
+    pub fn stalled(&mut self, length: Duration) {
+        self.eviction.on_local_pause(length);
+    }
+}
+
+/// Vouchers and quorum status.
+impl<R: Register> Quorum<R> {
+    /// This node's quorum status, as of the last call that took a time.
+    pub fn standing(&self) -> Standing {
+        self.vouchers.standing()
+    }
+
+    /// Until when this node stays in quorum if it receives no more vouchers. In the past if it is not in quorum.
+    pub fn lease_until(&self) -> Moment {
+        self.vouchers.in_quorum_until()
+    }
+
+    /// Vouches for the sender of a heartbeat that was received at `receipt`. Returns the epoch of the voter
+    /// configuration and the length to put into the voucher, or `None` if this node does not vouch for the sender.
+    pub fn vouch(&mut self, whom: &Identity, receipt: Moment) -> Option<(Epoch, VouchFor)> {
+        self.vouchers.give(&self.cx, whom, receipt)
+    }
+
+    /// Counts a voucher that acknowledges a heartbeat which this incarnation sent at `sent`.
+    ///
+    /// The caller has checked that the voucher is bound to this cluster, this incarnation and that voter.
+    pub fn handle_voucher(&mut self, voter: StorageId, electorate: Epoch, length: VouchFor, sent: Moment) {
+        self.vouchers.receive(&self.cx, voter, electorate, length, sent);
+        self.update_standing();
+    }
+
+    /// Gives this voter its own voucher, which is recorded and counted like any other.
+    pub fn vouch_for_self(&mut self, sent: Moment) {
+        if let Some((electorate, length)) = self.vouchers.give(&self.cx, &self.cx.identity, sent) {
+            self.handle_voucher(self.cx.identity.storage, electorate, length, sent);
+        }
+    }
+
+    /// Sets whether this node always exchanges heartbeats with the voters, rather than only while it needs a lease.
+    pub fn set_renewing(&mut self, renews: bool) {
+        self.vouchers.set_renewing(renews);
+    }
+
+    /// Whether this node holds, requests or is releasing a lease, and so needs vouchers.
+    pub fn wants_vouchers(&self) -> bool {
+        self.leases.needs_vouchers()
+    }
+
+    /// Whether the voters are expected to vouch for this node.
+    pub(crate) fn relies_on_vouchers(&self) -> bool {
+        self.vouchers.are_expected(&self.leases)
+    }
+
+    /// Drops all received vouchers, unless this node relies on them.
+    pub(crate) fn waive_vouchers(&mut self) {
+        self.vouchers.waive(&mut self.cx, &mut self.leases);
+    }
+
+    /// Whether this node has long been in quorum, but has no valid voucher from this voter.
+    pub(crate) fn misses_vouchers_of(&self, voter: &StorageId) -> bool {
+        self.vouchers.is_missing(&self.cx, voter)
+    }
+
+    /// Whether this node is in quorum, and will have warned of the expiry by `then` unless new vouchers arrive.
+    pub(crate) fn is_endangered_by(&self, then: Duration) -> bool {
+        self.vouchers.warns_by(then)
+    }
+
+    /// Records that a member has refused this incarnation as ended. If it was never in quorum, it merely started too
+    /// low.
+    pub fn hear_of_own_end(&mut self) {
+        self.vouchers.on_refused(&mut self.cx, &mut self.leases);
+    }
+
+    /// Whether the incarnation `whom`, which has reported the epoch `shown`, would know if it had been evicted.
+    ///
+    /// Once the tombstone floor has passed an incarnation, its tombstone may have been dropped, so other nodes cannot
+    /// tell. The incarnation itself knows if it has stored the view that raised the floor, or a later one. It is also
+    /// safe if this node has all deltas since `shown`, and none of them ends it.
+    pub fn has_seen_floor(&self, whom: &Identity, shown: Option<Epoch>) -> bool {
+        let Some(view) = self.view().filter(|view| view.floor >= Some(whom.incarnation)) else { return true };
+        let since = self.vouchers.lifecycle().floor_since();
+        shown.is_some_and(|shown| shown >= since || self.catchup.survives(whom, shown, view.epoch))
+    }
+
+    /// Whether this incarnation has seen the tombstone floor rise to `floor` without getting a tombstone itself (S4).
+    pub fn outlives_floor(&self, floor: Incarnation) -> bool {
+        self.vouchers.lifecycle().outlives_floor(&self.cx, floor)
+    }
+
+    /// Whether this incarnation ignores a refusal for being below the tombstone floor `floor`.
+    ///
+    /// It does if it has outlived that floor. If it has not seen that floor yet, it does so for a limited time,
+    /// provided that it is in quorum or was once above a floor: the refusing member may be a few views ahead and know
+    /// few nodes. Waiting is safe. In quorum, this incarnation cannot be dead (S4); otherwise it may not use a lease
+    /// anyway.
+    pub fn spared_by_floor(&mut self, floor: Incarnation) -> bool {
+        let unseen = self.view().is_some_and(|view| view.floor < Some(floor));
+        let waits = unseen && self.vouchers.lifecycle().may_await_floor(self.standing());
+        self.outlives_floor(floor) || (waits && self.catchup.awaits_floor(&self.cx))
+    }
+}
+
+/// Leases and other requests to the voters.
+impl<R: Register> Quorum<R> {
+    /// Requests a lease until it is granted, or until [`release`](Self::release) is called.
+    ///
+    /// If the lease is being released, the node requests it again afterwards. Returns false if the node already holds
+    /// or requests the lease, or if it has too many leases.
+    pub fn acquire(&mut self, lease: &LeaseName) -> bool {
+        self.leases.acquire(&mut self.cx, self.vouchers.standing(), lease)
+    }
+
+    /// Releases a lease, or stops requesting it. Returns false if there was nothing to release.
+    ///
+    /// The handle is invalid before any message is sent.
+    pub fn release(&mut self, lease: &LeaseName) -> bool {
+        self.leases.release(&mut self.cx, self.vouchers.standing(), lease)
+    }
+
+    /// Releases all leases and, if `on_record`, asks the voters to record that this node has left.
+    ///
+    /// All handles are invalid before any message is sent.
+    pub fn leave(&mut self, on_record: bool) {
+        self.leases.cancel_all(&mut self.cx, self.vouchers.standing());
+        if on_record {
+            self.submit(Wish::Leave);
+        }
+    }
+
+    /// Asks for these nodes to become the voters.
+    pub fn change_voters(&mut self, voters: Names) {
+        self.submit(Wish::Change { voters, since: Epoch::GENESIS });
+    }
+
+    /// Asks for another lease length. A voter proposes it only if its own settings allow that length. No node changes
+    /// the length on its own initiative.
+    ///
+    /// # Errors
+    ///
+    /// [`ConfigError`] if this node's own settings do not allow that length. No request is sent then.
+    pub fn set_vouch(&mut self, length: Duration) -> Result<(), ConfigError> {
+        self.cx.settings.check_vouch(length)?;
+        self.leases.set_length(&mut self.cx, self.vouchers.standing(), VouchFor::clamped(length));
+        Ok(())
+    }
+
+    /// Asks for this cluster version ([`View::level`]). A voter proposes it only if it hears all voters, and all
+    /// support it.
+    pub fn raise_level(&mut self, level: Minor) {
+        if let Some(length) = self.view().map(|view| view.vouch_for.at(level)) {
+            self.submit(Wish::SetVouch { length });
+        }
+    }
+
+    /// Asks the voters to abort a joint configuration before it times out. No node asks for this on its own initiative.
+    pub fn unseal(&mut self) {
+        self.submit(Wish::Unseal { since: Epoch::GENESIS });
+    }
+
+    fn submit(&mut self, kind: Wish) {
+        self.leases.submit(&mut self.cx, self.vouchers.standing(), kind);
+    }
+
+    /// The fencing token of a lease whose handle is valid now. It stays valid until [`lease_until`](Self::lease_until).
+    pub fn holds(&self, lease: &LeaseName) -> Option<Epoch> {
+        self.leases.token(lease).filter(|_| self.standing() == Standing::InQuorum)
+    }
+
+    /// All leases that this node holds, requests or is releasing.
+    pub fn leases(&self) -> impl Iterator<Item = (&LeaseName, Wanted)> {
+        self.leases.iter()
+    }
+
+    /// Whether this node is idle: it holds, requests and releases no lease, and has no other pending request.
+    pub fn owes_nothing(&self) -> bool {
+        self.leases.is_idle()
+    }
+
+    /// The voters that this node has requested and not yet obtained, and since when.
+    pub(crate) fn asked_for(&self) -> Option<(&Names, Duration)> {
+        self.leases.requested_voters()
+    }
+}

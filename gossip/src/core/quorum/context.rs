@@ -1,0 +1,95 @@
+//! The state that all parts of the quorum share: identity, settings, time, hard state and the output queue.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use super::hard_state::Journal;
+use super::message::{Message, Recipient};
+use super::observations::Witness;
+use super::output::{Output, Outputs};
+use super::settings::Settings;
+use crate::core::chain::View;
+use crate::core::clock::Now;
+use crate::core::event::Event;
+use crate::core::identity::Identity;
+use crate::core::rng::Rng;
+
+#[derive(Debug, Clone)]
+pub(super) struct Context {
+    pub(super) identity: Identity,
+    pub(super) settings: Settings,
+    pub(super) now: Now,
+    /// When this incarnation started.
+    pub(super) started: Duration,
+    pub(super) hard_state: Journal,
+    /// The hashes of the stored view and of the newest one.
+    pub(super) hash: u64,
+    pub(super) newest_hash: u64,
+    pub(super) outputs: Outputs,
+    pub(super) rng: Rng,
+    /// The number of refused messages.
+    pub(super) refused: u64,
+    /// Whether the cluster version is too high for this release. The node then stays at the last view that it could
+    /// read, and does not vote.
+    pub(super) outdated: bool,
+}
+
+impl Context {
+    /// The stored view.
+    pub(super) fn view(&self) -> Option<&Arc<View>> {
+        self.hard_state.view()
+    }
+
+    /// The newest view, which may not be stored yet.
+    pub(super) fn newest_view(&self) -> Option<&Arc<View>> {
+        self.hard_state.newest().view.as_ref()
+    }
+
+    /// The stored view, if this node votes under it.
+    pub(super) fn voting(&self) -> Option<&Arc<View>> {
+        let may = !self.hard_state.is_broken() && !self.outdated;
+        self.view().filter(|view| may && view.electorate.votes(&self.identity.storage))
+    }
+
+    /// The stored view, if this node votes under it and knows of no later one.
+    pub(super) fn deciding(&self) -> Option<&Arc<View>> {
+        self.voting().filter(|view| self.hard_state.newest_epoch() == Some(view.epoch))
+    }
+
+    /// Reports an event without waiting for a write.
+    pub(super) fn emit(&mut self, event: Event) {
+        self.outputs.push(Output::Event(event), 0);
+    }
+
+    /// Queues an output that leaves once all changes so far are persisted.
+    pub(super) fn push(&mut self, output: Output) {
+        self.outputs.push(output, self.hard_state.version());
+    }
+
+    pub(super) fn send(&mut self, to: Recipient, message: Message) {
+        self.push(Output::Send { to, message });
+    }
+
+    /// Sends a message to every voter, including this one.
+    pub(super) fn send_voters(&mut self, view: &View, message: &Message) {
+        for &voter in view.electorate.voters.keys() {
+            self.send(Recipient::Voter(voter), message.clone());
+        }
+    }
+
+    /// This voter's rank: the number of voters before it that it trusts and that are not suspended (D4).
+    pub(super) fn rank(&self, view: &View, seen: &dyn Witness) -> u32 {
+        let before = view.electorate.voters.iter().take_while(|(id, _)| **id < self.identity.storage);
+        before.filter(|(id, name)| !view.suspended.contains(name) && seen.trusts(id, name)).count() as u32
+    }
+
+    /// How long a voter of this rank waits for those before it to act.
+    pub(super) fn rank_delay(&self, rank: u32) -> Duration {
+        self.settings.ballot_timeout * rank
+    }
+
+    /// How long a node must have been deaf or isolated to count as silent: W (T4).
+    pub(super) fn deaf_after(&self) -> Duration {
+        self.settings.deaf_after.max(self.view().map_or(Duration::ZERO, |view| view.vouch_for.get()))
+    }
+}
