@@ -1,5 +1,5 @@
 //! Measures what the gossip core costs, without sockets and clocks: time per heartbeat, datagram and tick. Also what a program pays to
-//! ask a running node for the time.
+//! ask a running node for the time, and for the owner of a key.
 //!
 //!     cargo bench --bench gossip
 //!
@@ -9,6 +9,7 @@
 
 mod clock;
 mod neighbourhood;
+mod pool;
 
 use std::hint::black_box;
 use std::process::ExitCode;
@@ -37,6 +38,8 @@ fn main() -> ExitCode {
     seal(&mut criterion);
     tick(&mut criterion);
     clock::ask(&mut criterion).unwrap_or_else(|e| panic!("{e}"));
+    pool::read(&mut criterion).unwrap_or_else(|e| panic!("{e}"));
+    pool::place(&mut criterion).unwrap_or_else(|e| panic!("{e}"));
     criterion.final_summary();
     compare_ticks()
 }
