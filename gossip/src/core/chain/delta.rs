@@ -3,9 +3,9 @@
 use serde::{Deserialize, Serialize};
 
 use super::epoch::Epoch;
+use super::lease_length::VouchFor;
 use super::table::Table;
 use super::voters::Voters;
-use super::vouch_for::VouchFor;
 use crate::core::identity::{Identity, Incarnation, NodeId};
 use crate::wire::Minor;
 

@@ -6,16 +6,16 @@
 
 mod delta;
 mod epoch;
-mod founders;
+mod initial_voters;
+mod lease_length;
 mod table;
 mod view;
 mod voters;
-mod vouch_for;
 
 pub use delta::{Delta, LeaseName, Subject, Subjects};
 pub use epoch::{Epoch, GenesisId};
-pub use founders::Founders;
+pub use initial_voters::Founders;
+pub use lease_length::VouchFor;
 pub use table::Table;
 pub use view::{Cause, GONE_MAX, Gone, Grant, Inapplicable, LEASES_MAX, SUSPENDED_MAX, Suspension, View};
 pub use voters::{Electorate, Names, VOTERS_MAX, Voters, majority};
-pub use vouch_for::VouchFor;

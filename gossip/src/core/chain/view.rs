@@ -9,9 +9,9 @@ use serde::{Deserialize, Serialize};
 
 use super::delta::{Delta, LeaseName, Subject};
 use super::epoch::{Epoch, GenesisId};
+use super::lease_length::VouchFor;
 use super::table::Table;
 use super::voters::{Electorate, Voters};
-use super::vouch_for::VouchFor;
 use crate::core::identity::{Identity, Incarnation, NodeId};
 use crate::hash;
 use crate::wire::Minor;

@@ -7,25 +7,25 @@
 //!
 //! All differences are in microseconds, and against this node's `raw` clock, which is never slewed or set.
 
-mod ahead;
+mod alarm;
 mod bounds;
-mod clock;
-mod heard;
-mod judged;
-mod middle;
-mod own;
-mod written;
+mod cluster_clock;
+mod local;
+mod median;
+mod offset;
+mod peer_clock;
+mod send_time;
 
 use std::time::Duration;
 
-pub use self::ahead::Ahead;
+use self::alarm::{Judged, Lasting, Turned};
 pub use self::bounds::{Bounds, Order};
-pub use self::clock::Clock;
-pub(super) use self::heard::Heard;
-use self::judged::{Judged, Lasting, Turned};
-use self::middle::Middle;
-use self::own::{Found, Own, wall_over_raw};
-use self::written::Written;
+pub use self::cluster_clock::Clock;
+use self::local::{Found, Own, wall_over_raw};
+use self::median::Middle;
+pub use self::offset::Ahead;
+pub(super) use self::peer_clock::Heard;
+use self::send_time::Written;
 use super::chain::View;
 use super::clock::{Moment, Now};
 use super::context::Context;
@@ -163,19 +163,20 @@ impl Clocks {
 
     /// When the datagram that is being handled arrived, on the `raw` clock: not before that, for certain.
     fn arrived_raw(&self, cx: &Context) -> Duration {
-        let ago = ahead::micros(cx.now.boot.saturating_sub(cx.arrived));
+        let ago = offset::micros(cx.now.boot.saturating_sub(cx.arrived));
         // How long ago is known by a clock that may be slewed.
-        let ago = if self.own.is_steady() { ago - ahead::drifted(cx.config.clock_drift_max, ago) } else { 0 };
+        let ago =
+            if self.own.is_steady() { ago - offset::drifted(cx.config.clock_drift_max, ago) } else { 0 };
         cx.now.raw.saturating_sub(Duration::from_micros(ago.unsigned_abs()))
     }
 
     /// Takes the cluster's time from a neighbour, if that is nearer to the voters than what was told before. News of a clock that was
     /// set thus replaces what nodes go on telling each other.
     fn hear_time(&mut self, cx: &Context, written: Written, time: &Time, interval: Duration) {
-        let Some(age) = time.age.get(interval).filter(|_| time.earliest.abs() <= ahead::FAR) else { return };
-        let as_of = written.earliest - ahead::micros(age);
+        let Some(age) = time.age.get(interval).filter(|_| time.earliest.abs() <= offset::FAR) else { return };
+        let as_of = written.earliest - offset::micros(age);
         let known = self.told.filter(|told| told.as_of >= as_of);
-        if known.is_none() && written.latest - as_of <= ahead::micros(TOLD_FOR * cx.config.interval) {
+        if known.is_none() && written.latest - as_of <= offset::micros(TOLD_FOR * cx.config.interval) {
             let ahead = Ahead {
                 at_least: time.earliest - written.latest,
                 at_most: time.earliest + i64::from(time.width) - written.earliest,
@@ -188,7 +189,7 @@ impl Clocks {
     pub(super) fn tell(&self, cx: &Context) -> Option<Time> {
         let now = cx.now;
         let ahead = self.clock.over_raw(now).filter(|_| self.own.is_steady())?;
-        let raw = ahead::micros(now.raw);
+        let raw = offset::micros(now.raw);
         let age = Duration::from_micros(u64::try_from(raw - self.clock.as_of).unwrap_or(0));
         Some(Time {
             earliest: raw + ahead.at_least,
@@ -202,7 +203,7 @@ impl Clocks {
 impl Clocks {
     /// What the cluster's clock shows now.
     pub(super) fn clock(&self, cx: &Context, rooms: (&Directory, &Watch), view: Option<&View>) -> Clock {
-        let (drift, now) = (cx.config.clock_drift_max, ahead::micros(cx.now.raw));
+        let (drift, now) = (cx.config.clock_drift_max, offset::micros(cx.now.raw));
         let clock = Clock {
             middle: Middle::UNKNOWN,
             at: cx.now.into(),
@@ -222,9 +223,9 @@ impl Clocks {
                 return clock;
             }
         }
-        let told = self.told.filter(|told| now - told.as_of <= ahead::micros(TOLD_FOR * cx.config.interval));
+        let told = self.told.filter(|told| now - told.as_of <= offset::micros(TOLD_FOR * cx.config.interval));
         told.map_or(clock, |told| {
-            let ahead = told.ahead.widened(ahead::drifted(drift, now - told.at));
+            let ahead = told.ahead.widened(offset::drifted(drift, now - told.at));
             Clock { middle: Middle::told(ahead), as_of: told.as_of, ..clock }
         })
     }
@@ -288,7 +289,7 @@ impl Clocks {
         let time = self.clock(cx, rooms, view).over_raw(now);
         let Some(own) = wall_over_raw(now) else { return Vec::new() };
         let known = watch.peers.iter().filter(|peer| peer.neighbour).filter_map(|peer| {
-            let (wall, age) = peer.clock.wall(ahead::micros(now.raw), cx.config.clock_drift_max)?;
+            let (wall, age) = peer.clock.wall(offset::micros(now.raw), cx.config.clock_drift_max)?;
             let id = directory.members.record(peer.key)?.identity.id.clone();
             let off = time.map(|time| wall.minus(time));
             let told_lately = age <= GOOD_FOR * peer.detector.interval();
@@ -314,7 +315,7 @@ fn voters<'a>(
 
 /// How far a peer's wall clock is ahead of this node's `raw` one, if the peer has told its time lately.
 fn wall_of(cx: &Context, peer: &Peer) -> Option<Ahead> {
-    let (wall, age) = peer.clock.wall(ahead::micros(cx.now.raw), cx.config.clock_drift_max)?;
+    let (wall, age) = peer.clock.wall(offset::micros(cx.now.raw), cx.config.clock_drift_max)?;
     (age <= GOOD_FOR * peer.detector.interval()).then_some(wall)
 }
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::ahead::{drifted, micros};
+use super::offset::{drifted, micros};
 
 /// Between which two moments a neighbour wrote a heartbeat, in microseconds on this node's `raw` clock.
 ///

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use super::ahead::{Ahead, drifted, micros};
 use super::bounds::Bounds;
-use super::middle::Middle;
-use super::own::wall_over_raw;
+use super::local::wall_over_raw;
+use super::median::Middle;
+use super::offset::{Ahead, drifted, micros};
 use crate::core::clock::{Moment, Now};
 
 /// The cluster's time, as far as one node knows it: the median of the voters' wall clocks.

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::ahead::Ahead;
+use super::offset::Ahead;
 
 /// Something that is reported when it has been so in a few surveys in a row.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]

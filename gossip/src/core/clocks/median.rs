@@ -1,6 +1,6 @@
 //! The median of the voters' clocks, of which some are known within bounds, one may be this node's own, and others are not known.
 
-use super::ahead::Ahead;
+use super::offset::Ahead;
 use crate::core::chain::VOTERS_MAX;
 
 /// Below and above every clock.

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use super::ahead::{Ahead, drifted, micros};
-use super::judged::Judged;
-use super::written::Written;
+use super::alarm::Judged;
+use super::offset::{Ahead, drifted, micros};
+use super::send_time::Written;
 
 /// What this node knows of the clocks of one life of a neighbour. It goes with the neighbour: the dead have no clock.
 #[derive(Debug, Clone, Default)]

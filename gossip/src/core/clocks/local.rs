@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::ahead::{Ahead, drifted, micros};
+use super::offset::{Ahead, drifted, micros};
 use crate::core::clock::{Moment, Now};
 
 /// What the latest readings say about this node's own clocks.

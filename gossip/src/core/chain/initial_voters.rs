@@ -3,9 +3,9 @@
 use serde::{Deserialize, Serialize};
 
 use super::epoch::GenesisId;
+use super::lease_length::VouchFor;
 use super::view::View;
 use super::voters::Voters;
-use super::vouch_for::VouchFor;
 use crate::core::identity::{NodeId, StorageId};
 use crate::hash;
 
