@@ -11,8 +11,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use fuzz::cast::Disk;
-use fuzz::{cast, decode, said, sample, script};
+use fuzz::fixture::Disk;
+use fuzz::{decode, fixture, messages, sample, script};
 use gossip::Epoch;
 use gossip::core::quorum::{Delta, Message, VouchFor};
 use gossip::wire::{self, Head, Reject};
@@ -43,7 +43,7 @@ fn scripts() -> Inputs {
     };
     let mut scripts: Inputs = heads.iter().map(|head| (sample::name(head), about(head))).collect();
     let about_views = heads.iter().position(|head| matches!(head, Head::Quorum(_))).expect("the last head");
-    let members = (1..cast::KNOWN).flat_map(|from| {
+    let members = (1..fixture::KNOWN).flat_map(|from| {
         heads[..about_views].iter().flat_map(move |head| script::step(from, 3, &sample::datagram(from, head)))
     });
     let everything = [script::beginning(Disk::None, true), members.collect()].concat();
@@ -82,8 +82,8 @@ fn voting(disk: Disk, fast: bool) -> Vec<u8> {
     let heartbeat = sample::heads().next().expect("the first");
     let mut script = script::beginning(disk, fast);
     script.extend(script::act(1, 0, script::ACQUIRE, &[]));
-    for (number, message) in said::messages().enumerate() {
-        for from in 1..cast::VOTERS {
+    for (number, message) in messages::messages().enumerate() {
+        for from in 1..fixture::VOTERS {
             script.extend(script::step(from, 3, &sample::datagram(from, &heartbeat)));
             script.extend(script::say(from, 1, &message));
         }
@@ -148,8 +148,8 @@ fn every_kind_is_sampled() {
         let known = |kind: usize| {
             let kind = u8::try_from(kind).expect("a short enum");
             let mut bytes = [&kinds[0][..at], &[kind], &[0; 4]].concat();
-            wire::reseal(&cast::config(), &mut bytes);
-            wire::decode(&cast::config(), &bytes, &mut Vec::new()) != Err(Reject::Range)
+            wire::reseal(&fixture::config(), &mut bytes);
+            wire::decode(&fixture::config(), &bytes, &mut Vec::new()) != Err(Reject::Range)
         };
         assert!((0..kinds.len()).all(known), "{prefix}: a kind that is sampled is known");
         assert!(!known(kinds.len()), "{prefix}: there is a kind that no sample leads to");
@@ -161,7 +161,7 @@ fn datagrams_are_up_to_date_and_decode() {
     let datagrams = datagrams();
     check("decode", &datagrams);
     for (name, bytes) in &datagrams {
-        let decoded = wire::decode(&cast::config(), bytes, &mut Vec::new());
+        let decoded = wire::decode(&fixture::config(), bytes, &mut Vec::new());
         assert!(decoded.is_ok(), "{name}: {decoded:?}");
     }
     on_disk("decode").values().for_each(|bytes| decode::check(bytes));

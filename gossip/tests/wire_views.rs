@@ -12,9 +12,9 @@ use std::iter;
 use std::sync::Arc;
 use std::time::Duration;
 
-use fuzz::cast::{self, Disk, config};
-use fuzz::said::later_view as full_view;
-use fuzz::{said, sample};
+use fuzz::fixture::{self, Disk, config};
+use fuzz::messages::later_view as full_view;
+use fuzz::{messages, sample};
 use gossip::core::Node;
 use gossip::core::quorum::{
     Cause, Delta, Denial, Durable, Electorate, Envelope, Epoch, Founders, GONE_MAX, GenesisId, Gone, Grant,
@@ -57,9 +57,9 @@ fn every_message_has_the_bytes_it_always_had() {
 
 fn full_durable() -> Durable {
     Durable {
-        founders: Some(cast::founders()),
+        founders: Some(fixture::founders()),
         view: Some(Arc::new(full_view())),
-        ballots: said::ballots(),
+        ballots: messages::ballots(),
         vouch_for_max: Some(VouchFor::clamped(Duration::from_secs(3))),
     }
 }
@@ -72,7 +72,7 @@ fn samples_of(name: &str) -> Message {
 
 #[test]
 fn what_is_stored_has_the_bytes_it_always_had() {
-    golden::check("view_genesis", &pack(&cast::view()));
+    golden::check("view_genesis", &pack(&fixture::view()));
     golden::check("view", &pack(&full_view()));
     golden::check("durable_new", &pack(&Durable::default()));
     golden::check("durable", &pack(&full_durable()));
@@ -150,7 +150,8 @@ fn large_delta(kind: &Delta) -> Delta {
 }
 
 fn largest_delta() -> Delta {
-    let all = iter::successors(Some(said::first_delta()), said::after_delta).map(|kind| large_delta(&kind));
+    let all =
+        iter::successors(Some(messages::first_delta()), messages::after_delta).map(|kind| large_delta(&kind));
     all.max_by_key(|delta| pack(delta).len()).expect("some")
 }
 
@@ -225,10 +226,10 @@ fn large_message(kind: &Message) -> Message {
 #[test]
 fn the_largest_of_each_message_fits_into_one_datagram() {
     let mut longest = (0, String::new());
-    for message in said::messages() {
-        let name = said::name(&message);
+    for message in messages::messages() {
+        let name = messages::name(&message);
         let message = large_message(&message);
-        assert_eq!(said::name(&message).split('_').next(), name.split('_').next());
+        assert_eq!(messages::name(&message).split('_').next(), name.split('_').next());
         let large = Envelope { genesis: GenesisId(u64::MAX), from: large_storage(0), message };
         let head = Head::Quorum(Box::new(large));
         // In a debug build, the encoder panics if something does not fit.
@@ -280,14 +281,14 @@ fn a_view_at_all_its_limits_can_be_stored_and_passed_on() {
     assert_eq!(unpack(&pack(&durable)), Ok(durable));
     // The view can be sent in parts to a node that has none.
     let (epoch, hash, len) = (view.epoch, view.hash(), whole.len() as u32);
-    let mut node = cast::node(Disk::New);
+    let mut node = fixture::node(Disk::New);
     let now = Now::from(Duration::from_secs(1));
     for (number, part) in whole.chunks(Bytes::LEN_MAX).enumerate() {
         let at = (number * Bytes::LEN_MAX) as u32;
         let message = Message::Snapshot { epoch, hash, len, at, part: Bytes::of(part) };
-        let envelope = Envelope { genesis: view.genesis, from: cast::storage(1), message };
+        let envelope = Envelope { genesis: view.genesis, from: fixture::storage(1), message };
         let datagram = sample::datagram(1, &Head::Quorum(Box::new(envelope)));
-        node.handle_datagram(now, cast::addr(1), &datagram);
+        node.handle_datagram(now, fixture::addr(1), &datagram);
     }
     assert!(node.poll_write().is_some());
     node.handle_written(now, true);
@@ -298,7 +299,7 @@ fn a_view_at_all_its_limits_can_be_stored_and_passed_on() {
 
 /// Decodes a datagram with this as its message.
 fn said_raw(raw: &impl Serialize) -> Result<Frame, Reject> {
-    let enlist = encode(&Head::Quorum(Box::new(said::envelope(1, Message::Enlist))), &[]);
+    let enlist = encode(&Head::Quorum(Box::new(messages::envelope(1, Message::Enlist))), &[]);
     // Everything but the message, which is one byte long, and the checksum.
     let mut bytes = [&enlist[..enlist.len() - 5], &pack(raw), &[0; 4]].concat();
     reseal(&config(), &mut bytes);
@@ -478,7 +479,7 @@ fn damaged_views_are_survived() {
 
 /// What a node answers when the unknown node number 100 introduces itself in this incarnation.
 fn answer_to(node: &mut Node, incarnation: u64) -> Option<Head> {
-    let mut record = Record::clone(&cast::record(100));
+    let mut record = Record::clone(&fixture::record(100));
     record.identity.incarnation = Incarnation::new(incarnation).expect("in range");
     // A welcome may be no longer than the introduction that it answers.
     record.metadata.set("padding", &"x".repeat(100)).expect("fits");
@@ -487,7 +488,7 @@ fn answer_to(node: &mut Node, incarnation: u64) -> Option<Head> {
     let bytes = gossip_sim::frame::encoded(&config(), &hello, &[Item::Record(Arc::new(record))]);
     let mut out = [0; DATAGRAM_MAX];
     while node.poll_transmit(&mut out).is_some() {}
-    node.handle_datagram(Now::from(Duration::from_secs(1)), cast::addr(100), &bytes);
+    node.handle_datagram(Now::from(Duration::from_secs(1)), fixture::addr(100), &bytes);
     let sent = iter::from_fn(|| node.poll_transmit(&mut out).map(|sent| out[..sent.len].to_vec()));
     let heads = sent.filter_map(|bytes| decoded(&bytes).ok()).filter(|frame| frame.to == from.tag());
     heads.map(|frame| frame.head).find(|head| matches!(head, Head::Refused(_) | Head::Welcome { .. }))
@@ -496,27 +497,27 @@ fn answer_to(node: &mut Node, incarnation: u64) -> Option<Head> {
 #[test]
 fn a_stranger_below_the_floor_is_told_where_that_is() {
     let floor = full_view().floor.expect("it has one");
-    let mut later = cast::node(Disk::Later);
+    let mut later = fixture::node(Disk::Later);
     let refused = answer_to(&mut later, floor.get());
     assert_eq!(refused, Some(Head::Refused(Refusal::BelowFloor { highest: floor })));
     assert!(matches!(answer_to(&mut later, floor.get() + 1), Some(Head::Welcome { .. })));
     // There is no floor if no entry was ever dropped from the record.
-    let mut founded = cast::node(Disk::Founded);
+    let mut founded = fixture::node(Disk::Founded);
     assert!(matches!(answer_to(&mut founded, floor.get()), Some(Head::Welcome { .. })));
 }
 
 /// The node reports the refusal to its driver, which then begins another life above the floor.
 #[test]
 fn who_is_told_that_it_is_below_the_floor_says_so() {
-    let mut node = cast::node(Disk::None);
-    let (from, to) = (cast::life(1), node.identity().life().tag());
+    let mut node = fixture::node(Disk::None);
+    let (from, to) = (fixture::life(1), node.identity().life().tag());
     let reason = Refusal::BelowFloor { highest: Incarnation::new(7).expect("in range") };
     let bytes = gossip_sim::frame::encoded(
         &config(),
         &Frame { from, to, reads: Minor::OURS, head: Head::Refused(reason) },
         &[],
     );
-    node.handle_datagram(Now::from(Duration::from_secs(1)), cast::addr(1), &bytes);
-    let told = Event::Refused { by: cast::addr(1), reason };
+    node.handle_datagram(Now::from(Duration::from_secs(1)), fixture::addr(1), &bytes);
+    let told = Event::Refused { by: fixture::addr(1), reason };
     assert!(iter::from_fn(|| node.poll_event()).any(|event| event == told));
 }

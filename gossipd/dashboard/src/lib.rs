@@ -9,21 +9,21 @@
 //! Names and metadata come from other nodes and may be anything. They are passed on as they are; the page shows them as text, with
 //! escapes for what cannot be seen.
 
-mod lanes;
-mod news;
-mod order;
+mod collector;
+mod event_log;
+mod natural_order;
+mod overview;
 mod phrase;
-mod picture;
-mod story;
 mod summary;
 #[cfg(test)]
 mod tests;
+mod timeline;
 
-pub use lanes::{Span, WINDOW};
+pub use collector::Story;
+pub use overview::{ClockRow, Matrix, MemberRow, News, Own, Picture, State, Views};
 pub use phrase::Phrase;
-pub use picture::{ClockRow, Matrix, MemberRow, News, Own, Picture, State, Views};
-pub use story::Story;
 pub use summary::{Mood, Sentence, Summary};
+pub use timeline::{Span, WINDOW};
 
 /// A file of the page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -6,9 +6,9 @@ use gossip::NodeId;
 use gossip::report::{Standing, Storage, VoterCondition};
 use serde::Serialize;
 
+use crate::collector::Story;
+use crate::overview::{self, State};
 use crate::phrase::Phrase;
-use crate::picture::{self, State};
-use crate::story::Story;
 
 /// How the cluster is, in words.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -86,7 +86,7 @@ impl Summary {
             writer.about(mood, &in_state(state), verb, verb);
             let ends = members.iter().filter(|(_, of, ..)| *of == state).filter_map(|(.., at)| *at);
             if let (Some(last), Some((_, sentence))) = (ends.max(), writer.0.last_mut()) {
-                sentence.at = Some(picture::seconds(last));
+                sentence.at = Some(overview::seconds(last));
             }
         }
         writer.about(

@@ -5,8 +5,8 @@ use std::time::Duration;
 use gossip::NodeId;
 use gossip::report::{Line, Verdict};
 
-use crate::picture::{Picture, State};
-use crate::story::Story;
+use crate::collector::Story;
+use crate::overview::{Picture, State};
 use crate::summary::Mood;
 
 /// The story of `n1` after these lines.

@@ -4,7 +4,7 @@ use allocation_counter::measure;
 use gossip::DATAGRAM_MAX;
 use gossip::wire::{Encoder, Frame, Item, Minor, decode, reseal};
 
-use super::cast::config;
+use super::fixture::config;
 
 /// How much memory decoding may hold at a time: bytes for each byte of the datagram, and bytes for an empty one. Short
 /// items need the most: each becomes an enum of some dozen bytes, in a vector that doubles.

@@ -5,8 +5,8 @@
 #![allow(dead_code, unreachable_pub, reason = "each program that includes it uses a part of it")]
 #![allow(clippy::expect_used, reason = "inputs that cannot be set up have to stop the run")]
 
-pub mod cast;
 pub mod decode;
-pub mod said;
+pub mod fixture;
+pub mod messages;
 pub mod sample;
 pub mod script;

@@ -10,8 +10,8 @@ use gossip::wire::{
 };
 use gossip::{DATAGRAM_MAX, Epoch, Incarnation, Opinion, Record, Refusal, Status, Version};
 
-use super::cast::{self, addr, config, life, record};
-use super::said;
+use super::fixture::{self, addr, config, life, record};
+use super::messages;
 
 /// All kinds of heads, in the order of the wire format. The last one comes with all kinds of messages.
 pub fn heads() -> impl Iterator<Item = Head> {
@@ -21,8 +21,8 @@ pub fn heads() -> impl Iterator<Item = Head> {
 /// The head's kind, as a file name.
 pub fn name(head: &Head) -> String {
     match head {
-        Head::Quorum(envelope) => format!("quorum_{}", said::name(&envelope.message)),
-        _ => said::word(head),
+        Head::Quorum(envelope) => format!("quorum_{}", messages::name(&envelope.message)),
+        _ => messages::word(head),
     }
 }
 
@@ -31,7 +31,7 @@ pub fn datagram(from: u8, head: &Head) -> Vec<u8> {
     let config = config();
     let mut head = head.clone();
     if let Head::Quorum(envelope) = &mut head {
-        envelope.from = cast::storage(from);
+        envelope.from = fixture::storage(from);
     }
     let mut buf = [0; DATAGRAM_MAX];
     let head = &head;
@@ -54,7 +54,7 @@ fn first() -> Head {
         voucher: Some(Voucher {
             bond: Key(1),
             electorate: Epoch::GENESIS,
-            length: cast::founders().vouch_for,
+            length: fixture::founders().vouch_for,
         }),
         survey: Some(Survey {
             digest: Tag(6),
@@ -99,14 +99,14 @@ fn after(head: &Head) -> (Vec<Item>, Option<Head>) {
         Head::Want => (vec![Item::Want(key(2)), Item::Want(key(3))], Head::Delta),
         Head::Delta => (vec![said_by(9), doubted_by(2)], Head::Leave),
         Head::Leave => (vec![farewell(1)], Head::LeaveAck { version: Version::FIRST }),
-        Head::LeaveAck { .. } => (Vec::new(), said_of_views(said::first())),
-        Head::Quorum(envelope) => return (Vec::new(), said::after(&envelope.message).map(said_of_views)),
+        Head::LeaveAck { .. } => (Vec::new(), said_of_views(messages::first())),
+        Head::Quorum(envelope) => return (Vec::new(), messages::after(&envelope.message).map(said_of_views)),
     };
     (items, Some(next))
 }
 
 fn said_of_views(message: Message) -> Head {
-    Head::Quorum(Box::new(said::envelope(1, message)))
+    Head::Quorum(Box::new(messages::envelope(1, message)))
 }
 
 fn said_by(number: u8) -> Item {

@@ -13,8 +13,8 @@ use gossip::core::quorum::{Load, Message, View};
 use gossip::wire::{self, Head, Life, reseal};
 use gossip::{Counters, DATAGRAM_MAX, NodeId, Now};
 
-use super::cast::{self, Disk, EVENTS_MAX, MEMBERS_MAX, addr, config};
-use super::{said, sample};
+use super::fixture::{self, Disk, EVENTS_MAX, MEMBERS_MAX, addr, config};
+use super::{messages, sample};
 
 /// How many bytes a node may hold at a time: a full outbox with 1,024 datagrams of 1,200 bytes, and what the node knows;
 /// and while its disk hangs, some thousand messages of about that size, and some views.
@@ -44,7 +44,7 @@ fn run(script: &[u8]) -> Counters {
     let Some((&setting, mut script)) = script.split_first() else { return Counters::default() };
     let disks = [Disk::None, Disk::New, Disk::Founded, Disk::Later];
     let mut stage = Stage {
-        node: cast::node(disks[usize::from(setting) % disks.len()]),
+        node: fixture::node(disks[usize::from(setting) % disks.len()]),
         now: Duration::ZERO,
         fast: setting & 4 == 0,
         writing: false,
@@ -143,7 +143,7 @@ impl Stage {
             5 => _ = node.resume(now),
             6 => _ = node.set_addr(now, addr(sender)),
             7 => node.set_seeds(now, vec![addr(sender)]),
-            8 => node.introduce(now, [cast::record(sender)]),
+            8 => node.introduce(now, [fixture::record(sender)]),
             BEGIN_WRITE => self.writing |= node.poll_write().is_some(),
             WRITTEN | NOT_WRITTEN if std::mem::take(&mut self.writing) => {
                 node.handle_written(now, action == WRITTEN);
@@ -153,13 +153,13 @@ impl Stage {
             RELEASE => _ = node.release(now, &lease(sender)),
             CHANGE => {
                 let names: Vec<NodeId> =
-                    (0..=sender).map(|number| cast::record(number).identity.id.clone()).collect();
+                    (0..=sender).map(|number| fixture::record(number).identity.id.clone()).collect();
                 _ = node.change_voters(now, &names);
             }
             SAID | FITTED => {
                 let Ok(message) = wire::unpack::<Message>(datagram) else { return };
                 let message = if action == FITTED { self.fitted(message) } else { message };
-                let head = Head::Quorum(Box::new(said::envelope(sender, message)));
+                let head = Head::Quorum(Box::new(messages::envelope(sender, message)));
                 self.deliver(now, sender, sample::datagram(sender, &head));
             }
             // Any other action delivers a datagram.
@@ -180,7 +180,7 @@ impl Stage {
     /// Corrects the checksum, and the receiver: without a disk, the node has another life than that in the samples.
     fn deliver(&mut self, now: Now, sender: u8, mut datagram: Vec<u8>) {
         let tag = |life: Life| life.tag().0.to_le_bytes();
-        if let Some(to) = datagram.get_mut(16..20).filter(|to| **to == tag(cast::life(0))) {
+        if let Some(to) = datagram.get_mut(16..20).filter(|to| **to == tag(fixture::life(0))) {
             to.copy_from_slice(&tag(self.node.identity().life()));
         }
         reseal(&config(), &mut datagram);

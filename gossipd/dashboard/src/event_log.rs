@@ -6,9 +6,9 @@ use std::time::Duration;
 use gossip::NodeId;
 use gossip::report::{LeaseState, Opinion, Report, Standing, Verdict, View};
 
-use crate::lanes::WINDOW;
+use crate::overview::{self, News};
 use crate::phrase::Phrase;
-use crate::picture::{self, News};
+use crate::timeline::WINDOW;
 
 const ENTRIES_MAX: usize = 200;
 /// Opinions of one member that come within this time belong together.
@@ -44,7 +44,7 @@ impl Newspaper {
     /// The newest first.
     pub(crate) fn read(&self, now: Duration) -> Vec<News> {
         let recent = self.entries.iter().rev().filter(|entry| now.saturating_sub(entry.at) < WINDOW);
-        recent.map(|entry| News { at: picture::seconds(entry.at), text: entry.what.text() }).collect()
+        recent.map(|entry| News { at: overview::seconds(entry.at), text: entry.what.text() }).collect()
     }
 
     /// Takes in an event of the node `own`.

@@ -15,7 +15,7 @@ use gossip::core::register::Ballots;
 use gossip::wire::{Ballot, Bytes, RegisterMessage, Round};
 use gossip::{Identity, Incarnation, NodeId, Opinion};
 
-use super::cast::{self, record, storage};
+use super::fixture::{self, record, storage};
 
 /// All kinds of messages, and of what they contain, in the order of the wire format.
 pub fn messages() -> impl Iterator<Item = Message> {
@@ -24,7 +24,7 @@ pub fn messages() -> impl Iterator<Item = Message> {
 
 /// The envelope in which this node sends the message, in the history that all nodes here share.
 pub fn envelope(from: u8, message: Message) -> Envelope {
-    Envelope { genesis: cast::founders().id(), from: storage(from), message }
+    Envelope { genesis: fixture::founders().id(), from: storage(from), message }
 }
 
 /// The message's kind, as a file name.
@@ -49,7 +49,7 @@ pub fn word(value: &impl Debug) -> String {
 
 /// A view with something in every field.
 pub fn later_view() -> View {
-    let mut view = cast::view();
+    let mut view = fixture::view();
     let incarnation = Incarnation::FIRST.next();
     view.epoch = Epoch::try_from(300).expect("in range");
     view.electorate.since = Epoch::try_from(290).expect("in range");
@@ -70,12 +70,12 @@ pub fn ballots() -> Ballots {
 }
 
 pub fn first() -> Message {
-    Message::Founding { founders: cast::founders(), complete: true }
+    Message::Founding { founders: fixture::founders(), complete: true }
 }
 
 pub fn after(message: &Message) -> Option<Message> {
     let (question, subject) = (7, subject(5));
-    let view = cast::view();
+    let view = fixture::view();
     Some(match message {
         Message::Founding { .. } => Message::Misfounded { names: names() },
         Message::Misfounded { .. } => registered(RegisterMessage::Prepare { ballot: ballot(2) }),
@@ -173,7 +173,7 @@ pub fn after_denial(reason: Denial) -> Option<Denial> {
 }
 
 pub fn registered(message: RegisterMessage) -> Message {
-    let view = cast::view();
+    let view = fixture::view();
     Message::Register { base: view.epoch, hash: view.hash(), message }
 }
 

@@ -6,9 +6,9 @@ use std::time::Duration;
 use gossip::report::{Counters, Member, MemberClock, Report, Standing, Storage, Suspicion, View, Voter};
 use gossip::{HeldOpinion, Node, NodeId, Opinion, Stopped, Verdict};
 
-use crate::lanes::Lanes;
-use crate::news::Newspaper;
-use crate::picture::MATRIX_MAX;
+use crate::event_log::Newspaper;
+use crate::overview::MATRIX_MAX;
+use crate::timeline::Lanes;
 
 /// Of a larger cluster, only so many members are listed, those in trouble first.
 const LISTED_MAX: usize = 256;

@@ -69,7 +69,7 @@ pub const VOTERS: u8 = 3;
 
 /// The founders of that history.
 pub fn founders() -> Founders {
-    let voters = super::said::voters(0..VOTERS);
+    let voters = super::messages::voters(0..VOTERS);
     Founders { voters, vouch_for: VouchFor::clamped(Duration::from_secs(1)) }
 }
 
@@ -107,7 +107,9 @@ impl Disk {
         match self {
             Self::None | Self::New => Durable::default(),
             Self::Founded => founded(view()),
-            Self::Later => Durable { ballots: super::said::ballots(), ..founded(super::said::later_view()) },
+            Self::Later => {
+                Durable { ballots: super::messages::ballots(), ..founded(super::messages::later_view()) }
+            }
         }
     }
 }

@@ -10,11 +10,11 @@ use gossip::report::{
 use gossip::{Epoch, Incarnation, NodeId};
 use serde::Serialize;
 
-use crate::lanes::{Span, WINDOW};
-use crate::order::by_name;
+use crate::collector::Story;
+use crate::natural_order::by_name;
 use crate::phrase::Phrase;
-use crate::story::Story;
 use crate::summary::Summary;
+use crate::timeline::{Span, WINDOW};
 
 /// Up to so many members, all opinions are shown. Beyond, only doubts are.
 pub(crate) const MATRIX_MAX: usize = 24;

@@ -84,12 +84,12 @@ impl Lane {
     pub(crate) fn spans(&self) -> Vec<Span> {
         self.turns
             .iter()
-            .map(|&(from, verdict)| Span { from: super::picture::seconds(from), verdict })
+            .map(|&(from, verdict)| Span { from: super::overview::seconds(from), verdict })
             .collect()
     }
 
     pub(crate) fn doubted(&self) -> Vec<f64> {
-        self.doubted.iter().copied().map(super::picture::seconds).collect()
+        self.doubted.iter().copied().map(super::overview::seconds).collect()
     }
 }
 
