@@ -1,39 +1,39 @@
-//! The interface of all accrual failure detectors, whatever they assume about the network.
+//! The interface that all accrual failure detectors share.
 
 use core::time::Duration;
 
-/// A failure detector that answers with a level of suspicion instead of yes or no.
+/// A failure detector that outputs a suspicion level instead of a yes or no.
 ///
 /// The accrual interface is from Hayashibara, Défago, Yared and Katayama, *The φ Accrual Failure Detector* (SRDS 2004).
 /// All times are `Duration`s since any fixed origin on a monotonic clock, the same for every call. An implementation
 /// never reads a clock, so it also runs in a simulation.
 ///
-/// Every implementation promises that
+/// Every implementation guarantees that
 ///
-/// - [`phi`](Self::phi) is finite, never negative and never NaN, and does not fall as `now` grows between two heartbeats;
-/// - [`deadline`](Self::deadline) agrees with it: at the deadline, the level has reached the threshold; one nanosecond
-///   earlier, it has not (unless it had already at the last heartbeat).
+/// - [`phi`](Self::phi) is finite, never negative and never NaN, and does not decrease between two heartbeats;
+/// - [`deadline`](Self::deadline) is exact: the level has reached the threshold at the deadline, and has not one nanosecond
+///   earlier (unless it had already reached it at the last heartbeat).
 pub trait AccrualDetector {
     /// Records that the heartbeat numbered `seq` arrived at `now`.
     ///
-    /// A heartbeat whose number is not above the highest seen so far is a duplicate or a straggler: it changes nothing,
-    /// and the result is [`Arrival::Stale`]. If `now` is before the previous one, the clock was set back or has wrapped: no
-    /// time counts as passed since the previous heartbeat, and the silence that follows is measured from `now`.
+    /// A heartbeat whose number is not above the highest so far is a duplicate or was reordered. It changes nothing, and the
+    /// result is [`Arrival::Stale`]. If `now` is earlier than the previous arrival, the clock was set back or has wrapped: the
+    /// detector then counts the gap as zero, and measures the following silence from `now`.
     fn heartbeat(&mut self, seq: u64, now: Duration) -> Arrival;
 
     /// The suspicion level at `now`, in decades of probability: `-log10 P(silent this long | alive)`.
     ///
-    /// It is `0.0` until the first heartbeat has arrived: nothing is known about a peer that has never been heard.
+    /// It is `0.0` until the first heartbeat has arrived.
     fn phi(&self, now: Duration) -> f64;
 
-    /// The earliest instant at which [`phi`](Self::phi) is at least `threshold`, if nothing arrives before.
+    /// The earliest instant at which [`phi`](Self::phi) is at least `threshold`, unless a heartbeat arrives first.
     ///
     /// [`Duration::MAX`] if no heartbeat has arrived yet, if `threshold` is NaN, or if the deadline would lie beyond
     /// the 584 years of 64-bit nanoseconds.
     fn deadline(&self, threshold: f64) -> Duration;
 }
 
-/// In boxes, detectors of several kinds can be watched by one [`Monitor`](crate::Monitor), and a big detector moves cheaply.
+/// Boxing lets one [`Monitor`](crate::Monitor) hold detectors of several kinds, and makes a large detector cheap to move.
 ///
 /// ```
 /// use core::time::Duration;
@@ -60,11 +60,11 @@ impl<D: AccrualDetector + ?Sized> AccrualDetector for alloc::boxed::Box<D> {
     }
 }
 
-/// What a heartbeat turned out to be.
+/// Whether a heartbeat was new to the detector.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Arrival {
     /// The newest heartbeat of this peer so far.
     Fresh,
-    /// A duplicate, or a heartbeat that a newer one had overtaken. Nothing changed.
+    /// A duplicate, or a heartbeat that arrived after a newer one. The detector ignored it.
     Stale,
 }

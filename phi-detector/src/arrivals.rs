@@ -1,4 +1,4 @@
-//! What every detector remembers of the heartbeats themselves: the newest one, and how often the caller's time went back.
+//! State that all detectors share: the newest heartbeat, and how often the caller's clock went backwards.
 
 use crate::time::to_ns;
 use core::time::Duration;
@@ -16,21 +16,21 @@ struct Newest {
     at_ns: u64,
 }
 
-/// How a heartbeat relates to those before it.
+/// How a heartbeat relates to the earlier ones.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Step {
     /// Its number is not above the highest so far, so nothing was recorded.
     Stale,
     /// It is the first heartbeat ever.
     First,
-    /// It is the newest heartbeat. It came `elapsed_ns` after the previous one, and its number is higher by `steps`:
-    /// one, if none is missing.
+    /// It is the newest heartbeat, and arrived `elapsed_ns` after the previous one. Its number is higher by `steps`, which is 1
+    /// if no heartbeat was lost.
     After { elapsed_ns: u64, steps: u64 },
 }
 
 impl Arrivals {
     /// Records the heartbeat `seq` at `now`. If `now` is before the newest heartbeat, the caller's clock has wrapped or was set
-    /// back. How much time has passed is then unknown and counts as none, and silence is measured on the clock as it is now.
+    /// back. The gap is then unknown and counts as zero, and the following silence is measured from `now`.
     pub(crate) fn record(&mut self, seq: u64, now: Duration) -> Step {
         let now_ns = to_ns(now);
         let Some(newest) = &mut self.newest else {
@@ -60,7 +60,7 @@ impl Arrivals {
         self.newest.map(|newest| to_ns(now).saturating_sub(newest.at_ns))
     }
 
-    /// How many fresh heartbeats came with a time before that of the previous heartbeat.
+    /// How many fresh heartbeats had an earlier arrival time than the previous heartbeat.
     pub(crate) const fn backwards(&self) -> u64 {
         self.backwards
     }

@@ -1,36 +1,36 @@
-//! A detector for those who can ask: its level goes on from "late" to "asked, and no answer".
+//! A detector that combines the lateness of heartbeats with the time for which a probe has gone unanswered.
 
-use crate::answers::{Answers, Question};
 use crate::calibrated::correction::Correction;
 use crate::calibration::Calibration;
 use crate::config::Config;
 use crate::error::ConfigError;
 use crate::learnt::Learnt;
 use crate::learnt_answers::LearntAnswers;
+use crate::response_times::{Probe, ResponseTimes};
 use crate::search::first_reached;
 use crate::time::{from_ns, to_ns};
 use crate::{AccrualDetector, Arrival, PhiDetector};
 use core::time::Duration;
 
-/// A [`PhiDetector`] for observers that can also ask a peer whether it lives.
+/// A [`PhiDetector`] for observers that can also probe a peer.
 ///
-/// A late heartbeat may be lost, so a detector that only listens waits for the next one. Whoever asks knows sooner: live
-/// peers answer within a few round trips. The level adds both improbabilities, by the chain rule:
+/// A late heartbeat may have been lost, so a passive detector has to wait for the next one. A probe gives evidence sooner,
+/// because a live peer replies within a few round trips. The level is the sum of two terms, by the chain rule:
 ///
 /// ```text
-/// φ = -log10 P(a heartbeat this late | alive) - log10 P(no sign of life for this long | alive, this late, and asked)
+/// φ = -log10 P(a heartbeat this late | alive) - log10 P(no response for this long | alive, this late, and probed)
 /// ```
 ///
-/// The second part is learnt like the first, from how long live peers that were late took to show a sign of life. So it
-/// knows how often questions are lost, how you repeat them, and how often a process is merely stopped, and answers
-/// nobody. A correction lowers the sum where it is exceeded more often than promised, whatever was learnt, and by a
-/// reserve of up to 0.2 for a link that gets worse.
+/// The detector learns the second term like the first, from how long late but live peers took to respond with a reply or a
+/// heartbeat. The term therefore reflects how often probes are lost, how you retry them, and how often a process is only paused.
+/// A correction lowers the sum wherever it is exceeded more often than predicted, and by a reserve of up to 0.2 in case the link
+/// gets worse.
 ///
-/// Heartbeats can be several times rarer for the same speed. What they save is paid back only when one is late.
+/// Heartbeats can be several times less frequent for the same detection time, and only a late heartbeat costs a probe.
 ///
-/// Call [`asked`](Self::asked) when you ask, best at the [`deadline`](Self::deadline) of a level of about 1: then at most one
-/// heartbeat in ten causes a question. Repeat the question every few round trips, if you can by other paths. Call
-/// [`answered`](Self::answered) for the first answer to each question.
+/// Call [`asked`](Self::asked) when you send a probe, ideally at the [`deadline`](Self::deadline) for a level of about 1, so that
+/// at most one heartbeat in ten causes a probe. Retry every few round trips, over other paths if you can. Call
+/// [`answered`](Self::answered) for the first reply to each probe.
 ///
 /// It takes 1.3 kB, and never allocates. Times are as for [`PhiDetector`].
 ///
@@ -44,7 +44,7 @@ use core::time::Duration;
 /// for seq in 0..2_000_u32 {
 ///     now = second * seq;
 ///     if seq % 50 == 7 {
-///         // This heartbeat is lost. The peer is asked, and answers.
+/// This heartbeat is lost. The observer probes the peer, which replies.
 ///         let late = detector.deadline(1.0);
 ///         detector.asked(late);
 ///         detector.answered(late + 2 * ms);
@@ -53,7 +53,7 @@ use core::time::Duration;
 ///     }
 /// }
 ///
-/// // The peer dies. Two missing heartbeats would say as much, a second later.
+/// The peer crashes. Without a probe, the same level takes two missing heartbeats.
 /// let late = detector.deadline(1.0);
 /// assert!(detector.deadline(4.0) > now + 2 * second);
 /// detector.asked(late);
@@ -61,50 +61,50 @@ use core::time::Duration;
 /// # Ok::<(), phi_detector::ConfigError>(())
 /// ```
 #[derive(Debug, Clone)]
+#[doc(alias = "ProbingDetector")]
 pub struct AskingDetector {
     heartbeats: PhiDetector,
-    answers: Answers,
-    /// The newest answer since the newest heartbeat.
-    answer: Option<Answer>,
-    /// The first question since the newest sign of life.
-    question: Option<Question>,
-    /// Only ever lowers the level. Each part has a correction of its own that raises it in calm times. If this one did too, the
-    /// same calm would count twice, and be paid for with mistakes when it ends.
+    answers: ResponseTimes,
+    /// The newest reply since the newest heartbeat.
+    reply: Option<Reply>,
+    /// The first probe since the newest heartbeat or reply.
+    probe: Option<Probe>,
+    /// Only ever lowers the level. Each term has its own correction, which raises it while the link is stable. If this one did
+    /// too, a stable period would count twice and cause extra false suspicions when it ends.
     correction: Correction,
-    /// Heartbeats for which the correction has yet to move.
-    unsettled: u8,
+    /// Heartbeats since the correction was last updated.
+    since_update: u8,
     calibration: Calibration,
 }
 
 #[derive(Debug, Clone, Copy)]
-struct Answer {
+struct Reply {
     at_ns: u64,
-    /// How much of the silence since the newest heartbeat had been a stall of the observer by then.
+    /// The length of the observer's local pauses between the newest heartbeat and this reply.
     stalled_ns: u64,
 }
 
-/// Heartbeats between two moves of the correction.
-const SETTLED_EVERY: u8 = 16;
+/// Heartbeats between two updates of the correction.
+const UPDATE_EVERY_HEARTBEATS: u8 = 16;
 
-/// Above this level, an arrival counts in the self-check.
+/// Only arrivals above this level count as exceedances in [`Calibration`].
 const CALIBRATED_FROM: f64 = 1.0;
 
 impl AskingDetector {
-    /// Makes a detector that has heard nothing yet.
+    /// Creates a detector that has received no heartbeat yet.
     ///
-    /// `first_answer` is how long an answer may take without suspicion while there is no experience: a few round trips, and
-    /// the time in which a busy process gets to answer. 1 µs to 365 days. It is also the scale on which answers are timed, from
-    /// a 64th of it to 512 times as long.
+    /// `first_answer` is how long a reply may take without suspicion until the detector has data: allow a few round trips plus
+    /// the time that a busy process needs to reply. Range: 1 µs to 365 days. It also sets the scale on which replies are timed,
+    /// from a 64th of it to 512 times it.
     ///
     /// # Errors
     ///
     /// [`ConfigError`] names the field of `config`, or `first_answer`, that is out of its range.
     pub fn new(config: Config, first_answer: Duration) -> Result<Self, ConfigError> {
-        Ok(Self::of(PhiDetector::new(config)?, Answers::new(config.memories(), first_answer)?))
+        Ok(Self::from_parts(PhiDetector::new(config)?, ResponseTimes::new(config.memories(), first_answer)?))
     }
 
-    /// Makes a detector that starts with what other detectors have learnt, and soon relies on its own experience.
-    /// See [`PhiDetector::with_prior`].
+    /// Creates a detector whose prior is what other detectors have learnt. See [`PhiDetector::with_prior`].
     ///
     /// # Errors
     ///
@@ -115,12 +115,11 @@ impl AskingDetector {
         heartbeats: &Learnt,
         answers: &LearntAnswers,
     ) -> Result<Self, ConfigError> {
-        let known = Answers::with_prior(config.memories(), first_answer, answers)?;
-        Ok(Self::of(PhiDetector::with_prior(config, heartbeats)?, known))
+        let responses = ResponseTimes::with_prior(config.memories(), first_answer, answers)?;
+        Ok(Self::from_parts(PhiDetector::with_prior(config, heartbeats)?, responses))
     }
 
-    /// Makes a detector that continues where another one stopped, perhaps in an earlier process.
-    /// See [`PhiDetector::restore`].
+    /// Creates a detector from the saved state of another one, perhaps of an earlier process. See [`PhiDetector::restore`].
     ///
     /// # Errors
     ///
@@ -132,22 +131,22 @@ impl AskingDetector {
         heartbeats: &Learnt,
         answers: &LearntAnswers,
     ) -> Result<Self, ConfigError> {
-        let known = Answers::restore(config.memories(), first_answer, answers)?;
-        let mut restored = Self::of(PhiDetector::restore(config, heartbeats)?, known);
+        let responses = ResponseTimes::restore(config.memories(), first_answer, answers)?;
+        let mut restored = Self::from_parts(PhiDetector::restore(config, heartbeats)?, responses);
         (restored.correction, restored.calibration) = (answers.whole, answers.calibration);
-        // The saved form allows knots below their levels. The reserve above them follows with their next move.
+        // The saved form allows knots below their levels, so lift them. The next update of the correction adds the reserve.
         restored.correction.keep_reserve(0);
         Ok(restored)
     }
 
-    fn of(heartbeats: PhiDetector, answers: Answers) -> Self {
+    fn from_parts(heartbeats: PhiDetector, answers: ResponseTimes) -> Self {
         Self {
             heartbeats,
             answers,
-            answer: None,
-            question: None,
+            reply: None,
+            probe: None,
             correction: Correction::none(),
-            unsettled: 0,
+            since_update: 0,
             calibration: Calibration::default(),
         }
     }
@@ -163,135 +162,135 @@ impl AskingDetector {
         self.arrive(now, |heartbeats| heartbeats.heartbeat_sent(seq, sent, now))
     }
 
-    fn arrive(&mut self, now: Duration, take: impl FnOnce(&mut PhiDetector) -> Arrival) -> Arrival {
-        let shown = self.shown(now);
+    fn arrive(&mut self, now: Duration, record: impl FnOnce(&mut PhiDetector) -> Arrival) -> Arrival {
+        let arrival_level = self.level_at_arrival(now);
         let interval = self.heartbeats.interval();
-        if take(&mut self.heartbeats) == Arrival::Stale {
+        if record(&mut self.heartbeats) == Arrival::Stale {
             return Arrival::Stale;
         }
         if self.heartbeats.interval() != interval {
-            // Levels by another interval say nothing about those to come.
-            (self.correction, self.calibration, self.unsettled) =
+            // Levels that were computed for the old interval do not apply to the new one.
+            (self.correction, self.calibration, self.since_update) =
                 (Correction::none(), Calibration::default(), 0);
-        } else if let Some(level) = shown.filter(|_| interval.is_some()) {
+        } else if let Some(level) = arrival_level.filter(|_| interval.is_some()) {
             self.learn(now, level);
             self.calibration.heartbeat();
-            self.unsettled += 1;
-            if self.unsettled == SETTLED_EVERY {
-                self.correction.settle(f32::from(self.unsettled));
+            self.since_update += 1;
+            if self.since_update == UPDATE_EVERY_HEARTBEATS {
+                self.correction.decay(f32::from(self.since_update));
                 self.correction.keep_reserve(self.calibration.heartbeats());
-                self.unsettled = 0;
+                self.since_update = 0;
             }
         }
-        (self.answer, self.question) = (None, None);
+        (self.reply, self.probe) = (None, None);
         Arrival::Fresh
     }
 
-    /// Records that the peer was asked at `now` whether it lives.
+    /// Records that a probe was sent to the peer at `now`.
     ///
-    /// Of several questions in one silence, the first counts. The level goes on from what it is at that moment. Before the
-    /// first heartbeat, a question changes nothing.
+    /// Only the first probe of a silence counts, and the level continues from its value at that moment. A probe before the first
+    /// heartbeat changes nothing.
     pub fn asked(&mut self, now: Duration) {
         if let Some(newest_ns) = self.newest_ns()
-            && self.question.is_none()
+            && self.probe.is_none()
         {
             let at_ns = to_ns(now).max(newest_ns);
-            let level = self.late(at_ns - newest_ns);
-            self.question = Some(Question { at_ns, level, stalled_ns: 0 });
+            let level = self.passive_level(at_ns - newest_ns);
+            self.probe = Some(Probe { at_ns, level, stalled_ns: 0 });
         }
     }
 
-    /// Records that the peer was asked at `now` because another observer suspects it, although it may not be late here.
+    /// Records that a probe was sent at `now` because another observer suspects the peer, whose heartbeat may not be late here.
     ///
-    /// `level` is what that is worth: the level goes on from there, if it is not higher already. The detector corrects itself if it
-    /// is worth less. Half of your threshold is a good choice.
+    /// `level` is the weight of that suspicion: the level continues from there, unless it is already higher. The detector
+    /// corrects itself if the weight is too high. Half of your threshold is a good choice.
     pub fn asked_on_suspicion(&mut self, now: Duration, level: f64) {
         if let Some(newest_ns) = self.newest_ns() {
             let at_ns = to_ns(now).max(newest_ns);
             let level = if level.is_finite() { level } else { 0.0 };
             if self.level(at_ns - newest_ns) < level {
-                self.question = Some(Question { at_ns, level, stalled_ns: 0 });
+                self.probe = Some(Probe { at_ns, level, stalled_ns: 0 });
             } else {
                 self.asked(now);
             }
         }
     }
 
-    /// Records that an answer arrived at `now`: the peer lives, and silence is measured from now on.
+    /// Records that a reply to a probe arrived at `now`. The peer is alive, and its silence is measured from `now`.
     ///
-    /// Hand in only the first answer to each question. A copy that comes later says nothing new.
+    /// Report only the first reply to each probe, because a later duplicate is no new evidence.
     pub fn answered(&mut self, now: Duration) {
         let Some(newest_ns) = self.newest_ns() else { return };
-        if let Some(level) = self.shown(now) {
+        if let Some(level) = self.level_at_arrival(now) {
             self.learn(now, level);
         }
         let at_ns = to_ns(now).max(newest_ns);
-        self.answer = Some(Answer { at_ns, stalled_ns: self.heartbeats.stalled_ns() });
-        self.question = None;
+        self.reply = Some(Reply { at_ns, stalled_ns: self.heartbeats.stalled_ns() });
+        self.probe = None;
     }
 
-    /// Learns from a sign of life at `now`, which came at this uncorrected level.
+    /// Learns from a heartbeat or reply that arrived at `now`, at this uncorrected level.
     fn learn(&mut self, now: Duration, level: f64) {
         let phi = self.correction.apply(level);
         if phi > CALIBRATED_FROM {
             self.calibration.exceed(phi);
         }
         self.correction.exceed(level);
-        if let Some(question) = &self.question {
-            self.answers.learn(question.waited_ns(to_ns(now)));
+        if let Some(probe) = &self.probe {
+            self.answers.learn(probe.waited_ns(to_ns(now)));
         }
     }
 
-    /// The uncorrected level that a sign of life at `now` ends. `None` if there was no silence to judge, because nothing had
-    /// come before or the observer was not looking.
-    fn shown(&self, now: Duration) -> Option<f64> {
+    /// The uncorrected level at which a heartbeat or reply arrives at `now`. `None` if there is nothing to learn from it, because
+    /// it is the first arrival or the observer was paused.
+    fn level_at_arrival(&self, now: Duration) -> Option<f64> {
         let newest_ns = self.newest_ns()?;
-        let looked = self.heartbeats.stalled_ns() == self.stalled_before_ns();
-        looked.then(|| self.level(to_ns(now).saturating_sub(newest_ns)))
+        let never_paused = self.heartbeats.stalled_ns() == self.stalled_before_ns();
+        never_paused.then(|| self.level(to_ns(now).saturating_sub(newest_ns)))
     }
 
-    /// When the peer last showed a sign of life.
+    /// When the newest heartbeat or reply arrived.
     fn newest_ns(&self) -> Option<u64> {
-        self.answer.map(|answer| answer.at_ns).or_else(|| self.heartbeats.newest_ns())
+        self.reply.map(|reply| reply.at_ns).or_else(|| self.heartbeats.newest_ns())
     }
 
     fn stalled_before_ns(&self) -> u64 {
-        self.answer.map_or(0, |answer| answer.stalled_ns)
+        self.reply.map_or(0, |reply| reply.stalled_ns)
     }
 
-    /// What a silence of this length since the newest sign of life says without questions.
+    /// The level of this much silence since the newest heartbeat or reply, ignoring probes.
     ///
-    /// After an answer, the next heartbeat is due sooner than after a heartbeat, so this is on the safe side.
-    fn late(&self, silence_ns: u64) -> f64 {
+    /// This is conservative after a reply, because the next heartbeat is then due in less than an interval.
+    fn passive_level(&self, silence_ns: u64) -> f64 {
         self.heartbeats.phi_after(silence_ns.saturating_add(self.stalled_before_ns()))
     }
 
-    /// The uncorrected level after a silence of this length since the newest sign of life.
+    /// The uncorrected level after this much silence since the newest heartbeat or reply.
     fn level(&self, silence_ns: u64) -> f64 {
-        let late = self.late(silence_ns);
-        let (Some(question), Some(newest_ns)) = (&self.question, self.newest_ns()) else { return late };
+        let late = self.passive_level(silence_ns);
+        let (Some(probe), Some(newest_ns)) = (&self.probe, self.newest_ns()) else { return late };
         let now_ns = newest_ns.saturating_add(silence_ns);
-        if now_ns < question.at_ns {
+        if now_ns < probe.at_ns {
             return late;
         }
-        late.max(question.level + self.answers.phi(question.waited_ns(now_ns)))
+        late.max(probe.level + self.answers.phi(probe.waited_ns(now_ns)))
     }
 
-    /// The suspicion level at `now`. Finite, never negative, and it does not fall between two signs of life.
+    /// The suspicion level at `now`. It is finite, never negative, and does not decrease until a heartbeat or reply arrives.
     pub fn phi(&self, now: Duration) -> f64 {
         let silence_ns = |newest_ns| to_ns(now).saturating_sub(newest_ns);
         self.newest_ns().map_or(0.0, |newest_ns| self.correction.apply(self.level(silence_ns(newest_ns))))
     }
 
-    /// The earliest time at which the level is at least `threshold`, if nothing arrives before, and nobody asks who has not
-    /// yet. Exact to the nanosecond, like [`PhiDetector::deadline`].
+    /// The earliest time at which the level is at least `threshold`, unless something arrives or a first probe is sent before
+    /// then. Exact to the nanosecond, like [`PhiDetector::deadline`].
     pub fn deadline(&self, threshold: f64) -> Duration {
         let Some(newest_ns) = self.newest_ns() else { return Duration::MAX };
         let level = self.correction.invert(threshold);
         let late_ns = self.heartbeats.silence_at(level) - self.stalled_before_ns() as f64;
-        let unanswered_ns = self.question.as_ref().map_or(f64::INFINITY, |question| {
-            let waited_ns = self.answers.wait_at(level - question.level) + question.stalled_ns as f64;
-            (question.at_ns - newest_ns) as f64 + waited_ns
+        let unanswered_ns = self.probe.as_ref().map_or(f64::INFINITY, |probe| {
+            let waited_ns = self.answers.wait_at(level - probe.level) + probe.stalled_ns as f64;
+            (probe.at_ns - newest_ns) as f64 + waited_ns
         });
         let guess_ns = if threshold > 0.0 { late_ns.min(unanswered_ns) } else { 0.0 };
         let reached = |silence_ns| self.correction.apply(self.level(silence_ns)) >= threshold;
@@ -299,26 +298,25 @@ impl AskingDetector {
         first.map_or(Duration::MAX, |silence_ns| from_ns(newest_ns + silence_ns))
     }
 
-    /// Tells the detector that the observer itself was not looking for this long. See [`PhiDetector::stalled`].
+    /// Reports a local pause of the observer of this length. See [`PhiDetector::stalled`].
     pub fn stalled(&mut self, length: Duration) {
         self.heartbeats.stalled(length);
-        if let Some(question) = &mut self.question {
-            question.stalled_ns = question.stalled_ns.saturating_add(to_ns(length));
+        if let Some(probe) = &mut self.probe {
+            probe.stalled_ns = probe.stalled_ns.saturating_add(to_ns(length));
         }
     }
 
-    /// The self-check: how often heartbeats and answers arrived at each level, compared with what the level promises of
-    /// heartbeats alone.
+    /// How often heartbeats and replies arrived above each level, and how often the level predicts for that many heartbeats.
     pub const fn calibration(&self) -> Calibration {
         self.calibration
     }
 
-    /// What listens to heartbeats, with a level that knows of no questions.
+    /// The underlying heartbeat detector, whose level ignores probes.
     pub const fn heartbeats(&self) -> &PhiDetector {
         &self.heartbeats
     }
 
-    /// What the detector has learnt about answers, to save or to pool. What it has learnt about heartbeats is in
+    /// What the detector has learnt about replies, for saving or pooling. What it has learnt about heartbeats is in
     /// [`heartbeats`](Self::heartbeats)`().`[`learnt`](PhiDetector::learnt)`()`.
     pub fn learnt_answers(&self) -> LearntAnswers {
         self.answers.learnt(self.correction, self.calibration)

@@ -1,9 +1,9 @@
-//! The detector's record of how well it keeps its promises.
+//! Counters that show how well a detector is calibrated.
 
-/// How often heartbeats arrived at levels that promise that hardly any will.
+/// How often heartbeats arrived above each suspicion level.
 ///
-/// A level of k promises that one live heartbeat in 10^k arrives above it. The detector counts how many do, so that you
-/// can compare the two:
+/// A level of k predicts that one in 10^k heartbeats of a live peer arrives above it. The detector counts how many actually do,
+/// so that you can compare the two numbers:
 ///
 /// ```
 /// use core::time::Duration;
@@ -18,7 +18,7 @@
 /// let calibration = detector.calibration();
 /// assert_eq!(calibration.heartbeats(), 4_999);
 /// assert!((calibration.expected(2) - 49.99).abs() < 1e-9);
-/// assert_eq!(calibration.exceeded(2), Some(0), "a sender that is always on time never surprises");
+/// assert_eq!(calibration.exceeded(2), Some(0), "a punctual sender exceeds no level");
 /// # Ok::<(), phi_detector::ConfigError>(())
 /// ```
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -56,7 +56,7 @@ impl Calibration {
         self.heartbeats = self.heartbeats.saturating_add(1);
     }
 
-    /// Counts the levels that a sign of life at `phi` exceeds.
+    /// Counts the levels that a heartbeat or reply at `phi` exceeds.
     pub(crate) fn exceed(&mut self, phi: f64) {
         for (index, count) in self.exceeded.iter_mut().enumerate() {
             if phi > (index + 1) as f64 {
@@ -75,7 +75,7 @@ impl Calibration {
         if level >= 1 && level <= Self::LEVELS { Some(self.exceeded[level - 1]) } else { None }
     }
 
-    /// How many heartbeats would have arrived above `level` if the promise were kept exactly: `heartbeats · 10^-level`.
+    /// How many heartbeats a perfectly calibrated detector would have seen above `level`: `heartbeats · 10^-level`.
     pub fn expected(&self, level: usize) -> f64 {
         (0..level.min(308)).fold(self.heartbeats as f64, |expected, _| expected / 10.0)
     }
@@ -86,7 +86,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_level_is_counted_by_itself() {
+    fn each_level_is_counted_separately() {
         let mut calibration = Calibration::default();
         for phi in [None, Some(1.0), Some(1.1), Some(2.5), Some(6.1), Some(100.0)] {
             calibration.record(phi);

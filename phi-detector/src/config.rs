@@ -5,7 +5,7 @@ use crate::error::ConfigError;
 use crate::interval::{INTERVAL_MAX, INTERVAL_MIN};
 use core::time::Duration;
 
-/// The settings of a [`PhiDetector`](crate::PhiDetector), checked when you make a detector from them.
+/// The settings of a [`PhiDetector`](crate::PhiDetector). They are validated when you create the detector.
 ///
 /// Most users need only the interval. The threshold is not a setting: the caller gives it with each call.
 ///
@@ -33,14 +33,14 @@ const FAST_MEMORY: u32 = 400;
 /// How many heartbeats the slow table remembers by default.
 const SLOW_MEMORY: u32 = 100_000;
 
-/// The longest first interval, in intervals. Three times as many still lie within the scale of lateness.
+/// The longest first interval, in intervals. The grace period, three times as long, still fits on the lateness scale.
 pub(crate) const FIRST_INTERVALS_MAX: u32 = 170;
 
 impl Config {
     /// Settings for heartbeats that are sent every `interval`: 1 µs to 365 days.
     ///
-    /// The interval need not be exact. It is the scale on which lateness is measured, and what the detector learns on
-    /// that scale absorbs an error of about a factor of two.
+    /// The interval need not be exact. It only sets the scale on which lateness is measured, and the detector compensates for an
+    /// error of about a factor of two.
     pub const fn new(interval: Duration) -> Self {
         Self { interval: Some(interval), ..Self::learning() }
     }
@@ -48,18 +48,18 @@ impl Config {
     /// Settings for heartbeats whose interval is unknown, so that the detector learns it. Prefer [`new`](Self::new)
     /// where you know the interval.
     ///
-    /// The detector takes the interval from the first 16 gaps. If the interval later changes by more than a factor of
-    /// three and stays there, the detector learns it anew, and forgets what it has learnt about lateness.
+    /// The detector estimates the interval from the first 16 gaps. If the interval later changes lastingly by more than a factor
+    /// of three, the detector estimates it again and discards what it has learnt about lateness.
     ///
-    /// Until the interval is known, the longest gap so far takes its place, but at least
-    /// [`first_interval`](Self::first_interval), or one second if that is not set. Before the second heartbeat, nothing is
-    /// suspected unless `first_interval` is set.
+    /// Until the interval is known, the detector uses the longest gap so far, but at least
+    /// [`first_interval`](Self::first_interval), or one second if that is not set. Before the second heartbeat, it suspects
+    /// nothing unless `first_interval` is set.
     ///
-    /// If the first heartbeats may have waited in a queue, set `first_interval`, or use
-    /// [`heartbeat_sent`](crate::PhiDetector::heartbeat_sent). Otherwise the detector may take the speed at which the queue
-    /// was emptied for that of the sender, until sixteen more have come.
+    /// If the first heartbeats may have waited in a queue, set `first_interval` or use
+    /// [`heartbeat_sent`](crate::PhiDetector::heartbeat_sent). Otherwise the detector may mistake the rate at which the queue
+    /// drained for the sender's rate, until sixteen more heartbeats have arrived.
     ///
-    /// Heartbeats must be numbered one by one.
+    /// Heartbeats must be numbered consecutively.
     ///
     /// ```
     /// use core::time::Duration;
@@ -77,8 +77,8 @@ impl Config {
         Self { interval: None, first_interval: None, fast_memory: FAST_MEMORY, slow_memory: SLOW_MEMORY }
     }
 
-    /// Sets how far apart the first heartbeats may be without suspicion. Default: the interval; 1 µs to 365 days, and
-    /// at most 170 intervals. An interval that is learnt is not taken to be shorter than a 170th of this.
+    /// Sets how far apart the first heartbeats may be without suspicion. Default: the interval. Range: 1 µs to 365 days, and at
+    /// most 170 intervals. A learnt interval is never shorter than a 170th of this value.
     ///
     /// While nothing has been learnt, the suspicion level stays at zero for one interval plus three times this long,
     /// and then grows slowly. The influence of this setting fades over the first few hundred heartbeats.
@@ -91,7 +91,7 @@ impl Config {
     /// Sets how many heartbeats the fast table remembers. Default 400; 100 to 10,000, and at most a tenth of
     /// [`slow_memory`](Self::slow_memory).
     ///
-    /// A shorter memory follows a changing link sooner; a longer one is steadier on an unchanging link.
+    /// A shorter memory adapts sooner when the link changes. A longer one gives a steadier estimate while it does not.
     #[must_use]
     pub const fn fast_memory(mut self, heartbeats: u32) -> Self {
         self.fast_memory = heartbeats;
@@ -100,7 +100,7 @@ impl Config {
 
     /// Sets how many heartbeats the slow table remembers. Default 100,000; 10,000 to 1,000,000.
     ///
-    /// Events that are rarer than one in this many heartbeats cannot be known, only extrapolated.
+    /// The detector can only extrapolate the probability of events that are rarer than one in this many heartbeats.
     #[must_use]
     pub const fn slow_memory(mut self, heartbeats: u32) -> Self {
         self.slow_memory = heartbeats;

@@ -1,4 +1,4 @@
-//! The public detector: it takes heartbeats and times, and gives a calibrated suspicion level.
+//! The main detector, which turns arrival times of heartbeats into a calibrated suspicion level.
 
 use crate::arrivals::{Arrivals, Step};
 use crate::calibrated::correction::Correction;
@@ -16,22 +16,21 @@ use core::time::Duration;
 
 /// A phi accrual failure detector with a calibrated suspicion level.
 ///
-/// The level is φ = -log10 P(a live peer is silent this long). So a threshold Φ has a price: one heartbeat in 10^Φ
-/// arrives after the peer was given up. At one heartbeat a second, a threshold of 4.94 means one false suspicion a day.
-/// The detector counts whether that is so ([`calibration`](Self::calibration)), and corrects itself until it is.
+/// The level is φ = -log10 P(a live peer is silent this long). With a threshold Φ, one heartbeat in 10^Φ therefore arrives after
+/// the peer was already suspected: at one heartbeat a second, a threshold of 4.94 means one false suspicion a day. The detector
+/// measures the actual rate ([`calibration`](Self::calibration)), and corrects itself until the two agree.
 ///
-/// The detector estimates the distribution of a heartbeat's *lateness*, which is the silence beyond one interval,
-/// without assuming its shape. It uses two life tables on a logarithmic scale, one with a short memory and one with a
-/// long one, and a Pareto tail beyond what either has seen. A lost heartbeat counts as lateness like any other. A
-/// correction by online feedback keeps the level calibrated, whatever the network does. `docs/detector.md` in the
-/// repository has the mathematics, the bound and the measurements.
+/// The detector estimates the distribution of a heartbeat's *lateness*, the silence beyond one interval, without assuming its
+/// shape. It uses two logarithmic histograms (life tables), one with a short memory and one with a long one, and a Pareto tail
+/// beyond their data. A lost heartbeat counts as lateness of the next one. Online feedback keeps the level calibrated on any
+/// network. `docs/detector.md` in the repository has the mathematics, the bound on mistakes and the measurements.
 ///
 /// A detector takes 640 bytes, never allocates and never reads a clock. `heartbeat` and `phi` take constant time, and
 /// `deadline` takes at most 74 evaluations of φ.
 ///
-/// All times are `Duration`s since any fixed origin on a monotonic clock, the same for every call. If that clock is set
-/// back or wraps, this is counted ([`backwards`](Self::backwards)), and silence is measured from the next heartbeat on. A
-/// time beyond the 584 years of 64-bit nanoseconds is taken as their end.
+/// All times are `Duration`s since any fixed origin on a monotonic clock, the same for every call. If that clock is set back or
+/// wraps, the detector counts the step ([`backwards`](Self::backwards)) and measures silence from the next heartbeat on. Times
+/// saturate at 2^64 nanoseconds, or 584 years.
 ///
 /// ```
 /// use core::time::Duration;
@@ -45,10 +44,10 @@ use core::time::Duration;
 /// }
 ///
 /// let last = interval * 9_999;
-/// assert!(detector.phi(last + interval) < 0.1, "it is not even due");
-/// assert!(detector.phi(last + interval * 3) > 3.0, "two missing already say a lot");
+/// assert!(detector.phi(last + interval) < 0.1, "the next heartbeat is not due yet");
+/// assert!(detector.phi(last + interval * 3) > 3.0, "two heartbeats are missing");
 ///
-/// // No need to poll: this is when it will be suspect, at one mistake in 10,000 heartbeats.
+/// No need to poll: this is when the peer becomes suspect, at one false suspicion in 10,000 heartbeats.
 /// let deadline = detector.deadline(4.0);
 /// assert!(deadline > last + interval && deadline < last + interval * 20);
 /// # Ok::<(), phi_detector::ConfigError>(())
@@ -57,21 +56,21 @@ use core::time::Duration;
 pub struct PhiDetector {
     arrivals: Arrivals,
     scale: Scale,
-    /// How much of the silence since the newest heartbeat was a stall of the observer.
+    /// The length of the observer's local pauses since the newest heartbeat.
     stalled_ns: u64,
     estimator: Estimator,
     calibration: Calibration,
     learner: Option<IntervalLearner>,
-    /// The configured first interval, or zero. It is needed when a learnt interval makes the estimator begin anew.
+    /// The configured first interval, or zero. It is needed when a newly learnt interval resets the estimator.
     first_interval_ns: u64,
 }
 
-/// While an interval is being learnt, nothing shorter than this takes its place, unless the user has said otherwise. The
-/// first heartbeats may have waited in a queue and come all at once.
+/// The shortest provisional interval, unless the user has set `first_interval`. The first heartbeats may have waited in a queue
+/// and arrive all at once.
 const PROVISIONAL_MIN: Duration = Duration::from_secs(1);
 
 impl PhiDetector {
-    /// Makes a detector that has heard nothing yet.
+    /// Creates a detector that has received no heartbeat yet.
     ///
     /// # Errors
     ///
@@ -80,9 +79,9 @@ impl PhiDetector {
         Self::start(config, config.interval, LifeTable::new())
     }
 
-    /// Makes a detector that starts with what other detectors have learnt, and soon relies on its own experience.
+    /// Creates a detector whose prior is what other detectors have learnt. Its own data soon outweighs the prior.
     ///
-    /// The prior counts as much as 200 heartbeats, or as many as it was learnt from if they were fewer.
+    /// The prior has the weight of 200 heartbeats, or of as many as it was learnt from if those were fewer.
     ///
     /// # Errors
     ///
@@ -97,21 +96,21 @@ impl PhiDetector {
     /// for seq in 0..1_000 {
     ///     known.heartbeat(seq, second * seq as u32);
     /// }
-    /// let (mut stranger, mut newcomer) = (PhiDetector::new(config)?, PhiDetector::with_prior(config, &known.learnt())?);
-    /// stranger.heartbeat(0, second);
-    /// newcomer.heartbeat(0, second);
-    /// assert!(newcomer.deadline(3.0) < stranger.deadline(3.0));
+    /// let (mut cold, mut warm) = (PhiDetector::new(config)?, PhiDetector::with_prior(config, &known.learnt())?);
+    /// cold.heartbeat(0, second);
+    /// warm.heartbeat(0, second);
+    /// assert!(warm.deadline(3.0) < cold.deadline(3.0));
     /// # Ok::<(), phi_detector::ConfigError>(())
     /// ```
     pub fn with_prior(config: Config, prior: &Learnt) -> Result<Self, ConfigError> {
         Self::start(config, config.interval, prior.slow.at_most(PRIOR_HEARTBEATS_MAX))
     }
 
-    /// Makes a detector that continues where another one stopped, perhaps in an earlier process. Only the heartbeats
-    /// themselves start anew.
+    /// Creates a detector from the saved state of another one, perhaps of an earlier process. Only the last sequence number and
+    /// arrival time are reset.
     ///
-    /// Use it each time that the peer restarts, too. A detector made with [`new`](Self::new) is patient until it has heard
-    /// some hundred heartbeats, so it never notices the death of a peer that does not live that long.
+    /// Also use it whenever the peer restarts. A detector from [`new`](Self::new) has long timeouts until it has received a few
+    /// hundred heartbeats, so it never detects the crash of a peer that keeps restarting sooner than that.
     ///
     /// ```
     /// use core::time::Duration;
@@ -120,7 +119,7 @@ impl PhiDetector {
     /// let (second, config) = (Duration::from_secs(1), Config::new(Duration::from_secs(1)));
     /// let mut detector = PhiDetector::new(config)?;
     /// let mut now = Duration::ZERO;
-    /// for _life in 0..100 {
+    /// for _restart in 0..100 {
     ///     detector = PhiDetector::restore(config, &detector.learnt())?; // it numbers its heartbeats from 0 again
     ///     for seq in 0..5 {
     ///         now += second;
@@ -159,7 +158,7 @@ impl PhiDetector {
     fn start(config: Config, interval: Option<Duration>, slow: LifeTable) -> Result<Self, ConfigError> {
         config.check()?;
         let learner = interval.is_none().then(IntervalLearner::default);
-        // Without any idea of the interval nothing is suspected until there is one, after the second heartbeat.
+        // With no estimate of the interval, nothing is suspected until the second heartbeat provides one.
         let interval = interval.or(config.first_interval).unwrap_or(Duration::MAX);
         let scale = Scale::new(interval);
         let cold_bin = scale.bin_beyond(config.grace(interval));
@@ -182,12 +181,12 @@ impl PhiDetector {
 
     /// Records that the heartbeat numbered `seq` arrived at `now`.
     ///
-    /// A heartbeat whose number is not above the highest seen so far is a duplicate or a straggler: it changes nothing,
-    /// and the result is [`Arrival::Stale`]. A peer that has restarted and numbers its heartbeats from the beginning
-    /// needs a new detector: [`restore`](Self::restore) it from what the old one has learnt.
+    /// A heartbeat whose number is not above the highest so far is a duplicate or was reordered. It changes nothing, and the
+    /// result is [`Arrival::Stale`]. A peer that has restarted and numbers its heartbeats from the beginning needs a new
+    /// detector: [`restore`](Self::restore) it from what the old one has learnt.
     ///
-    /// Numbers must go up by one, because a detector that learns the interval takes missing ones for lost heartbeats.
-    /// If the heartbeats have no numbers, count the arrivals.
+    /// Numbers must be consecutive, because a detector that learns the interval counts missing numbers as lost heartbeats. If
+    /// your heartbeats have no numbers, count the arrivals.
     pub fn heartbeat(&mut self, seq: u64, now: Duration) -> Arrival {
         self.arrive(seq, None, now)
     }
@@ -197,9 +196,9 @@ impl PhiDetector {
     /// This is like [`heartbeat`](Self::heartbeat), except that a detector that learns the interval learns it from the
     /// send times, free of the network's jitter.
     ///
-    /// The two clocks need not agree, because `sent` is only compared with other send times. It is used for nothing
-    /// else, so a sender with a broken clock can at worst spoil the learnt interval, and not for long: while its clock
-    /// stands still or runs backwards, and once the interval has been confirmed, the detector goes by the arrivals.
+    /// The two clocks need not agree, because `sent` is only compared with other send times. A sender with a broken clock can at
+    /// worst distort the learnt interval for a while: the detector uses arrival times while that clock stands still or runs
+    /// backwards, and always once the interval has been confirmed.
     pub fn heartbeat_sent(&mut self, seq: u64, sent: Duration, now: Duration) -> Arrival {
         self.arrive(seq, Some(to_ns(sent)), now)
     }
@@ -211,7 +210,7 @@ impl PhiDetector {
             Step::First => (None, 1),
             Step::After { elapsed_ns, steps } => (Some(elapsed_ns), steps),
         };
-        // After a stall, nobody knows how late the heartbeat was, because the observer was not looking.
+        // After a local pause, the observer cannot tell how late the heartbeat really was.
         let observed_ns = elapsed_ns.filter(|_| self.stalled_ns == 0);
         self.stalled_ns = 0;
         if self.learner.is_some() && !self.learn_interval(sent_ns, observed_ns, steps) {
@@ -251,9 +250,9 @@ impl PhiDetector {
         was_settled
     }
 
-    /// Begins anew with another interval, since lateness that was measured with the old one does not apply to it.
-    /// Unless `forget` is set, the slow table stays: then it holds only a prior, which applies to any interval.
-    /// Otherwise the self-check begins anew too.
+    /// Resets the estimator for a new interval, to which lateness measured with the old one does not apply. If `forget` is set,
+    /// the slow table and the calibration counts are cleared too. Otherwise the slow table holds only a prior, which applies to
+    /// any interval, and is kept.
     fn restart(&mut self, interval: Duration, forget: bool) {
         self.scale = Scale::new(interval);
         let first_interval = (self.first_interval_ns > 0).then(|| from_ns(self.first_interval_ns));
@@ -262,40 +261,40 @@ impl PhiDetector {
         if forget {
             self.calibration = Calibration::default();
         }
-        self.estimator = self.estimator.anew(cold_bin, slow);
+        self.estimator = self.estimator.reset(cold_bin, slow);
     }
 
-    /// The suspicion level at `now`: how improbable it is, in decades, that a live peer is silent this long.
+    /// The suspicion level at `now`: -log10 of the probability that a live peer is silent this long.
     ///
-    /// The level is finite and never negative, and does not fall between two heartbeats. It is 0.0 until the first
-    /// heartbeat, and for one interval after each.
+    /// The level is finite and never negative, and does not decrease between two heartbeats. It is 0.0 until the first heartbeat,
+    /// and for one interval after each.
     #[inline]
     pub fn phi(&self, now: Duration) -> f64 {
         self.arrivals.silence_ns(now).map_or(0.0, |silence_ns| self.phi_after(silence_ns))
     }
 
-    /// The level after a silence of this length, of which the stalls so far do not count.
+    /// The level after a silence of this length, from which local pauses are subtracted.
     #[inline]
     pub(crate) fn phi_after(&self, silence_ns: u64) -> f64 {
         self.estimator.phi(self.scale.position(silence_ns.saturating_sub(self.stalled_ns)))
     }
 
-    /// The earliest time at which the level is at least `threshold`, if nothing arrives before. Sleep until then
-    /// instead of polling.
+    /// The earliest time at which the level is at least `threshold`, unless a heartbeat arrives first. Sleep until then instead
+    /// of polling.
     ///
     /// The deadline is exact: at the deadline, `phi` is at least `threshold`; one nanosecond earlier, it is not. For a
     /// threshold of zero or less, the deadline is the newest arrival.
     ///
-    /// It is [`Duration::MAX`] if nothing has arrived yet, if `threshold` is NaN, or if it would lie beyond the 584
-    /// years of 64-bit nanoseconds. High thresholds are expensive: each step up is ten times rarer wrong, and where there
-    /// is no experience, it takes several times as long. 4 or 5 suit most uses; a threshold of 8 taken over from another
-    /// detector means minutes, and 100 is never reached (`docs/detector.md` has a table).
+    /// It is [`Duration::MAX`] if nothing has arrived yet, if `threshold` is NaN, or if it would lie beyond the 584 years of
+    /// 64-bit nanoseconds. Raising the threshold by one makes false suspicions ten times rarer, but beyond the detector's data it
+    /// makes detection several times slower. 4 or 5 suit most uses. The 8 that is usual for other detectors means minutes here,
+    /// and 100 is never reached (`docs/detector.md` has a table).
     pub fn deadline(&self, threshold: f64) -> Duration {
         let guess_ns = if threshold > 0.0 { self.silence_at(threshold) } else { 0.0 };
         search::deadline(&self.arrivals, guess_ns, |silence_ns| self.phi_after(silence_ns) >= threshold)
     }
 
-    /// After which silence the level is `phi`, to within rounding.
+    /// The silence at which the level reaches `phi`, to within rounding.
     pub(crate) fn silence_at(&self, phi: f64) -> f64 {
         self.scale.silence_ns(self.estimator.position(phi)) + self.stalled_ns as f64
     }
@@ -305,21 +304,20 @@ impl PhiDetector {
         self.arrivals.newest_ns()
     }
 
-    /// How much of the silence since then was a stall of the observer.
+    /// The length of the observer's local pauses since then.
     pub(crate) const fn stalled_ns(&self) -> u64 {
         self.stalled_ns
     }
 
-    /// Tells the detector that the observer itself was not looking for this long since the newest heartbeat, because it
-    /// was paused or its clock jumped.
+    /// Reports a local pause: since the newest heartbeat, the observer did not run for this long, or its clock jumped by this
+    /// much.
     ///
-    /// Until the next heartbeat, this much silence does not count towards the level. The detector does not learn from
-    /// how late that heartbeat is. Several calls add up.
+    /// Until the next heartbeat, the detector subtracts `length` from the silence, and it does not learn from that heartbeat's
+    /// lateness. Several calls add up.
     ///
-    /// Call this on waking, for every peer, *before* you hand in the heartbeats that were waiting: the first of them
-    /// ends the silence that was the observer's. If you called it after them, it would excuse a silence of the peer
-    /// that is yet to come. (If you use the kernel's receive timestamps as `now`, a peer whose heartbeats were waiting
-    /// needs no excuse, and gets none.)
+    /// Call this for every peer when the observer resumes, *before* you pass in the queued heartbeats, because the first of those
+    /// ends the silence that the pause caused. A later call would shorten the peer's next silence instead. (If you use the
+    /// kernel's receive timestamps as `now`, a peer with queued heartbeats needs no such allowance, and gets none.)
     ///
     /// ```
     /// use core::time::Duration;
@@ -333,22 +331,23 @@ impl PhiDetector {
     /// let now = second * 1_060;
     /// assert!(detector.phi(now) > 5.0, "a minute of silence");
     /// detector.stalled(second * 60);
-    /// assert_eq!(detector.phi(now), 0.0, "but it was ours");
+    /// assert_eq!(detector.phi(now), 0.0, "but the observer was paused");
     /// # Ok::<(), phi_detector::ConfigError>(())
     /// ```
+    #[doc(alias = "local_pause")]
     pub fn stalled(&mut self, length: Duration) {
         self.stalled_ns = self.stalled_ns.saturating_add(to_ns(length));
     }
 
-    /// The self-check: how often heartbeats arrived at each level, compared with what the level promises.
+    /// How often heartbeats arrived above each level, and how often the level predicts.
     pub const fn calibration(&self) -> Calibration {
         self.calibration
     }
 
-    /// What the detector has learnt so far, to save or to pool.
+    /// What the detector has learnt so far, for saving or pooling.
     ///
-    /// Take it now and then, not with each heartbeat. The detector forgets old data only at every sixteenth heartbeat,
-    /// and a copy taken in between has not forgotten it yet.
+    /// Call this occasionally, not after every heartbeat. The detector applies its decay only at every sixteenth heartbeat, so a
+    /// copy taken in between lacks the pending decay.
     pub fn learnt(&self) -> Learnt {
         Learnt {
             interval: self.interval(),
@@ -365,17 +364,17 @@ impl PhiDetector {
         known.then(|| from_ns(self.scale.interval_ns()))
     }
 
-    /// How many fresh heartbeats came with a time before that of the previous heartbeat.
+    /// How many fresh heartbeats had an earlier arrival time than the previous heartbeat.
     ///
-    /// Each of them was taken to have come right after the previous one, and silence is measured from its own time. If there
-    /// are any, the caller's clock is not monotonic. A peer that falls silent just before the clock is set back is then
-    /// suspected later by as much, because only a heartbeat shows the step.
+    /// The detector counts the gap before each of them as zero, and measures the following silence from its arrival time. A count
+    /// above zero means that the caller's clock is not monotonic. A peer that falls silent just before the clock is set back is
+    /// suspected later by the size of the step, because only a heartbeat reveals the step.
     pub const fn backwards(&self) -> u64 {
         self.arrivals.backwards()
     }
 }
 
-/// The most heartbeats that a prior can count for.
+/// The maximum weight of a prior, in heartbeats.
 pub(crate) const PRIOR_HEARTBEATS_MAX: f32 = 200.0;
 
 impl AccrualDetector for PhiDetector {

@@ -1,11 +1,11 @@
-//! What can be wrong with a configuration.
+//! The error for an invalid configuration.
 
 use core::fmt;
 use core::time::Duration;
 
-/// A configuration that was refused, with the field, its value and what would have been accepted.
+/// An invalid configuration: the field, its value and the accepted range.
 ///
-/// Nothing was constructed, so there is nothing to undo: correct the field and try again.
+/// Nothing was constructed, so you can correct the field and try again.
 ///
 /// ```
 /// use core::time::Duration;
@@ -18,26 +18,26 @@ use core::time::Duration;
 #[derive(Clone, Copy, PartialEq)]
 #[non_exhaustive]
 pub enum ConfigError {
-    /// A span of time outside its range.
+    /// A duration outside its range.
     Duration {
-        /// The field, as its setter is called.
+        /// The name of the field's setter.
         field: &'static str,
-        /// What it was set to.
+        /// The rejected value.
         value: Duration,
-        /// The least that is accepted.
+        /// The minimum.
         min: Duration,
-        /// The most that is accepted.
+        /// The maximum.
         max: Duration,
     },
-    /// A number that is outside its range or not a number.
+    /// A number that is outside its range, or NaN.
     Number {
-        /// The field, as its setter or parameter is called.
+        /// The name of the field's setter or parameter.
         field: &'static str,
-        /// What it was set to.
+        /// The rejected value.
         value: f64,
-        /// The least that is accepted.
+        /// The minimum.
         min: f64,
-        /// The most that is accepted.
+        /// The maximum.
         max: f64,
     },
 }
@@ -60,7 +60,7 @@ impl ConfigError {
     }
 }
 
-/// The message, as a `main` prints it that returns this error.
+/// Prints the same message as `Display`, so that it is readable when `main` returns this error.
 impl fmt::Debug for ConfigError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         fmt::Display::fmt(self, f)
@@ -88,7 +88,7 @@ mod tests {
     use std::string::ToString;
 
     #[test]
-    fn the_message_says_which_why_and_what_to_do() {
+    fn the_message_names_field_value_and_range() {
         let ms = Duration::from_millis;
         let error = ConfigError::check_duration("pause", ms(7), ms(10), ms(1500)).unwrap_err();
         assert_eq!(error.to_string(), "`pause` is 7ms; set it to between 10ms and 1.5s");
@@ -97,7 +97,7 @@ mod tests {
     }
 
     #[test]
-    fn the_ends_of_a_range_belong_to_it() {
+    fn ranges_are_inclusive() {
         let ms = Duration::from_millis;
         for (value, accepted) in [(9, false), (10, true), (11, true), (12, true), (13, false)] {
             let checked = ConfigError::check_duration("x", ms(value), ms(10), ms(12));

@@ -6,7 +6,7 @@ use crate::window::Window;
 use crate::{AccrualDetector, Arrival, math, search, time};
 use core::time::Duration;
 
-/// A detector that takes inter-arrival times to be exponentially distributed: φ = elapsed/(mean · ln 10).
+/// A detector that assumes exponentially distributed inter-arrival times: φ = elapsed/(mean · ln 10).
 ///
 /// It uses only the mean of the last `WINDOW` inter-arrival times. Apache Cassandra computes its φ like this, and so do
 /// several systems that follow it. The same threshold means different things in these systems, so do not copy it from
@@ -18,11 +18,11 @@ use core::time::Duration;
 ///   after 8 mean intervals. Here, that is a φ of 3.47. Where elapsed/mean is compared with a threshold times ln 10, as
 ///   in Cassandra, the threshold is in decades again.
 ///
-/// Use this detector to compare with, or to migrate from. Heartbeats sent at a fixed interval are far more regular than
-/// this distribution, and stalls are far longer, so the detector is slow when all is well and too quick when a link is
-/// bad. It does not tell a lost heartbeat from a late one: the long gap is one sample.
+/// Use this detector for comparison or migration. Periodic heartbeats are far more regular than this distribution, and stalls are
+/// far longer, so the detector is slow on a healthy link and suspects too early on a bad one. It does not distinguish a lost
+/// heartbeat from a late one: the long gap is one sample.
 ///
-/// The detector takes 8 bytes per sample and no other memory. A heartbeat costs the same whatever the window.
+/// The detector takes 8 bytes per sample and no other memory. The cost of a heartbeat does not depend on the window.
 ///
 /// ```
 /// use core::time::Duration;
@@ -47,7 +47,7 @@ pub struct Exponential<const WINDOW: usize = 1000> {
 }
 
 impl Exponential {
-    /// Makes a detector with a window of 1,000 samples, like Cassandra's.
+    /// Creates a detector with a window of 1,000 samples, like Cassandra's.
     ///
     /// # Errors
     ///
@@ -58,7 +58,7 @@ impl Exponential {
 }
 
 impl<const WINDOW: usize> Exponential<WINDOW> {
-    /// Makes a detector with a window of `WINDOW` samples: 2 to 65,536. Any other size does not compile.
+    /// Creates a detector with a window of `WINDOW` samples: 2 to 65,536. Any other size does not compile.
     ///
     /// # Errors
     ///
@@ -94,10 +94,10 @@ impl<const WINDOW: usize> Exponential<WINDOW> {
         time::from_ns(self.window.mean_ns() as u64)
     }
 
-    /// How many fresh heartbeats came with a time before that of the previous heartbeat.
+    /// How many fresh heartbeats had an earlier arrival time than the previous heartbeat.
     ///
-    /// Each of them was taken to have come right after the previous one, and silence is measured from its own time. If there
-    /// are any, the caller's clock is not monotonic.
+    /// The detector counts the gap before each of them as zero, and measures the following silence from its arrival time. A count
+    /// above zero means that the caller's clock is not monotonic.
     ///
     /// ```
     /// # use core::time::Duration;
@@ -160,8 +160,7 @@ pub struct ExponentialConfig {
 }
 
 impl ExponentialConfig {
-    /// Sets the interval at which heartbeats are expected until some have been seen: 1 µs to 365 days. It is also the
-    /// first sample of the window.
+    /// Sets the expected heartbeat interval, which is the first sample of the window: 1 µs to 365 days.
     pub const fn new(first_interval: Duration) -> Self {
         Self { first_interval }
     }

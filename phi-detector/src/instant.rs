@@ -1,12 +1,12 @@
-//! Converts between the clock of `std` and the crate's notion of time.
+//! Converts between `std::time::Instant` and the crate's timestamps.
 
 use core::time::Duration;
 use std::time::Instant;
 
-/// Turns [`Instant`]s into the `Duration` since a fixed origin that the detectors take, and back.
+/// Converts an [`Instant`] to the `Duration` since a fixed origin that the detectors take, and back.
 ///
-/// The detectors never read a clock. A program that uses the real one makes a single `InstantClock`, which says where
-/// time begins, and gives a copy of it to everything that shares a detector.
+/// The detectors never read a clock. A program that uses the real clock creates one `InstantClock`, which fixes the origin, and
+/// gives a copy to all code that shares a detector.
 ///
 /// ```
 /// use phi_detector::{Config, InstantClock, PhiDetector};
@@ -18,7 +18,7 @@ use std::time::Instant;
 /// // When a heartbeat arrives:
 /// detector.heartbeat(1, clock.now());
 ///
-/// // How long may we sleep until there is reason for suspicion?
+/// When to wake up and check for a suspicion:
 /// let wake_at: Option<Instant> = clock.instant(detector.deadline(4.0));
 /// assert!(wake_at.is_some_and(|at| at > Instant::now()));
 /// # Ok::<(), phi_detector::ConfigError>(())
@@ -29,12 +29,12 @@ pub struct InstantClock {
 }
 
 impl InstantClock {
-    /// A clock whose time begins now.
+    /// A clock whose origin is now.
     pub fn new() -> Self {
         Self::since(Instant::now())
     }
 
-    /// A clock whose time begins at `origin`.
+    /// A clock with the given `origin`.
     ///
     /// ```
     /// # use phi_detector::InstantClock;
@@ -47,7 +47,7 @@ impl InstantClock {
         Self { origin }
     }
 
-    /// The present time.
+    /// The current time.
     pub fn now(&self) -> Duration {
         self.at(Instant::now())
     }
@@ -98,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_is_the_nearest_or_nothing() {
+    fn times_out_of_range_saturate_or_are_none() {
         let now = Instant::now();
         let clock = InstantClock::since(now + Duration::from_secs(60));
         assert_eq!(clock.at(now), Duration::ZERO);
@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn the_clock_runs() {
+    fn the_clock_is_monotonic() {
         let clock = InstantClock::default();
         let before = clock.now();
         assert!(clock.now() >= before);

@@ -8,43 +8,43 @@ use core::time::Duration;
 pub(crate) const INTERVAL_MIN: Duration = Duration::from_micros(1);
 pub(crate) const INTERVAL_MAX: Duration = Duration::from_secs(365 * 86_400);
 
-/// How many gaps there are in the first block, which gives an interval, and in the blocks that put it to the test.
-const FIRST_BLOCK: u32 = 16;
+/// The number of gaps in the first block, which gives the first estimate, and in the blocks that confirm it.
+const FIRST_BLOCK_GAPS: u32 = 16;
 
-/// How many heartbeats each later block has, which looks for a change. A block takes at least half the time it should.
-/// So a queue released in one instant, however long, is a part of one block and does not fill many.
-const BLOCK: u32 = 64;
+/// The number of heartbeats in each later block, which checks for a change. A block also lasts at least half its expected time,
+/// so a queue of any length that drains in one instant falls into a single block.
+const BLOCK_HEARTBEATS: u32 = 64;
 
-/// The most heartbeat numbers that a gap counts for. A larger step says nothing about the interval, since a sender may jump.
+/// The most sequence numbers that one gap counts for. A sender may skip numbers, so a larger step is no evidence.
 const STEPS_MAX: u64 = 16;
 
-/// An interval has changed if it is longer or shorter by this factor. Smaller changes are absorbed by the tables.
-const CHANGE: u64 = 3;
+/// The interval counts as changed if it is longer or shorter by this factor. The tables absorb smaller changes.
+const CHANGE_FACTOR: u64 = 3;
 
 /// How many blocks in a row must be too long, or too short.
 const BLOCKS_TO_CHANGE: i8 = 3;
 
 /// Learns the interval from the first gaps, and notices when it has changed by more than a factor of three.
 ///
-/// It goes by the mean of a block of heartbeats, because bursts make most gaps on some links next to nothing. In the
-/// first block it leaves out the longest gap, because one stall may be longer than the rest together. A burst looks
-/// like a fast sender until it ends, so the first result is *tentative*: one short block that differs replaces it.
+/// It uses the mean of a block of heartbeats, because on bursty links most gaps are nearly zero. In the first block it leaves out
+/// the longest gap, because one stall may be longer than all other gaps together. A burst looks like a fast sender until it ends,
+/// so the first estimate is *tentative*: one short block that disagrees replaces it.
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct IntervalLearner {
-    /// The interval that was settled on; zero before that.
-    settled_ns: u64,
-    /// When the newest heartbeat was sent, plus one nanosecond, if the sender said so.
+    /// The estimated interval, or zero before the first estimate.
+    estimate_ns: u64,
+    /// When the newest heartbeat was sent, plus one nanosecond, if it carried a send time.
     sent_ns: Option<NonZeroU64>,
-    /// How much time has passed by the arrivals since the sender's clock last moved.
+    /// The time that has passed, measured by arrivals, since the sender's clock last advanced.
     unmoved_ns: u64,
     block: Block,
-    /// Whether a block has confirmed the interval that was settled on.
+    /// Whether a later block has confirmed the estimate.
     confirmed: bool,
     /// How many blocks in a row were too long or, if negative, too short.
-    strikes: i8,
+    deviating_blocks: i8,
 }
 
-/// A block of gaps: how many gaps and heartbeat numbers, in how much time, and the longest gap.
+/// A block of gaps: their number, the sequence numbers and the time that they span, and the longest of them.
 #[derive(Debug, Clone, Copy, Default)]
 struct Block {
     elapsed_ns: u64,
@@ -77,21 +77,21 @@ impl Block {
 }
 
 impl IntervalLearner {
-    /// A learner that starts with an interval settled on before.
+    /// A learner that starts from an interval that was confirmed earlier.
     pub(crate) fn settled(interval: Duration) -> Self {
-        Self { settled_ns: to_ns(interval), confirmed: true, ..Self::default() }
+        Self { estimate_ns: to_ns(interval), confirmed: true, ..Self::default() }
     }
 
-    /// Whether an interval has been settled on.
+    /// Whether there is an estimate of the interval.
     pub(crate) fn is_settled(&self) -> bool {
-        self.settled_ns != 0
+        self.estimate_ns != 0
     }
 
-    /// The time between the last two heartbeats: on the sender's clock, if both stated it and that clock ran forward, else
-    /// `observed_ns`, the time between their arrivals.
+    /// The time between the last two heartbeats. It is taken from the sender's clock if both carried a send time and that clock
+    /// ran forward, and is otherwise `observed_ns`, the time between their arrivals.
     ///
-    /// Once an interval is confirmed, only arrivals count. The network can delay them, but not make them come at another
-    /// rate for three blocks. So a clock that runs at a wrong rate is found out.
+    /// Once the interval is confirmed, only arrivals count. The network can delay heartbeats but cannot change their rate for
+    /// three blocks, so this detects a sender's clock that runs at the wrong rate.
     pub(crate) fn gap_ns(&mut self, sent_ns: Option<u64>, observed_ns: Option<u64>) -> Option<u64> {
         let sent = sent_ns.and_then(|sent_ns| NonZeroU64::new(sent_ns.saturating_add(1)));
         let before = core::mem::replace(&mut self.sent_ns, sent);
@@ -110,49 +110,49 @@ impl IntervalLearner {
         }
     }
 
-    /// The interval to go by before one is settled on. It is the longest gap, so that a peer whose heartbeats came in a
-    /// burst is not suspected at once.
+    /// The interval to use before there is an estimate. It is the longest gap, so that a peer whose heartbeats arrived in a burst
+    /// is not suspected immediately.
     pub(crate) fn provisional(&self) -> Duration {
         Duration::from_nanos(self.block.longest_ns).clamp(INTERVAL_MIN, INTERVAL_MAX)
     }
 
-    /// Records that `steps` heartbeat numbers, at least one, took `elapsed_ns`. Returns an interval when one has been
-    /// settled on, for the first time or because the old one no longer holds.
+    /// Records that `steps` sequence numbers, at least one, took `elapsed_ns`. Returns the interval when it has been estimated
+    /// for the first time, or has changed.
     pub(crate) fn record(&mut self, elapsed_ns: u64, steps: u64) -> Option<Duration> {
         self.block.add(elapsed_ns, steps);
-        let settled_ns = if self.is_settled() { self.look_for_change() } else { self.look_for_first() }?;
-        let settled = Duration::from_nanos(settled_ns).clamp(INTERVAL_MIN, INTERVAL_MAX);
-        (self.settled_ns, self.strikes) = (to_ns(settled), 0);
+        let estimate_ns = if self.is_settled() { self.changed_estimate() } else { self.first_estimate() }?;
+        let settled = Duration::from_nanos(estimate_ns).clamp(INTERVAL_MIN, INTERVAL_MAX);
+        (self.estimate_ns, self.deviating_blocks) = (to_ns(settled), 0);
         Some(settled)
     }
 
-    fn look_for_first(&mut self) -> Option<u64> {
+    fn first_estimate(&mut self) -> Option<u64> {
         let mean_ns = self.block.mean_of_others_ns();
         // A mean below the shortest interval comes from a burst: wait for more heartbeats.
-        let enough = u32::from(self.block.gaps) >= FIRST_BLOCK && mean_ns >= to_ns(INTERVAL_MIN);
+        let enough = u32::from(self.block.gaps) >= FIRST_BLOCK_GAPS && mean_ns >= to_ns(INTERVAL_MIN);
         enough.then(|| {
             self.block = Block::default();
             mean_ns
         })
     }
 
-    fn look_for_change(&mut self) -> Option<u64> {
-        let (steps_min, strikes_min) =
-            if self.confirmed { (BLOCK, BLOCKS_TO_CHANGE) } else { (FIRST_BLOCK, 1) };
-        let time_min_ns = self.settled_ns.saturating_mul(u64::from(steps_min / 2));
+    fn changed_estimate(&mut self) -> Option<u64> {
+        let (steps_min, blocks_min) =
+            if self.confirmed { (BLOCK_HEARTBEATS, BLOCKS_TO_CHANGE) } else { (FIRST_BLOCK_GAPS, 1) };
+        let time_min_ns = self.estimate_ns.saturating_mul(u64::from(steps_min / 2));
         if self.block.steps < steps_min || self.block.elapsed_ns < time_min_ns {
             return None;
         }
         let mean_ns = core::mem::take(&mut self.block).mean_ns();
-        self.strikes = if mean_ns > self.settled_ns.saturating_mul(CHANGE) {
-            self.strikes.max(0) + 1
-        } else if mean_ns < self.settled_ns / CHANGE {
-            self.strikes.min(0) - 1
+        self.deviating_blocks = if mean_ns > self.estimate_ns.saturating_mul(CHANGE_FACTOR) {
+            self.deviating_blocks.max(0) + 1
+        } else if mean_ns < self.estimate_ns / CHANGE_FACTOR {
+            self.deviating_blocks.min(0) - 1
         } else {
             self.confirmed = true;
             0
         };
-        (self.strikes.abs() >= strikes_min).then_some(mean_ns)
+        (self.deviating_blocks.abs() >= blocks_min).then_some(mean_ns)
     }
 }
 
@@ -192,7 +192,7 @@ mod tests {
     }
 
     #[test]
-    fn a_burst_at_the_start_is_found_out() {
+    fn an_initial_burst_is_corrected() {
         for gap_us in [0, 50] {
             let mut learner = IntervalLearner::default();
             for _ in 0..17 {
@@ -204,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn a_jump_of_the_numbers_is_no_short_interval() {
+    fn skipped_sequence_numbers_do_not_shorten_the_interval() {
         let mut learner = IntervalLearner::default();
         let settled =
             (0..16).filter_map(|i| learner.record(1_000 * MS, if i == 3 { 1 << 40 } else { 1 })).last();
@@ -212,13 +212,13 @@ mod tests {
     }
 
     #[test]
-    fn strikes_must_follow_each_other_in_one_direction() {
+    fn a_change_needs_consecutive_blocks_in_one_direction() {
         let mut learner = IntervalLearner::settled(Duration::from_millis(100));
         for _ in 0..10 {
             assert_eq!(play(&mut learner, [1_000; 128]), None, "two blocks are not three");
             assert_eq!(play(&mut learner, [100; 64]), None);
             assert_eq!(play(&mut learner, [1_000; 128]), None);
-            assert_eq!(play(&mut learner, [10; 320]), None, "short after long is no third strike");
+            assert_eq!(play(&mut learner, [10; 320]), None, "a short block resets the count of long blocks");
             assert_eq!(play(&mut learner, [100; 128]), None);
         }
     }
@@ -237,7 +237,7 @@ mod tests {
         assert_eq!(play(&mut learner, [100; 300]), None);
         assert_eq!(play(&mut learner, [400; 300]), Some(Duration::from_millis(400)));
         assert_eq!(play(&mut learner, [30; 1_200]), Some(Duration::from_millis(30)));
-        // A queue of ten seconds, released at once.
+        // Ten seconds of queued heartbeats arrive at once.
         assert_eq!(play(&mut learner, [10_000].into_iter().chain([0; 333]).chain([30; 100])), None);
     }
 }

@@ -1,16 +1,15 @@
-//! What a detector has learnt, separate from the detector.
+//! A detector's learnt state, and its serialised form.
 
 use crate::calibrated::correction::Correction;
 use crate::calibrated::life_table::LifeTable;
 use crate::calibration::Calibration;
 use core::time::Duration;
 
-/// What a [`PhiDetector`](crate::PhiDetector) has learnt about its peer's heartbeats: how late they tend to be, not
-/// when the last one came.
+/// What a [`PhiDetector`](crate::PhiDetector) has learnt about its peer: the distribution of lateness, without the last arrival.
 ///
-/// It outlives the detector and, with the feature `serde`, the process, so that a restarted observer need not start
-/// from nothing ([`PhiDetector::restore`](crate::PhiDetector::restore)). Pooled over many peers, it is the best first
-/// guess for a new peer on the same network ([`PhiDetector::with_prior`](crate::PhiDetector::with_prior)).
+/// With the feature `serde` you can save it, so that a restarted observer avoids a cold start
+/// ([`PhiDetector::restore`](crate::PhiDetector::restore)). Pooled over many peers, it is the best prior for a new peer on the
+/// same network ([`PhiDetector::with_prior`](crate::PhiDetector::with_prior)).
 ///
 /// ```
 /// use core::time::Duration;
@@ -42,20 +41,20 @@ pub struct Learnt {
 }
 
 impl Learnt {
-    /// The heartbeat interval by which lateness was measured. `None` if it was not known yet; then nothing was learnt.
+    /// The heartbeat interval against which lateness was measured. `None` if it was still unknown, so that nothing was learnt.
     pub const fn interval(&self) -> Option<Duration> {
         self.interval
     }
 
-    /// The self-check, as of when this was taken from the detector.
+    /// The calibration counts at the time when this was taken from the detector.
     pub const fn calibration(&self) -> Calibration {
         self.calibration
     }
 
-    /// Adds what was learnt about another peer. Every heartbeat counts the same, whichever peer sent it.
+    /// Adds what was learnt about another peer. All heartbeats have the same weight, whichever peer sent them.
     ///
-    /// Lateness is counted relative to the interval, so peers with different intervals can be pooled. The result keeps
-    /// the interval and the correction of `self`, and what its peer has been like lately.
+    /// Lateness is relative to the interval, so peers with different intervals can be pooled. Only the long-term table is merged:
+    /// the interval, the correction and the short-term table remain those of `self`.
     pub fn pool(&mut self, other: &Self) {
         self.slow = self.slow.with(&other.slow);
     }
@@ -66,7 +65,7 @@ pub(crate) use saved::{Refused, are_counts, are_offsets};
 
 #[cfg(feature = "serde")]
 mod saved {
-    //! The saved form, which is checked before it is used.
+    //! The serialised form, which is validated when it is read.
 
     use super::{Calibration, Correction, Learnt, LifeTable};
     use crate::calibrated::correction::KNOTS;
@@ -77,7 +76,7 @@ mod saved {
     use core::time::Duration;
     use serde::{Deserialize, Serialize};
 
-    /// The version of the saved form: bins, knots and their meaning.
+    /// The version of the serialised form, which fixes the bins, the knots and their meaning.
     const VERSION: u16 = 1;
 
     #[derive(Serialize, Deserialize)]
@@ -107,7 +106,7 @@ mod saved {
         }
     }
 
-    /// Why a saved form was refused.
+    /// Why serialised state was rejected.
     pub(crate) enum Refused {
         Version { found: u16, read: u16 },
         Interval,
@@ -128,7 +127,7 @@ mod saved {
                     "learnt state with an interval below 1 µs or above a year: it is damaged, discard it",
                 ),
                 Self::Count => {
-                    f.write_str("learnt state with a count that is no count: it is damaged, discard it")
+                    f.write_str("learnt state with a count out of range: it is damaged, discard it")
                 }
                 Self::Offset => {
                     f.write_str("learnt state with a correction out of range: it is damaged, discard it")
@@ -137,12 +136,12 @@ mod saved {
         }
     }
 
-    /// Whether each of these can be a count.
+    /// Whether all of these are valid counts.
     pub(crate) fn are_counts(counts: &[f32]) -> bool {
         counts.iter().all(|count| (0.0..=COUNT_MAX).contains(count))
     }
 
-    /// Whether each of these can be a knot's distance from its level.
+    /// Whether all of these are valid offsets of knots.
     pub(crate) fn are_offsets(offsets: &[f32]) -> bool {
         offsets.iter().all(|offset| (-10.0..=10.0).contains(offset))
     }

@@ -1,4 +1,4 @@
-//! What a detector has learnt about answers, separate from the detector.
+//! A detector's learnt state about replies to probes, and its serialised form.
 
 use crate::calibrated::correction::Correction;
 use crate::calibrated::life_table::LifeTable;
@@ -6,7 +6,7 @@ use crate::calibration::Calibration;
 use crate::error::ConfigError;
 use core::time::Duration;
 
-/// What an [`AskingDetector`](crate::AskingDetector) has learnt about how soon live peers answer.
+/// What an [`AskingDetector`](crate::AskingDetector) has learnt about how quickly a live peer replies to a probe.
 ///
 /// Save it beside [`Learnt`](crate::Learnt), which is what the same detector has learnt about heartbeats. With the feature
 /// `serde`, it can be serialised.
@@ -15,14 +15,14 @@ use core::time::Duration;
 /// use core::time::Duration;
 /// use phi_detector::{AskingDetector, Config};
 ///
-/// let (second, patience) = (Duration::from_secs(1), Duration::from_millis(50));
-/// let mut detector = AskingDetector::new(Config::new(second), patience)?;
+/// let (second, first_answer) = (Duration::from_secs(1), Duration::from_millis(50));
+/// let mut detector = AskingDetector::new(Config::new(second), first_answer)?;
 /// detector.heartbeat(0, second);
 /// detector.asked(second * 3);
-/// detector.answered(second * 3 + patience / 10);
+/// detector.answered(second * 3 + first_answer / 10);
 ///
 /// let (heartbeats, answers) = (detector.heartbeats().learnt(), detector.learnt_answers());
-/// let restored = AskingDetector::restore(Config::new(second), patience, &heartbeats, &answers)?;
+/// let restored = AskingDetector::restore(Config::new(second), first_answer, &heartbeats, &answers)?;
 /// assert_eq!(restored.learnt_answers(), answers);
 /// # Ok::<(), phi_detector::ConfigError>(())
 /// ```
@@ -34,31 +34,31 @@ pub struct LearntAnswers {
     pub(crate) fast: LifeTable,
     pub(crate) slow: LifeTable,
     pub(crate) correction: Correction,
-    /// The correction and the self-check of the level as a whole.
+    /// The correction and the calibration counts of the combined level.
     pub(crate) whole: Correction,
     pub(crate) calibration: Calibration,
 }
 
 impl LearntAnswers {
-    /// The scale on which answers were timed.
+    /// The scale on which replies were timed.
     pub const fn first_answer(&self) -> Duration {
         self.first_answer
     }
 
-    /// The self-check of the level as a whole, as of when this was taken from the detector.
+    /// The calibration counts of the combined level at the time when this was taken from the detector.
     pub const fn calibration(&self) -> Calibration {
         self.calibration
     }
 
-    /// Adds what was learnt about another peer's answers. Every answer counts the same, whoever gave it. The corrections
-    /// remain those of `self`, as does what its peer has been like lately.
+    /// Adds what was learnt about another peer's replies. All replies have the same weight, whichever peer sent them. The
+    /// corrections and the short-term table remain those of `self`.
     ///
     /// Times are relative to [`first_answer`](Self::first_answer), so pool only what was learnt on about the same scale.
     pub fn pool(&mut self, other: &Self) {
         self.slow = self.slow.with(&other.slow);
     }
 
-    /// Whether this was learnt on about the same scale.
+    /// Checks that this was learnt with a `first_answer` within a factor of two of the given one.
     pub(crate) fn check(&self, first_answer: Duration) -> Result<(), ConfigError> {
         let (min, max) = (self.first_answer / 2, self.first_answer.saturating_mul(2));
         ConfigError::check_duration("first_answer", first_answer, min, max)
@@ -67,7 +67,7 @@ impl LearntAnswers {
 
 #[cfg(feature = "serde")]
 mod saved {
-    //! The saved form, which is checked before it is used.
+    //! The serialised form, which is validated when it is read.
 
     use super::LearntAnswers;
     use crate::calibrated::correction::{Correction, KNOTS};
@@ -79,7 +79,7 @@ mod saved {
     use core::time::Duration;
     use serde::{Deserialize, Serialize};
 
-    /// The version of the saved form: bins, knots and their meaning.
+    /// The version of the serialised form, which fixes the bins, the knots and their meaning.
     const VERSION: u16 = 1;
 
     #[derive(Serialize, Deserialize)]

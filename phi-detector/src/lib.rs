@@ -1,9 +1,9 @@
 //! A phi accrual failure detector whose suspicion level is a calibrated probability.
 //!
-//! [`PhiDetector`] turns the arrival times of one peer's heartbeats into a suspicion level φ = -log10 P(a live peer is
-//! silent this long). A threshold of 4 is meant to be wrong about one heartbeat in 10,000, whatever the network is
-//! like. The detector counts how often it is wrong, and corrects itself. How far off it can be until then has a bound
-//! that rests on no assumptions (`docs/detector.md`).
+//! [`PhiDetector`] turns the arrival times of one peer's heartbeats into a suspicion level φ = -log10 P(a live peer is silent
+//! this long). At a threshold of 4, about one heartbeat in 10,000 causes a false suspicion, on any network: the detector counts
+//! its mistakes and corrects itself. The number of mistakes that it can make meanwhile has a bound that needs no assumption about
+//! the network (`docs/detector.md`).
 //!
 //! ```
 //! use core::time::Duration;
@@ -11,7 +11,7 @@
 //!
 //! let mut detector = PhiDetector::new(Config::new(Duration::from_millis(100)))?;
 //! for seq in 0..100 {
-//!     // Any monotonic clock will do, as long as every call uses the same one.
+//! Use any monotonic clock, but the same one for every call.
 //!     detector.heartbeat(seq, Duration::from_millis(100) * seq as u32);
 //! }
 //! let last = Duration::from_millis(9_900);
@@ -20,9 +20,9 @@
 //! # Ok::<(), phi_detector::ConfigError>(())
 //! ```
 //!
-//! - [`Monitor`] watches many peers, and knows which deadline comes next.
-//! - [`AskingDetector`] is for observers that can also ask a peer whether it lives. They know sooner, with fewer heartbeats.
-//! - [`Learnt`] is what a detector has learnt. You can save it, restore it and pool it.
+//! - [`Monitor`] watches many peers with a single timer.
+//! - [`AskingDetector`] is for observers that can also probe a peer. It detects a crash sooner, with fewer heartbeats.
+//! - [`Learnt`] is a detector's learnt state, which you can save, restore and pool across peers.
 //! - [`Normal`] and [`Exponential`] are the classic estimators, behind the same trait [`AccrualDetector`].
 //!
 //! # Features
@@ -40,7 +40,6 @@ extern crate alloc;
 extern crate std;
 
 mod accrual;
-mod answers;
 mod arrivals;
 mod asking;
 mod calibrated;
@@ -58,6 +57,7 @@ mod math;
 #[cfg(feature = "alloc")]
 mod monitor;
 mod normal;
+mod response_times;
 mod search;
 mod time;
 mod window;

@@ -6,20 +6,19 @@ use crate::window::Window;
 use crate::{AccrualDetector, Arrival, math, search, time};
 use core::time::Duration;
 
-/// The φ detector as published: it takes the last `WINDOW` inter-arrival times to be normally distributed.
+/// The φ detector as published: it assumes that the last `WINDOW` inter-arrival times are normally distributed.
 ///
 /// This is section 4 of Hayashibara, Défago, Yared and Katayama, *The φ Accrual Failure Detector* (SRDS 2004). With the
 /// mean μ and the standard deviation σ of the window, φ = -log10 Q((elapsed - μ)/σ), where `Q` is the upper tail of the
 /// normal distribution. The tail is exact, to a relative error of 1e-12. The logistic approximation in wide use is 12 %
 /// too high at z = 5, 63 % too high at z = 10, and infinite from about z = 21.6 on.
 ///
-/// Use this detector to compare with, or to migrate from. Real networks lose packets and stall, and a normal tail knows
-/// of neither, so a threshold of 8 costs far more than one mistake in 10⁸ heartbeats. (The paper's own measurement over
-/// one week, with 0.4 % of loss, was about one in 400.) A lost heartbeat is treated as in the paper: the long gap is
-/// one sample.
+/// Use this detector for comparison or migration. Real networks lose packets and stall, and a normal tail models neither, so a
+/// threshold of 8 causes far more than one mistake in 10⁸ heartbeats. (The paper itself measured about one in 400, over one week
+/// with 0.4 % loss.) As in the paper, the long gap of a lost heartbeat is one sample.
 ///
-/// The detector takes 8 bytes per sample, which is 8 KB for the paper's window of 1,000, and no other memory. A
-/// heartbeat costs the same whatever the window, because the detector keeps exact running sums.
+/// The detector takes 8 bytes per sample, or 8 KB for the paper's window of 1,000, and no other memory. It keeps exact running
+/// sums, so the cost of a heartbeat does not depend on the window.
 ///
 /// ```
 /// use core::time::Duration;
@@ -46,13 +45,13 @@ pub struct Normal<const WINDOW: usize = 1000> {
     window: Window<WINDOW>,
     min_std_dev_ns: f64,
     acceptable_pause_ns: f64,
-    /// Where the distribution is centred, and how wide it is. Each heartbeat updates both.
+    /// The centre and the width of the distribution. Each heartbeat updates both.
     center_ns: f64,
     std_dev_ns: f64,
 }
 
 impl Normal {
-    /// Makes a detector with the window of the paper, 1,000 samples.
+    /// Creates a detector with the window of the paper, 1,000 samples.
     ///
     /// # Errors
     ///
@@ -63,7 +62,7 @@ impl Normal {
 }
 
 impl<const WINDOW: usize> Normal<WINDOW> {
-    /// Makes a detector with a window of `WINDOW` samples: 2 to 65,536. Any other size does not compile.
+    /// Creates a detector with a window of `WINDOW` samples: 2 to 65,536. Any other size does not compile.
     ///
     /// # Errors
     ///
@@ -121,10 +120,10 @@ impl<const WINDOW: usize> Normal<WINDOW> {
         time::from_ns(self.window.std_dev_ns() as u64)
     }
 
-    /// How many fresh heartbeats came with a time before that of the previous heartbeat.
+    /// How many fresh heartbeats had an earlier arrival time than the previous heartbeat.
     ///
-    /// Each of them was taken to have come right after the previous one, and silence is measured from its own time. If there
-    /// are any, the caller's clock is not monotonic.
+    /// The detector counts the gap before each of them as zero, and measures the following silence from its arrival time. A count
+    /// above zero means that the caller's clock is not monotonic.
     ///
     /// ```
     /// # use core::time::Duration;
@@ -173,9 +172,9 @@ impl<const WINDOW: usize> AccrualDetector for Normal<WINDOW> {
     }
 }
 
-/// The settings of a [`Normal`]: how it starts, and what it adds to the statistics.
+/// The settings of a [`Normal`]: its initial estimate, and the margins that it adds to the statistics.
 ///
-/// Every field is checked when you make the detector. Only `first_interval` is required:
+/// All fields are validated when you create the detector. Only `first_interval` is required:
 ///
 /// ```
 /// use core::time::Duration;
@@ -195,7 +194,7 @@ pub struct NormalConfig {
 }
 
 impl NormalConfig {
-    /// The longest that any of the fields may be.
+    /// The maximum of every field.
     const SPAN_MAX: Duration = Duration::from_secs(365 * 86_400);
 
     /// Sets the interval at which heartbeats are expected until some have been seen: 1 µs to 365 days.
@@ -210,8 +209,8 @@ impl NormalConfig {
     /// Sets the smallest standard deviation that the detector assumes. Default a tenth of `first_interval`, as in Akka
     /// (100 ms for 1 s); 1 ns to 365 days.
     ///
-    /// Without a minimum, a spell of very regular heartbeats would make the first late one unforgivable. The paper has
-    /// none.
+    /// Without a minimum, the first slightly late heartbeat after a very regular period would cause a suspicion. The paper has no
+    /// minimum.
     #[must_use]
     pub const fn min_std_dev(mut self, min_std_dev: Duration) -> Self {
         self.min_std_dev = min_std_dev;

@@ -1,8 +1,8 @@
 //! The exact nanosecond at which a level crosses a threshold.
 //!
-//! A deadline computed in floating point is off by a rounding error or two, and a caller that sleeps until then would
-//! find the level a hair below its threshold. So the closed form only supplies a guess, and the integer search here has
-//! the last word: it asks the same function that the caller will ask.
+//! A deadline computed in floating point has a rounding error, so a caller that sleeps until then could find the level just below
+//! its threshold. The closed form therefore only supplies a guess. The integer search here determines the result, by evaluating
+//! the same function that the caller will.
 
 use crate::arrivals::Arrivals;
 use crate::time::from_ns;
@@ -23,7 +23,7 @@ pub(crate) fn deadline(arrivals: &Arrivals, guess_ns: f64, reached: impl Fn(u64)
     }
 }
 
-/// How many times wider each step of the gallop is than the one before.
+/// The factor by which each step of the exponential search widens.
 const WIDEN: u64 = 256;
 
 /// The least `x` in `0..=max` at which `reached(x)` holds, or `None` if it holds nowhere.
@@ -89,7 +89,7 @@ mod tests {
     fn search(max: u64, guess: u64, crossing: u64) -> (Option<u64>, u32) {
         let calls = Cell::new(0);
         let found = first_reached(max, guess, |x| {
-            assert!(x <= max, "asked outside the range");
+            assert!(x <= max, "evaluated outside the range");
             calls.set(calls.get() + 1);
             x >= crossing
         });
@@ -97,7 +97,7 @@ mod tests {
     }
 
     #[test]
-    fn the_corners_are_found_within_the_bound() {
+    fn edge_cases_are_found_within_the_bound() {
         let corners = [0, 1, 2, 255, 256, 257, 1 << 52, 1 << 63, u64::MAX - 1, u64::MAX];
         for max in corners {
             for guess in corners {

@@ -1,7 +1,7 @@
 //! The crate's only conversion between `Duration` and the integer nanoseconds it computes with.
 //!
-//! Inside the crate, a time is a `u64` count of nanoseconds since the caller's origin: 584 years, one register, and no
-//! rounding. A `Duration` can hold more. What does not fit counts as the largest time, and never wraps.
+//! Inside the crate, a time is a `u64` count of nanoseconds since the caller's origin, which covers 584 years in one register
+//! without rounding. A larger `Duration` saturates, and never wraps.
 
 use core::time::Duration;
 
@@ -29,7 +29,7 @@ mod tests {
     }
 
     #[test]
-    fn what_does_not_fit_is_the_largest_instant() {
+    fn large_durations_saturate() {
         let largest = from_ns(u64::MAX);
         assert_eq!(to_ns(largest + Duration::from_nanos(1)), u64::MAX);
         assert_eq!(to_ns(Duration::from_secs(u64::MAX / NS_PER_S + 1)), u64::MAX);

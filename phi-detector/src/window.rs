@@ -10,9 +10,9 @@ pub(crate) const SAMPLE_MAX_NS: u64 = (1 << 56) - 1;
 
 /// A ring of the last `N` samples, in nanoseconds, with running sums.
 ///
-/// The sums are integers, so removing a sample undoes exactly what adding it did. The statistics of a detector that has
-/// run for years are those of its window and of nothing else, to the last bit. A running sum in floating point would
-/// drift, and the textbook difference of squares would lose its digits to cancellation.
+/// The sums are integers, so removing a sample exactly undoes adding it, and the statistics depend only on the current window
+/// even after years. A floating-point running sum would drift, and the textbook difference of squares would lose its digits to
+/// cancellation.
 #[derive(Clone)]
 pub(crate) struct Window<const N: usize> {
     samples_ns: [u64; N],
@@ -71,7 +71,7 @@ impl<const N: usize> Window<N> {
 }
 
 impl<const N: usize> fmt::Debug for Window<N> {
-    /// Shows the statistics, not a thousand numbers.
+    /// Shows the statistics instead of all samples.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Window")
             .field("len", &self.len)
@@ -116,7 +116,7 @@ mod tests {
             }
         }
 
-        /// Whatever went through a window, it is equal to a new one with the same contents.
+        /// A window equals a new one with the same contents, whatever samples it held earlier.
         #[test]
         fn nothing_drifts(past in prop::collection::vec(any::<u64>(), 0..200), last in any::<[u64; 5]>()) {
             let (mut old, mut new) = (Window::<5>::new(), Window::<5>::new());

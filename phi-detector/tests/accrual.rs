@@ -1,4 +1,4 @@
-//! Every detector keeps the contract of the trait, and the check of the contract notices detectors that do not.
+//! Every detector satisfies the contract of the trait, and the contract check catches detectors that violate it.
 
 #![allow(clippy::unwrap_used, reason = "a test may panic, and so may what it calls")]
 
@@ -18,7 +18,7 @@ fn normal_keeps_the_contract() {
     contract::check(|| Normal::new(NormalConfig::new(SECOND)).unwrap()).unwrap();
 }
 
-/// A small window forgets all but the extremes, and the smallest deviation makes the largest z.
+/// A small window keeps only the extreme samples, and the smallest deviation gives the largest z.
 #[test]
 fn normal_keeps_the_contract_at_its_limits() {
     let narrow = NormalConfig::new(SECOND).min_std_dev(ONE_NS);
@@ -51,12 +51,12 @@ fn calibrated_keeps_the_contract_whatever_it_has_learnt() {
         let learnt = learnt_from(&jitter_ns);
         let restored = || PhiDetector::restore(Config::new(SECOND), &learnt).unwrap();
         contract::check(restored).unwrap_or_else(|error| panic!("{what}: {error}"));
-        let newcomer = || PhiDetector::with_prior(Config::new(SECOND), &learnt).unwrap();
-        contract::check(newcomer).unwrap_or_else(|error| panic!("{what}, as a prior: {error}"));
+        let with_prior = || PhiDetector::with_prior(Config::new(SECOND), &learnt).unwrap();
+        contract::check(with_prior).unwrap_or_else(|error| panic!("{what}, as a prior: {error}"));
     }
 }
 
-/// How late each heartbeat is, in nanoseconds, on links of very different character.
+/// The lateness of each heartbeat, in nanoseconds, on very different links.
 fn histories() -> [(&'static str, Vec<u64>); 5] {
     let spread = |i: u64| i.wrapping_mul(0x9E37_79B9_7F4A_7C15) >> 20;
     [
@@ -78,7 +78,7 @@ fn learnt_from(lateness_ns: &[u64]) -> Learnt {
     detector.learnt()
 }
 
-/// A good detector with one thing wrong.
+/// A correct detector with one injected bug.
 #[derive(Clone)]
 struct Flawed {
     inner: Normal<8>,
@@ -89,22 +89,22 @@ struct Flawed {
 #[derive(Debug, Clone, Copy, PartialEq)]
 enum Flaw {
     None,
-    LearnsFromTheStale,
-    CallsTheStaleFresh,
+    LearnsFromStaleHeartbeats,
+    ReportsStaleAsFresh,
     TakesAStepBackForSilence,
-    KeepsToTheOldTime,
-    SuspectsTheUnknown,
+    IgnoresClockStepBack,
+    SuspectsBeforeFirstHeartbeat,
     EndsInInfinity,
     EndsInNan,
     StartsBelowZero,
-    WobblesInTheLastBits,
-    LooksBackInTime,
+    NotMonotoneInLastBits,
+    NotClampedBeforeLastHeartbeat,
     DeadlineOneNsLate,
     DeadlineOneNsEarly,
     DeadlineForNan,
     DeadlineNeverFar,
     DeadlineGivesUp,
-    DeadlineForTheUnknown,
+    DeadlineBeforeFirstHeartbeat,
 }
 
 impl Flawed {
@@ -121,16 +121,16 @@ impl AccrualDetector for Flawed {
     fn heartbeat(&mut self, seq: u64, now: Duration) -> Arrival {
         let (newest, last) = self.newest.unwrap_or((0, Duration::ZERO));
         if self.newest.is_some() && seq <= newest {
-            if self.flaw == Flaw::LearnsFromTheStale {
+            if self.flaw == Flaw::LearnsFromStaleHeartbeats {
                 self.inner.heartbeat(newest.saturating_add(1), now);
             }
-            let fresh = self.flaw == Flaw::CallsTheStaleFresh;
+            let fresh = self.flaw == Flaw::ReportsStaleAsFresh;
             return if fresh { Arrival::Fresh } else { Arrival::Stale };
         }
         self.newest = Some((seq, now));
         let now = match self.flaw {
             Flaw::TakesAStepBackForSilence if now < last => last + (last - now),
-            Flaw::KeepsToTheOldTime => now.max(last),
+            Flaw::IgnoresClockStepBack => now.max(last),
             _ => now,
         };
         self.inner.heartbeat(seq, now)
@@ -139,14 +139,14 @@ impl AccrualDetector for Flawed {
     fn phi(&self, now: Duration) -> f64 {
         let phi = self.inner.phi(now);
         match self.flaw {
-            Flaw::SuspectsTheUnknown if self.newest.is_none() => 0.1,
+            Flaw::SuspectsBeforeFirstHeartbeat if self.newest.is_none() => 0.1,
             Flaw::EndsInInfinity if phi > 1e20 => f64::INFINITY,
             Flaw::EndsInNan if phi > 1e20 => f64::NAN,
             Flaw::StartsBelowZero if phi < 1e-9 && self.newest.is_some() => -1e-300,
-            Flaw::WobblesInTheLastBits if now.as_nanos().is_multiple_of(2) => {
+            Flaw::NotMonotoneInLastBits if now.as_nanos().is_multiple_of(2) => {
                 phi * (1.0 - 4.0 * f64::EPSILON)
             }
-            Flaw::LooksBackInTime if now < self.last() => phi / 2.0,
+            Flaw::NotClampedBeforeLastHeartbeat if now < self.last() => phi / 2.0,
             _ => phi,
         }
     }
@@ -161,36 +161,36 @@ impl AccrualDetector for Flawed {
             Flaw::DeadlineForNan if threshold.is_nan() => self.last(),
             Flaw::DeadlineNeverFar if self.newest.is_some() && deadline == Duration::MAX => self.last(),
             Flaw::DeadlineGivesUp if deadline > self.last() + SECOND * 3600 => Duration::MAX,
-            Flaw::DeadlineForTheUnknown if self.newest.is_none() => SECOND,
+            Flaw::DeadlineBeforeFirstHeartbeat if self.newest.is_none() => SECOND,
             _ => deadline,
         }
     }
 }
 
 #[test]
-fn the_contract_notices_every_flaw() {
+fn the_contract_check_catches_every_injected_bug() {
     contract::check(|| Flawed::new(Flaw::None)).unwrap();
-    for (flaw, complaint) in [
-        (Flaw::LearnsFromTheStale, "a stale heartbeat changed something"),
-        (Flaw::CallsTheStaleFresh, "is not above the newest"),
+    for (flaw, expected_error) in [
+        (Flaw::LearnsFromStaleHeartbeats, "a stale heartbeat changed something"),
+        (Flaw::ReportsStaleAsFresh, "is not above the newest"),
         (Flaw::TakesAStepBackForSilence, "set back is not followed"),
-        (Flaw::KeepsToTheOldTime, "set back is not followed"),
-        (Flaw::SuspectsTheUnknown, "before the first heartbeat"),
+        (Flaw::IgnoresClockStepBack, "set back is not followed"),
+        (Flaw::SuspectsBeforeFirstHeartbeat, "before the first heartbeat"),
         (Flaw::EndsInInfinity, "is inf"),
         (Flaw::EndsInNan, "is NaN"),
         (Flaw::StartsBelowZero, "is -1e-300"),
-        (Flaw::WobblesInTheLastBits, "phi falls"),
-        (Flaw::LooksBackInTime, "not clamped"),
+        (Flaw::NotMonotoneInLastBits, "phi falls"),
+        (Flaw::NotClampedBeforeLastHeartbeat, "not clamped"),
         (Flaw::DeadlineOneNsLate, "1 ns before the deadline"),
         (Flaw::DeadlineOneNsEarly, "at the deadline"),
         (Flaw::DeadlineForNan, "deadline(NaN)"),
         (Flaw::DeadlineNeverFar, "is reached earlier"),
         (Flaw::DeadlineGivesUp, "is called out of reach"),
-        (Flaw::DeadlineForTheUnknown, "before the first heartbeat"),
+        (Flaw::DeadlineBeforeFirstHeartbeat, "before the first heartbeat"),
     ] {
         let Err(found) = contract::check_again(|| Flawed::new(flaw)) else {
             panic!("{flaw:?} was not noticed")
         };
-        assert!(found.contains(complaint), "{flaw:?} was noticed for another reason: {found}");
+        assert!(found.contains(expected_error), "{flaw:?} was noticed for another reason: {found}");
     }
 }

@@ -1,4 +1,4 @@
-//! What the detector promises to those who ask.
+//! The guarantees of `AskingDetector`, the detector that also uses probes.
 
 #![allow(clippy::unwrap_used, reason = "a test may panic, and so may what it calls")]
 
@@ -15,7 +15,7 @@ fn detector() -> AskingDetector {
     AskingDetector::new(Config::new(SECOND), 50 * MS).unwrap()
 }
 
-/// Numbers that look random and are the same in every run: splitmix64.
+/// A deterministic random number generator: splitmix64.
 struct Noise(u64);
 
 impl Noise {
@@ -28,11 +28,11 @@ impl Noise {
     }
 }
 
-/// An observer that asks this long after each heartbeat, and gets so many answers at once.
+/// An observer that probes this long after each heartbeat, and immediately gets this many replies.
 #[derive(Clone)]
-struct Curious(AskingDetector, Duration, u32);
+struct Prober(AskingDetector, Duration, u32);
 
-impl AccrualDetector for Curious {
+impl AccrualDetector for Prober {
     fn heartbeat(&mut self, seq: u64, now: Duration) -> Arrival {
         let arrival = self.0.heartbeat(seq, now);
         if arrival == Arrival::Fresh {
@@ -55,35 +55,35 @@ impl AccrualDetector for Curious {
 }
 
 #[test]
-fn it_keeps_the_contract_whoever_is_asked_and_answers() {
+fn it_keeps_the_contract_with_any_probes_and_replies() {
     contract::check(detector).unwrap();
     for ask_after in [Duration::ZERO, SECOND, 2 * SECOND, 1_000 * SECOND] {
         for answers in [0, 1, 3] {
-            contract::check(|| Curious(detector(), ask_after, answers)).unwrap();
+            contract::check(|| Prober(detector(), ask_after, answers)).unwrap();
         }
     }
     let learning = || AskingDetector::new(Config::learning(), 50 * MS).unwrap();
-    contract::check(|| Curious(learning(), SECOND, 1)).unwrap();
+    contract::check(|| Prober(learning(), SECOND, 1)).unwrap();
 }
 
 #[test]
-fn without_questions_it_is_the_other_detector() {
-    let (mut asks, mut listens) = (detector(), PhiDetector::new(Config::new(SECOND)).unwrap());
+fn without_probes_it_equals_phi_detector() {
+    let (mut probing, mut passive) = (detector(), PhiDetector::new(Config::new(SECOND)).unwrap());
     for seq in 0..10 {
-        asks.heartbeat(seq, SECOND * seq as u32);
-        listens.heartbeat(seq, SECOND * seq as u32);
+        probing.heartbeat(seq, SECOND * seq as u32);
+        passive.heartbeat(seq, SECOND * seq as u32);
     }
     for tenths in 90..400 {
         let now = SECOND * tenths / 10;
-        assert!((asks.phi(now) - listens.phi(now)).abs() < 1e-9, "{now:?}");
+        assert!((probing.phi(now) - passive.phi(now)).abs() < 1e-9, "{now:?}");
     }
 }
 
-/// A link that loses a share of all datagrams, and a peer that is sometimes stopped for a while.
+/// A link that loses a share of all datagrams, to a peer that sometimes pauses.
 struct Link {
     noise: Noise,
     loss: f64,
-    /// The peer is stopped until then.
+    /// The peer is paused until this time.
     stopped: Duration,
 }
 
@@ -96,16 +96,16 @@ impl Link {
         self.noise.uniform() >= self.loss
     }
 
-    /// When the answer to a question that is asked at `now` comes, if it does.
+    /// When the reply to a probe sent at `now` arrives, unless it is lost.
     fn answer(&mut self, now: Duration) -> Option<Duration> {
         let there = self.passes() && self.passes();
         there.then(|| (now + 2 * MS).max(self.stopped) + MS.mul_f64(2.0 * self.noise.uniform()))
     }
 
-    /// When a heartbeat that is due at `now` arrives, if it does.
+    /// When a heartbeat that is due at `now` arrives, unless it is lost.
     fn heartbeat(&mut self, now: Duration) -> Option<Duration> {
         if self.noise.uniform() < 0.01 {
-            // Stopped for 20 ms to some seconds, with a heavy tail.
+            // Pauses last from 20 ms to several seconds, with a heavy tail.
             let length = 0.02 / (1.0 - self.noise.uniform());
             self.stopped = now + Duration::from_secs_f64(length.min(20.0));
         }
@@ -114,9 +114,9 @@ impl Link {
     }
 }
 
-/// Lets an observer live beside a live peer for so many heartbeats, asking every 30 ms once it is late. Returns the level at
-/// each sign of life.
-fn live(detector: &mut AskingDetector, link: &mut Link, heartbeats: u64) -> Vec<f64> {
+/// Simulates this many heartbeats of a live peer, probing every 30 ms once a heartbeat is late. Returns the level at which each
+/// heartbeat or reply arrived.
+fn simulate(detector: &mut AskingDetector, link: &mut Link, heartbeats: u64) -> Vec<f64> {
     let mut levels = Vec::new();
     let mut newest = Duration::ZERO;
     for seq in 0..heartbeats {
@@ -141,16 +141,16 @@ fn live(detector: &mut AskingDetector, link: &mut Link, heartbeats: u64) -> Vec<
 }
 
 #[test]
-fn no_level_is_exceeded_more_often_than_promised() {
+fn no_level_is_exceeded_more_often_than_predicted() {
     for loss in [0.0, 0.01, 0.2] {
         let (mut detector, heartbeats) = (detector(), 200_000);
-        let levels = live(&mut detector, &mut Link::new(loss), heartbeats);
+        let levels = simulate(&mut detector, &mut Link::new(loss), heartbeats);
         for level in [1.0, 2.0, 3.0, 4.0] {
             let exceeded = levels.iter().filter(|&&phi| phi > level).count() as f64;
-            let promised = heartbeats as f64 * 10_f64.powf(-level);
+            let predicted = heartbeats as f64 * 10_f64.powf(-level);
             assert!(
-                exceeded <= 1.25 * promised + 3.0,
-                "{loss}: {exceeded} above {level}, {promised} promised"
+                exceeded <= 1.25 * predicted + 3.0,
+                "{loss}: {exceeded} above {level}, {predicted} predicted"
             );
             let counted = detector.calibration().exceeded(level as usize).unwrap();
             assert!((f64::from(counted) - exceeded).abs() <= 1.0, "{loss}: {counted} of {exceeded}");
@@ -159,31 +159,31 @@ fn no_level_is_exceeded_more_often_than_promised() {
 }
 
 #[test]
-fn who_asks_knows_sooner_where_heartbeats_are_lost_and_hardly_later_elsewhere() {
+fn probes_speed_up_detection_on_lossy_links_and_barely_slow_it_elsewhere() {
     for loss in [0.0, 0.01, 0.2] {
         let mut detector = detector();
-        live(&mut detector, &mut Link::new(loss), 20_000);
+        simulate(&mut detector, &mut Link::new(loss), 20_000);
         let now = SECOND * 20_000;
         detector.heartbeat(20_000, now);
         detector.asked(detector.deadline(1.0));
         for level in [2.0, 3.0, 4.0] {
-            let (asks, listens) =
+            let (probing, passive) =
                 (detector.deadline(level) - now, detector.heartbeats().deadline(level) - now);
-            println!("{loss}: level {level} after {asks:?}, without questions {listens:?}");
-            assert!(asks <= listens.mul_f64(1.05));
-            // Level 2 is not yet beyond the loss of one heartbeat, and level 4 is about peers that are stopped for seconds.
-            assert!(loss == 0.0 || level != 3.0 || asks <= listens.mul_f64(0.7));
+            println!("{loss}: level {level} after {probing:?}, without probes {passive:?}");
+            assert!(probing <= passive.mul_f64(1.05));
+            // One lost heartbeat is enough to reach level 2, while level 4 is determined by pauses of several seconds.
+            assert!(loss == 0.0 || level != 3.0 || probing <= passive.mul_f64(0.7));
         }
     }
 }
 
 #[test]
-fn calm_does_not_count_twice_and_builds_a_reserve() {
+fn a_stable_period_counts_once_and_builds_a_reserve() {
     let mut detector = detector();
     for seq in 0..=16_000 {
         detector.heartbeat(seq, SECOND * seq as u32);
     }
-    // Half a step for each promised mistake, and at most 0.2.
+    // The reserve is half a step per predicted mistake, and at most 0.2.
     for (level, reserve) in [(1.0, 0.2), (2.0, 0.2), (3.0, 0.2), (4.0, 0.08), (5.0, 0.008)] {
         let (mut detector, now) = (detector.clone(), SECOND * 16_000);
         detector.asked_on_suspicion(now, level + reserve);
@@ -193,7 +193,7 @@ fn calm_does_not_count_twice_and_builds_a_reserve() {
 
 /// The reference computes the formulas of `docs/detector.md` in double precision, without any of this code.
 #[test]
-fn the_level_of_an_unanswered_question_meets_the_golden_values() {
+fn the_level_of_an_unanswered_probe_matches_the_golden_values() {
     let mut detector = AskingDetector::new(Config::new(SECOND * 86_400), 64 * MS).unwrap();
     let mut now = SECOND;
     detector.heartbeat(0, now);
@@ -215,36 +215,36 @@ fn the_level_of_an_unanswered_question_meets_the_golden_values() {
 }
 
 #[test]
-fn an_answer_ends_the_silence_and_the_next_one_begins() {
+fn a_reply_restarts_the_silence() {
     let mut detector = detector();
-    live(&mut detector, &mut Link::new(0.01), 2_000);
+    simulate(&mut detector, &mut Link::new(0.01), 2_000);
     let now = SECOND * 2_000;
     detector.heartbeat(2_000, now);
     detector.asked(now + SECOND * 3 / 2);
     assert!(detector.phi(now + SECOND * 2) > 1.5);
     detector.answered(now + SECOND * 2);
     assert_eq!(detector.phi(now + SECOND * 29 / 10), 0.0);
-    assert!(detector.phi(now + SECOND * 9 / 2) > 1.5, "and it may be silent again");
+    assert!(detector.phi(now + SECOND * 9 / 2) > 1.5, "the next silence counts again");
 }
 
 #[test]
-fn a_stall_of_the_observer_is_nobodys_silence() {
+fn a_local_pause_does_not_count_as_silence() {
     let mut detector = detector();
-    live(&mut detector, &mut Link::new(0.01), 2_000);
+    simulate(&mut detector, &mut Link::new(0.01), 2_000);
     let now = SECOND * 2_000;
     detector.heartbeat(2_000, now);
     detector.asked(now + SECOND * 11 / 10);
     let before = detector.phi(now + SECOND * 12 / 10);
     detector.stalled(5 * SECOND);
     assert_eq!(detector.phi(now + 5 * SECOND + SECOND * 12 / 10), before);
-    // Nothing is learnt from what ends it.
+    // The detector does not learn from the arrival that ends a local pause.
     let learnt = detector.learnt_answers();
     detector.answered(now + 10 * SECOND);
     assert_eq!(detector.learnt_answers(), learnt);
 }
 
 #[test]
-fn before_the_first_heartbeat_there_is_nothing_to_ask_about() {
+fn probes_before_the_first_heartbeat_are_ignored() {
     let mut detector = detector();
     detector.asked(SECOND);
     detector.answered(2 * SECOND);
@@ -252,9 +252,9 @@ fn before_the_first_heartbeat_there_is_nothing_to_ask_about() {
 }
 
 #[test]
-fn what_was_learnt_goes_on_in_another_detector() {
+fn learnt_state_carries_over_to_another_detector() {
     let mut detector = detector();
-    live(&mut detector, &mut Link::new(0.05), 20_000);
+    simulate(&mut detector, &mut Link::new(0.05), 20_000);
     let (heartbeats, answers) = (detector.heartbeats().learnt(), detector.learnt_answers());
     let config = Config::new(SECOND);
     let mut restored = AskingDetector::restore(config, 50 * MS, &heartbeats, &answers).unwrap();
@@ -280,7 +280,7 @@ fn what_was_learnt_goes_on_in_another_detector() {
 fn pooled_answers_count_together() {
     let learnt = |seed| {
         let mut detector = detector();
-        live(&mut detector, &mut Link { noise: Noise(seed), ..Link::new(0.1) }, 2_000);
+        simulate(&mut detector, &mut Link { noise: Noise(seed), ..Link::new(0.1) }, 2_000);
         (detector.heartbeats().learnt(), detector.learnt_answers())
     };
     let ((heartbeats, one), (_, other)) = (learnt(1), learnt(2));
@@ -303,9 +303,9 @@ mod saved {
     use phi_detector::{Learnt, LearntAnswers};
 
     #[test]
-    fn each_part_is_saved_by_itself_and_neither_is_taken_for_the_other() {
+    fn both_saved_states_round_trip_and_cannot_be_swapped() {
         let mut detector = detector();
-        live(&mut detector, &mut Link::new(0.05), 2_000);
+        simulate(&mut detector, &mut Link::new(0.05), 2_000);
         let (heartbeats, answers) = (detector.heartbeats().learnt(), detector.learnt_answers());
         let text = serde_json::to_string(&answers).unwrap();
         assert_eq!(serde_json::from_str::<LearntAnswers>(&text).unwrap(), answers);
@@ -315,7 +315,7 @@ mod saved {
     }
 
     #[test]
-    fn a_saved_correction_that_raises_the_level_is_read_and_raises_nothing() {
+    fn a_restored_correction_never_raises_the_level() {
         let mut saved = serde_json::to_value(detector().learnt_answers()).unwrap();
         saved["whole"] = serde_json::to_value([-0.25; 12]).unwrap();
         let (heartbeats, answers) =
@@ -325,7 +325,7 @@ mod saved {
     }
 
     #[test]
-    fn what_is_damaged_is_refused_with_the_reason() {
+    fn corrupt_saved_state_is_rejected_with_the_reason() {
         let mut saved = serde_json::to_value(detector().learnt_answers()).unwrap();
         for (field, value, why) in [
             ("answers_version", serde_json::json!(2), "version 2, this library reads 1"),
@@ -338,9 +338,11 @@ mod saved {
             assert!(refused.contains(why), "{field}: {refused}");
             saved[field] = sound;
         }
-        for (list, value, why) in
-            [("slow", -1.0, "no count"), ("offsets", 11.0, "correction"), ("whole", 11.0, "correction")]
-        {
+        for (list, value, why) in [
+            ("slow", -1.0, "count out of range"),
+            ("offsets", 11.0, "correction"),
+            ("whole", 11.0, "correction"),
+        ] {
             let sound = saved[list][3].take();
             saved[list][3] = serde_json::json!(value);
             let refused = serde_json::from_value::<LearntAnswers>(saved.clone()).unwrap_err().to_string();

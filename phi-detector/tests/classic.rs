@@ -1,4 +1,4 @@
-//! The two classic estimators compute what their papers say.
+//! The two classic estimators compute the published formulas.
 
 use phi_detector::{
     AccrualDetector, Arrival, ConfigError, Exponential, ExponentialConfig, Normal, NormalConfig,
@@ -27,7 +27,7 @@ fn feed(detector: &mut impl AccrualDetector, gaps_ms: &[u64]) -> Duration {
 proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// Compares the level with `statrs`, from the mean and deviation of the last five gaps computed anew.
+    /// Compares the level with `statrs`, using the mean and deviation of the last five gaps computed from scratch.
     #[test]
     fn normal_is_the_normal_tail_of_the_window(
         gaps in prop::collection::vec(900..1100_u64, 5..40), silence in 0..1500_u64,
@@ -60,7 +60,7 @@ proptest! {
     }
 }
 
-/// At first, the window holds what the configuration says. Each sample replaces a part of that, and in the end all of it.
+/// The window starts with the configured interval, which real samples gradually replace.
 #[test]
 fn the_first_interval_is_forgotten() {
     let mut detector = Normal::<4>::with_window(NormalConfig::new(SECOND)).unwrap();
@@ -78,7 +78,7 @@ fn feed_more(detector: &mut impl AccrualDetector, first_seq: u64, mut now: Durat
     }
 }
 
-/// As in the paper, it matters when heartbeats arrive, not how many were sent in between.
+/// As in the paper, only arrival times matter, not the number of heartbeats sent in between.
 #[test]
 fn a_lost_heartbeat_makes_one_long_sample() {
     let (mut with_gap, mut without) = (
@@ -128,7 +128,7 @@ fn exponential_survives_a_mean_of_zero() {
 }
 
 #[test]
-fn a_bad_configuration_is_named() {
+fn an_invalid_configuration_names_the_field() {
     let day = SECOND * 86_400;
     let good = NormalConfig::new(SECOND);
     let refused = |config| match Normal::new(config) {

@@ -1,4 +1,4 @@
-//! What the calibrated detector promises beyond the common contract.
+//! The guarantees of the calibrated detector beyond the common contract.
 
 #![allow(clippy::unwrap_used, reason = "a test may panic, and so may what it calls")]
 
@@ -7,7 +7,7 @@ use std::time::Duration;
 
 const SECOND: Duration = Duration::from_secs(1);
 
-/// Numbers that look random and are the same in every run: splitmix64.
+/// A deterministic random number generator: splitmix64.
 struct Noise(u64);
 
 impl Noise {
@@ -29,7 +29,7 @@ fn detector() -> PhiDetector {
     PhiDetector::new(Config::new(SECOND)).unwrap()
 }
 
-/// A detector that has heard `n` heartbeats, exactly one second apart, and the time of the last.
+/// A detector that has received `n` heartbeats exactly one second apart, and the time of the last.
 fn regular(n: u32) -> (PhiDetector, Duration) {
     let mut detector = detector();
     for seq in 0..n {
@@ -38,8 +38,8 @@ fn regular(n: u32) -> (PhiDetector, Duration) {
     (detector, SECOND * (n - 1))
 }
 
-/// Plays `n` gaps. For each of the levels 0.5, 1.0 … 4.0, returns how often a heartbeat came above it, and the ratio of
-/// that to what the level promises.
+/// Feeds `n` gaps. For each of the levels 0.5, 1.0 … 4.0, returns how often a heartbeat arrived above it, and the ratio of that
+/// to the predicted number.
 fn overconfidence(n: u32, mut gap: impl FnMut(u32) -> f64) -> Vec<(f64, f64)> {
     let levels: Vec<f64> = (1..=8).map(|half| f64::from(half) / 2.0).collect();
     let mut exceeded = vec![0_u32; levels.len()];
@@ -63,12 +63,12 @@ fn overconfidence(n: u32, mut gap: impl FnMut(u32) -> f64) -> Vec<(f64, f64)> {
 
 fn assert_never_overconfident(what: &str, n: u32, gap: impl FnMut(u32) -> f64) {
     for (level, ratio) in overconfidence(n, gap) {
-        assert!(ratio <= 2.0, "{what}: level {level} was exceeded {ratio:.2} times as often as promised");
+        assert!(ratio <= 2.0, "{what}: level {level} was exceeded {ratio:.2} times as often as predicted");
     }
 }
 
 #[test]
-fn the_promise_is_kept_on_links_of_every_character() {
+fn it_is_calibrated_on_all_kinds_of_links() {
     let n = 60_000;
     let mut noise = Noise(1);
     assert_never_overconfident("uniform jitter", n, |_| 0.9 + 0.2 * noise.uniform());
@@ -79,7 +79,7 @@ fn the_promise_is_kept_on_links_of_every_character() {
 }
 
 #[test]
-fn the_promise_is_kept_when_the_link_changes() {
+fn it_stays_calibrated_when_the_link_changes() {
     let n = 60_000;
     let mut noise = Noise(2);
     assert_never_overconfident("a regime of days", n, |i| {
@@ -87,16 +87,16 @@ fn the_promise_is_kept_when_the_link_changes() {
     });
     assert_never_overconfident("ever slower", n, |i| 1.0 + noise.uniform() * f64::from(i) / 10_000.0);
     let mut storm = 0;
-    assert_never_overconfident("storms", n, |_| {
+    assert_never_overconfident("bursts of delay", n, |_| {
         storm = if storm > 0 { storm - 1 } else { u32::from(noise.uniform() < 0.001) * 50 };
         1.0 + noise.pareto(if storm > 0 { 0.5 } else { 0.001 }, 1.5)
     });
 }
 
-/// No promise can be kept against a sender that waits until the level has been passed. But each time makes the detector
-/// more patient, until the sender would have to wait for a day.
+/// No detector stays calibrated against a sender that waits until the level has been passed. But each exceedance lengthens the
+/// timeout, until the sender would have to wait for a day.
 #[test]
-fn spite_costs_ever_more_patience() {
+fn an_adversary_has_to_wait_exponentially_longer() {
     let (mut detector, mut now, mut exceeded) = (detector(), Duration::ZERO, 0);
     let n = 60_000;
     for seq in 0..n {
@@ -106,12 +106,12 @@ fn spite_costs_ever_more_patience() {
         exceeded += u32::from(detector.phi(now) >= 3.0);
         detector.heartbeat(seq, now);
     }
-    // 60 are promised. The sender has 1,967 occasions for spite and can take far fewer, but the test does notice them.
+    // The level predicts 60. The sender gets 1,967 attempts and succeeds in far fewer, but still in clearly more than 60.
     assert!(exceeded > 90 && exceeded < 180, "{exceeded}");
 }
 
 #[test]
-fn one_missing_heartbeat_says_more_on_a_good_link() {
+fn one_missing_heartbeat_gives_a_higher_level_on_a_good_link() {
     let (good, last) = regular(10_000);
     let mut noise = Noise(4);
     let (mut bad, mut now) = (detector(), Duration::ZERO);
@@ -119,14 +119,14 @@ fn one_missing_heartbeat_says_more_on_a_good_link() {
         now += SECOND.mul_f64(if noise.uniform() < 0.1 { 2.0 } else { 1.0 });
         bad.heartbeat(seq, now);
     }
-    // On the bad link one heartbeat in ten is that late, on the good one none ever was.
+    // On the bad link one heartbeat in ten is that late. On the good link none ever was.
     let silence = SECOND.mul_f64(1.9);
     let (on_good, on_bad) = (good.phi(last + silence), bad.phi(now + silence));
     assert!(on_good > 3.0 && (0.9..1.5).contains(&on_bad), "{on_good} {on_bad}");
 }
 
 #[test]
-fn a_newcomer_is_given_time_and_is_given_up_in_the_end() {
+fn a_new_peer_gets_a_grace_period_and_is_eventually_suspected() {
     let mut detector = detector();
     detector.heartbeat(0, SECOND);
     assert_eq!(detector.phi(SECOND * 4), 0.0, "three intervals beyond the first");
@@ -140,25 +140,25 @@ fn a_newcomer_is_given_time_and_is_given_up_in_the_end() {
 }
 
 #[test]
-fn few_heartbeats_make_no_absurd_promises() {
+fn few_heartbeats_do_not_make_it_overconfident() {
     for n in [2, 5, 20, 100] {
         let (detector, last) = regular(n);
         let phi = detector.phi(last + SECOND * 2);
-        // After n heartbeats, none of them late, the next is late with probability 1/(n+2) (Laplace). That it is 64 times as
-        // late as the first bin is wide is rarer still, but nothing shows that it is more than 64 times rarer (1.8 decades).
+        // After n punctual heartbeats, the next is late with probability 1/(n+2) (Laplace). A lateness of 64 times the width of
+        // the first bin is rarer still, but the data cannot show that it is more than 64 times rarer (1.8 decades).
         assert!(phi <= f64::from(n + 2).log10() + 1.8, "{phi} after {n}");
         assert!(detector.deadline(5.0) < last + SECOND * 1_000, "{n}");
     }
 }
 
 #[test]
-fn a_prior_shortens_the_cold_start_but_does_not_replace_experience() {
+fn a_prior_shortens_the_cold_start_and_data_overrides_it() {
     let (known, _) = regular(10_000);
     let prior = known.learnt();
     let mut newcomer = PhiDetector::with_prior(Config::new(SECOND), &prior).unwrap();
     newcomer.heartbeat(0, Duration::ZERO);
     assert!(newcomer.phi(SECOND * 3) > 1.0);
-    // The newcomer turns out to be on a bad link.
+    // The new peer turns out to be on a bad link.
     for seq in 1..300_u32 {
         newcomer.heartbeat(u64::from(seq), SECOND * seq * 3);
     }
@@ -166,7 +166,7 @@ fn a_prior_shortens_the_cold_start_but_does_not_replace_experience() {
 }
 
 #[test]
-fn pooling_adds_what_is_known() {
+fn a_pool_lies_between_its_parts() {
     let (good, _) = regular(1_000);
     let (mut bad, mut now) = (detector(), Duration::ZERO);
     for seq in 0..1_000 {
@@ -185,7 +185,7 @@ fn pooling_adds_what_is_known() {
 }
 
 #[test]
-fn a_stall_of_the_observer_is_nobodys_fault() {
+fn a_local_pause_does_not_count_as_silence() {
     let (mut detector, last) = regular(2_000);
     let before = detector.learnt();
     let pause = SECOND * 30;
@@ -194,21 +194,24 @@ fn a_stall_of_the_observer_is_nobodys_fault() {
     assert_eq!(detector.phi(now), 0.0);
     assert_eq!(detector.deadline(3.0), regular(2_000).0.deadline(3.0) + pause);
     assert_eq!(detector.heartbeat(2_000, now), Arrival::Fresh);
-    assert_eq!(detector.learnt(), before, "it teaches nothing");
+    assert_eq!(detector.learnt(), before, "nothing is learnt from it");
     assert!(detector.phi(now + SECOND * 10) > 3.0, "the peer's own silence counts again");
 }
 
 #[test]
-fn stalls_add_up() {
+fn local_pauses_add_up() {
     let (mut detector, last) = regular(2_000);
     detector.stalled(SECOND * 10);
     detector.stalled(SECOND * 20);
     assert_eq!(detector.phi(last + SECOND * 31), 0.0);
-    assert!(regular(2_000).0.phi(last + SECOND * 31) > 3.0, "without the calls it is the peer's");
+    assert!(
+        regular(2_000).0.phi(last + SECOND * 31) > 3.0,
+        "without the calls, the silence counts against the peer"
+    );
 }
 
 #[test]
-fn on_waking_the_stall_is_told_before_what_was_waiting_is_handed_in() {
+fn a_pause_reported_before_queued_heartbeats_has_no_later_effect() {
     let (mut detector, last) = regular(2_000);
     let now = last + SECOND * 30;
     detector.stalled(SECOND * 30);
@@ -216,12 +219,12 @@ fn on_waking_the_stall_is_told_before_what_was_waiting_is_handed_in() {
         detector.heartbeat(seq, now);
     }
     assert_eq!(detector.calibration().exceeded(1), Some(0), "nothing was late");
-    assert!(detector.deadline(3.0) < now + SECOND * 3, "and nothing to come is excused");
+    assert!(detector.deadline(3.0) < now + SECOND * 3, "the pause does not extend the next deadline");
 }
 
-/// A surprise updates the level at once. Otherwise it is updated at the sixteenth heartbeat at the latest.
+/// An outlier updates the curve immediately. Otherwise it is updated at least every sixteenth heartbeat.
 #[test]
-fn a_surprise_is_learnt_from_at_once() {
+fn an_outlier_updates_the_curve_immediately() {
     let (mut detector, last) = regular(5_000);
     let before = detector.phi(last + SECOND * 3);
     detector.heartbeat(5_000, last + SECOND * 50);
@@ -230,8 +233,8 @@ fn a_surprise_is_learnt_from_at_once() {
 }
 
 #[test]
-fn what_was_long_ago_fades() {
-    // A bad time, in which 1 heartbeat in 10 came after 10 s, and then a good one.
+fn old_data_decays() {
+    // A bad period, in which 1 heartbeat in 10 arrived after 10 s, followed by a good one.
     let (mut detector, mut now) = (detector(), Duration::ZERO);
     let mut levels = Vec::new();
     for seq in 0..400_000_u32 {
@@ -259,7 +262,7 @@ fn gaps_of_one_length_are_not_improbable_each_time() {
 }
 
 #[test]
-fn a_prior_weighs_the_same_however_much_it_knows() {
+fn the_weight_of_a_prior_is_capped() {
     let after = |n| {
         let prior = regular(n).0.learnt();
         let mut newcomer = PhiDetector::with_prior(Config::new(SECOND), &prior).unwrap();
@@ -286,7 +289,7 @@ fn a_prior_serves_a_detector_that_learns_the_interval_too() {
 }
 
 #[test]
-fn what_is_restored_is_what_was_learnt() {
+fn restore_preserves_the_learnt_state() {
     let (mut detector, mut now, mut noise) = (detector(), Duration::ZERO, Noise(6));
     for seq in 0..5_000 {
         now += SECOND.mul_f64(1.0 + noise.pareto(0.01, 1.1));
@@ -297,7 +300,7 @@ fn what_is_restored_is_what_was_learnt() {
 }
 
 #[test]
-fn what_was_learnt_before_the_interval_was_known_is_nothing() {
+fn learnt_state_without_an_interval_is_empty() {
     let mut young = PhiDetector::new(Config::learning()).unwrap();
     young.heartbeat(0, SECOND);
     young.heartbeat(1, SECOND * 2);
@@ -311,7 +314,7 @@ fn what_was_learnt_before_the_interval_was_known_is_nothing() {
 }
 
 #[test]
-fn a_burst_at_the_start_does_not_make_a_hair_trigger() {
+fn an_initial_burst_does_not_cause_early_suspicion() {
     let ms = Duration::from_millis;
     let mut detector = PhiDetector::new(Config::learning().first_interval(SECOND * 10)).unwrap();
     detector.heartbeat(0, SECOND);
@@ -339,13 +342,13 @@ fn a_burst_at_the_start_does_not_make_a_hair_trigger() {
     assert!(interval > ms(333) && interval < ms(3_000), "{interval:?}");
     assert!(detector.phi(SECOND * 46) < 2.0, "{}", detector.phi(SECOND * 46));
     let exceeded = detector.calibration().exceeded(4);
-    assert_eq!(exceeded, Some(0), "mistakes made with the wrong interval are not held against the right one");
+    assert_eq!(exceeded, Some(0), "a new interval resets the calibration counts");
 }
 
-/// The interval that counts is not below a 170th of the first, 59 ms here. When that is restored, heartbeats are still much
-/// faster than that, which is no reason to forget everything.
+/// The interval in use is at least a 170th of the first interval, 59 ms here. After a restore, heartbeats are still much faster
+/// than that, which must not reset the learnt state.
 #[test]
-fn a_sender_that_is_too_fast_for_the_first_interval_is_not_forgotten_again_and_again() {
+fn a_sender_too_fast_for_the_first_interval_causes_no_repeated_resets() {
     let config = || Config::learning().first_interval(SECOND * 10);
     let every = SECOND / 100;
     let mut detector = PhiDetector::new(config()).unwrap();
@@ -355,10 +358,10 @@ fn a_sender_that_is_too_fast_for_the_first_interval_is_not_forgotten_again_and_a
     assert_eq!(restored.calibration().heartbeats(), detector.calibration().heartbeats() + 1_999);
 }
 
-/// One heartbeat in 64 is half an interval late, always in the same part of the 256 heartbeats after which all that is known
-/// is looked at again.
+/// One heartbeat in 64 is half an interval late, always at the same phase of the 256 heartbeats between two updates of the slow
+/// table's shares.
 #[test]
-fn surprises_at_regular_times_do_not_keep_the_detector_from_learning() {
+fn periodic_outliers_do_not_prevent_learning() {
     for phase in [5, 20] {
         let mut detector = PhiDetector::new(Config::new(SECOND)).unwrap();
         for seq in 0..50_000 {
@@ -371,7 +374,7 @@ fn surprises_at_regular_times_do_not_keep_the_detector_from_learning() {
 }
 
 #[test]
-fn a_duplicate_and_a_straggler_change_nothing() {
+fn duplicate_and_reordered_heartbeats_change_nothing() {
     let (mut detector, last) = regular(100);
     let (phi, learnt) = (detector.phi(last + SECOND * 2), detector.learnt());
     for seq in [99, 98, 0] {
@@ -390,7 +393,7 @@ fn time_that_goes_backwards_is_counted() {
 }
 
 #[test]
-fn the_self_check_counts_what_happened() {
+fn calibration_counts_heartbeats_and_exceedances() {
     let (mut detector, last) = regular(5_000);
     assert_eq!(detector.calibration().exceeded(1), Some(0));
     detector.heartbeat(5_000, last + SECOND * 500);
@@ -419,7 +422,7 @@ fn the_interval_is_learnt_from_send_times_if_there_are_any() {
 fn an_unknown_interval_does_not_keep_a_peer_alive_for_ever() {
     let mut detector = PhiDetector::new(Config::learning()).unwrap();
     detector.heartbeat(0, SECOND);
-    assert_eq!(detector.deadline(1.0), Duration::MAX, "nothing is known of it");
+    assert_eq!(detector.deadline(1.0), Duration::MAX, "the interval is still unknown");
     detector.heartbeat(1, SECOND * 2);
     assert!(detector.deadline(5.0) < SECOND * 1_000);
     let hinted = Config::learning().first_interval(SECOND);
@@ -441,7 +444,7 @@ fn a_learnt_interval_follows_a_lasting_change() {
 }
 
 #[test]
-fn what_was_learnt_on_another_interval_is_refused() {
+fn state_learnt_at_another_interval_is_rejected() {
     let learnt = regular(100).0.learnt();
     for (interval, accepted) in [(400, false), (500, true), (1_000, true), (2_000, true), (2_001, false)] {
         let config = Config::new(Duration::from_millis(interval));
@@ -490,7 +493,7 @@ fn each_field_is_checked_and_named() {
 #[cfg(feature = "serde")]
 mod saved {
     #[test]
-    fn an_enormous_past_does_not_outweigh_the_present() {
+    fn huge_restored_counts_do_not_outweigh_new_data() {
         let mut saved = saved();
         (0..26).for_each(|bin| saved["slow"][bin] = json!(1e9));
         let learnt: Learnt = serde_json::from_value(saved).unwrap();
@@ -510,20 +513,20 @@ mod saved {
     }
 
     #[test]
-    fn what_is_saved_is_what_is_restored() {
+    fn saved_state_round_trips() {
         let learnt = regular(3_000).0.learnt();
         let text = serde_json::to_string(&learnt).unwrap();
         assert_eq!(serde_json::from_str::<Learnt>(&text).unwrap(), learnt);
     }
 
     #[test]
-    fn damage_is_refused_with_advice() {
-        for (field, index, value, complaint) in [
+    fn corrupt_saved_state_is_rejected_with_the_reason() {
+        for (field, index, value, expected_error) in [
             ("version", None, json!(2), "version 2"),
             ("interval_ns", None, json!(999), "below 1 µs"),
             ("interval_ns", None, json!(u64::MAX), "above a year"),
-            ("slow", Some(0), json!(-1.0), "no count"),
-            ("fast", Some(25), json!(1e30), "no count"),
+            ("slow", Some(0), json!(-1.0), "count out of range"),
+            ("fast", Some(25), json!(1e30), "count out of range"),
             ("offsets", Some(3), json!(11.0), "out of range"),
             ("exceeded", None, json!([1, 2]), "length"),
             ("surplus", None, json!(1), "unknown field"),
@@ -534,7 +537,7 @@ mod saved {
                 None => saved[field] = value,
             }
             let error = serde_json::from_value::<Learnt>(saved).unwrap_err().to_string();
-            assert!(error.contains(complaint), "{field}: {error}");
+            assert!(error.contains(expected_error), "{field}: {error}");
         }
     }
 }

@@ -1,5 +1,4 @@
-//! What goes wrong around a detector, and must not make it blind: clocks that stand still, wrap or are set back, and peers
-//! that restart again and again.
+//! A detector keeps working when clocks stand still, wrap or are set back, and when a peer restarts repeatedly.
 
 #![allow(clippy::unwrap_used, reason = "a test may panic, and so may what it calls")]
 
@@ -12,8 +11,8 @@ const SECOND: Duration = Duration::from_secs(1);
 const HOUR: Duration = Duration::from_secs(3_600);
 const DAY: Duration = Duration::from_secs(86_400);
 
-/// Plays 1,000 heartbeats, one a minute, that a sender stamps with `sent`. Returns the interval that was learnt, and how many
-/// of the last 500 heartbeats came above a φ of 4.
+/// Feeds 1,000 heartbeats, one a minute, with the send times `sent`. Returns the learnt interval, and how many of the last 500
+/// heartbeats arrived above a φ of 4.
 fn learn(sent: impl Fn(u32) -> Duration) -> (Option<Duration>, usize) {
     let mut detector = PhiDetector::new(Config::learning()).unwrap();
     let surprises = (0..1_000_u32).filter(|&seq| {
@@ -31,9 +30,9 @@ fn a_sender_whose_clock_stands_still_is_judged_by_its_arrivals() {
     assert_eq!(learn(|_| DAY), (Some(SECOND * 60), 0));
 }
 
-/// Milliseconds that were handed in as nanoseconds, and the other way round.
+/// The sender's timestamps have the wrong unit: milliseconds are passed as nanoseconds.
 #[test]
-fn a_sender_whose_clock_is_far_too_slow_is_found_out() {
+fn a_sender_clock_that_is_far_too_slow_is_corrected() {
     assert_eq!(learn(|seq| Duration::from_nanos(60_000) * seq), (Some(SECOND * 60), 0));
 }
 
@@ -47,7 +46,7 @@ fn a_coarse_clock_of_the_sender_is_as_good_as_a_fine_one() {
     assert_eq!(detector.interval(), Some(SECOND / 10));
 }
 
-/// Heartbeats every second on a clock that jumps from `before` to `after`, and then nothing.
+/// Heartbeats every second on a clock that jumps from `before` to `after`, followed by silence.
 fn silent_after_a_step<D: AccrualDetector>(mut detector: D, before: Duration, after: Duration) {
     for seq in 0..1_000 {
         detector.heartbeat(seq, before + SECOND * seq as u32);
@@ -81,30 +80,30 @@ fn each_step_back_is_counted_once() {
     assert_eq!(detector.backwards(), 2);
 }
 
-/// A peer that lives for five heartbeats each time: nobody learns anything in so short a time.
+/// A peer that restarts after every five heartbeats, which are too few for a new detector to learn from.
 #[test]
-fn a_peer_that_dies_young_is_noticed_if_what_was_learnt_is_kept() {
+fn a_crash_looping_peer_is_detected_if_learnt_state_is_restored() {
     let config = Config::new(SECOND);
-    let (mut anew, mut restored) = (PhiDetector::new(config).unwrap(), PhiDetector::new(config).unwrap());
+    let (mut cold, mut restored) = (PhiDetector::new(config).unwrap(), PhiDetector::new(config).unwrap());
     let mut now = Duration::ZERO;
     for _life in 0..100 {
-        anew = PhiDetector::new(config).unwrap();
+        cold = PhiDetector::new(config).unwrap();
         restored = PhiDetector::restore(config, &restored.learnt()).unwrap();
         now += SECOND * 30;
         for seq in 0..5 {
             now += SECOND;
-            anew.heartbeat(seq, now);
+            cold.heartbeat(seq, now);
             restored.heartbeat(seq, now);
         }
     }
     let after = |detector: &PhiDetector| detector.deadline(4.0) - now;
-    assert!(after(&anew) > SECOND * 20, "{:?}", after(&anew));
+    assert!(after(&cold) > SECOND * 20, "{:?}", after(&cold));
     assert!(after(&restored) < SECOND * 5, "{:?}", after(&restored));
 }
 
-/// Seconds that were handed in as minutes. Until that is found out, nobody is suspected too early.
+/// Seconds are passed as minutes. Until the detector has corrected the interval, it does not suspect the peer too early.
 #[test]
-fn a_sender_whose_clock_is_far_too_fast_is_found_out() {
+fn a_sender_clock_that_is_far_too_fast_is_corrected() {
     let mut detector = PhiDetector::new(Config::learning()).unwrap();
     let heard = (0..60 * 110_u32).find(|&seq| {
         detector.heartbeat_sent(u64::from(seq), SECOND * 60 * seq, SECOND * seq);

@@ -1,4 +1,4 @@
-//! The public detector meets the golden values of the normal tail at whole nanoseconds.
+//! The public `Normal` detector matches the golden values of the normal tail at whole nanoseconds.
 //!
 //! With a deviation of 2³⁰ ns, every z that is a multiple of 2⁻³⁰ is reached after a whole number of nanoseconds of
 //! silence. So the numbers that check the mathematics also check the whole path through the detector, rounding included.
@@ -38,7 +38,7 @@ fn the_detector_meets_the_golden_values() {
             continue;
         }
         let got = detector.phi(Duration::from_nanos(silence_ns as u64));
-        // Below the normal range of `f64`, one unit in the last place is the best that can be had.
+        // For a subnormal `f64`, an error of one unit in the last place is the best possible.
         let difference = (got - expected).abs();
         if difference > f64::from_bits(1) {
             worst = worst.max(difference / expected);
@@ -47,7 +47,7 @@ fn the_detector_meets_the_golden_values() {
         bits = bits.rotate_left(5) ^ got.to_bits();
         met += 1;
     }
-    // `.ci/no-std/bare-metal` prints the same line on a bare processor, where every bit must be the same.
+    // `.ci/no-std/bare-metal` prints the same line on a bare-metal target, where every bit must be the same.
     println!("{met} golden values, largest relative error {worst:.2e}, bits {bits:016x}");
     assert!(met >= 400, "only {met} golden values could be met");
 }

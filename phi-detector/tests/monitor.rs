@@ -1,4 +1,4 @@
-//! The monitor reports what a list of detectors would, if each were asked in turn.
+//! The monitor reports the same as a plain list of detectors that are all queried every time.
 
 #![cfg(feature = "alloc")]
 #![allow(clippy::unwrap_used, reason = "a test may panic, and so may what it calls")]
@@ -15,7 +15,7 @@ use std::time::Duration;
 
 const SECOND: Duration = Duration::from_secs(1);
 
-/// The specification: no heap and no memory; every detector is asked every time.
+/// The reference implementation: it has no heap and no cached deadlines, and queries every detector every time.
 struct Naive<D> {
     threshold: f64,
     peers: BTreeMap<u8, (D, Option<Duration>)>,
@@ -74,7 +74,7 @@ fn operations() -> impl Strategy<Value = Vec<Operation>> {
     prop::collection::vec(operation, 0..120)
 }
 
-/// Does the same to a monitor and to the specification, and compares everything they report.
+/// Applies the same operations to a monitor and to the reference, and compares everything that they report.
 fn agree<D: AccrualDetector + Clone>(
     make: impl Fn() -> D,
     threshold: f64,
@@ -117,7 +117,7 @@ fn agree<D: AccrualDetector + Clone>(
                 }
                 prop_assert_eq!(monitor.poll(now), None);
             }
-            // Only a copy is polled: the monitor itself would have no time left for anything else.
+            // Poll a copy, because after polling at the largest time the monitor could not continue.
             Operation::EndOfTime => {
                 let mut monitor = monitor.clone();
                 let polled: Vec<_> = std::iter::from_fn(|| monitor.poll(Duration::MAX)).collect();
@@ -138,7 +138,7 @@ fn agree<D: AccrualDetector + Clone>(
 proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// With a window of two, what one long gap teaches is soon forgotten, and the deadline jumps back.
+    /// With a window of two, a long gap soon leaves the window, and the deadline jumps back.
     #[test]
     fn monitor_agrees_with_the_naive_one(operations in operations(), threshold in 0.1..12.0_f64) {
         let normal = NormalConfig::new(SECOND);
@@ -147,7 +147,7 @@ proptest! {
     }
 }
 
-/// A detector that suspects after a fixed time, and counts how often its deadline was asked for.
+/// A fixed-timeout detector that counts how often its deadline is computed.
 #[derive(Debug, Clone)]
 struct Timeout {
     after: Duration,
@@ -178,7 +178,7 @@ impl AccrualDetector for Timeout {
 }
 
 #[test]
-fn a_suspicion_is_told_once_and_ends_once() {
+fn a_suspicion_is_reported_once_and_ends_once() {
     let mut monitor = Monitor::new(1.0).unwrap();
     monitor.watch(String::from("a"), Timeout::new(SECOND));
     assert_eq!(monitor.heartbeat("a", 1, SECOND), Some(Heard::Fresh));
@@ -192,22 +192,26 @@ fn a_suspicion_is_told_once_and_ends_once() {
     assert_eq!((monitor.status("a"), monitor.next_deadline()), (Some(Status::Trusted), Some(SECOND * 7)));
 }
 
-/// Its detector is replaced while it is suspected, as one does when it has restarted.
+/// The peer's detector is replaced while it is suspected, as after a restart of the peer.
 #[test]
-fn the_return_of_a_peer_that_restarted_is_told() {
+fn the_recovery_of_a_restarted_peer_is_reported() {
     let mut monitor = Monitor::new(1.0).unwrap();
     monitor.watch(1, Timeout::new(SECOND));
     monitor.heartbeat(&1, 500, SECOND);
     assert_eq!(monitor.poll(SECOND * 2), Some(Suspicion { peer: 1, since: SECOND * 2 }));
     monitor.watch(1, Timeout::new(SECOND * 2));
     assert_eq!(monitor.status(&1), Some(Status::Suspected { since: SECOND * 2 }));
-    assert_eq!((monitor.poll(Duration::MAX), monitor.next_deadline()), (None, None), "it was told before");
+    assert_eq!(
+        (monitor.poll(Duration::MAX), monitor.next_deadline()),
+        (None, None),
+        "it was already reported"
+    );
     let again = Heard::TrustedAgain { suspected_since: SECOND * 2 };
     assert_eq!(monitor.heartbeat(&1, 0, SECOND * 9), Some(again));
     assert_eq!(monitor.next_deadline(), Some(SECOND * 11), "by the new detector");
 }
 
-/// Whoever hands a heartbeat to the new detector before the monitor gets it knows that the peer is back.
+/// A caller that gives the new detector a heartbeat before passing it to the monitor already knows that the peer is back.
 #[test]
 fn a_detector_that_has_heard_the_peer_makes_it_trusted() {
     let mut monitor = Monitor::new(1.0).unwrap();
@@ -234,7 +238,7 @@ fn silence_counts_after_the_clock_went_back() {
 }
 
 #[test]
-fn of_the_same_instant_the_lowest_key_comes_first() {
+fn equal_deadlines_are_reported_in_key_order() {
     let mut monitor = Monitor::new(1.0).unwrap();
     for peer in [4, 1, 8, 0, 7, 3, 6, 2, 5] {
         monitor.watch(peer, Timeout::new(SECOND));
@@ -246,7 +250,7 @@ fn of_the_same_instant_the_lowest_key_comes_first() {
 }
 
 #[test]
-fn who_is_not_watched_is_not_known() {
+fn an_unwatched_peer_is_unknown() {
     let mut monitor = Monitor::new(1.0).unwrap();
     assert!(monitor.watch(1, Timeout::new(SECOND)).is_none() && !monitor.is_empty());
     assert!(monitor.unwatch(&1).is_some() && monitor.is_empty());
@@ -256,13 +260,13 @@ fn who_is_not_watched_is_not_known() {
 }
 
 #[test]
-fn who_was_never_heard_is_never_suspected() {
+fn a_peer_without_heartbeats_is_never_suspected() {
     let mut monitor = Monitor::new(1.0).unwrap();
     monitor.watch(1, Timeout::new(SECOND));
     assert_eq!((monitor.next_deadline(), monitor.poll(Duration::MAX)), (None, None));
 }
 
-/// A deadline may also move earlier: through a change from outside, or because a detector has become less patient.
+/// A deadline may also move earlier, through `adjust` or because a detector's timeout has become shorter.
 #[test]
 fn an_earlier_deadline_is_kept() {
     let mut monitor = Monitor::new(1.0).unwrap();
@@ -291,26 +295,31 @@ fn a_threshold_is_a_number_above_zero() {
 fn a_heartbeat_computes_no_deadline() {
     const PEERS: u64 = 10_000;
     let mut monitor = Monitor::new(1.0).unwrap();
-    let asked = Rc::new(Cell::new(0));
+    let deadline_calls = Rc::new(Cell::new(0));
     for peer in 0..PEERS {
-        let detector = Timeout { deadlines: asked.clone(), ..Timeout::new(SECOND * 3) };
+        let detector = Timeout { deadlines: deadline_calls.clone(), ..Timeout::new(SECOND * 3) };
         monitor.watch(peer, detector);
         monitor.heartbeat(&peer, 0, SECOND * peer as u32 / PEERS as u32);
     }
-    asked.set(0);
+    deadline_calls.set(0);
     let mut by_heartbeats = 0;
     for seq in 1..=100 {
         for peer in 0..PEERS {
             let now = SECOND * seq as u32 + SECOND * peer as u32 / PEERS as u32;
             assert_eq!(monitor.poll(now), None);
-            let before = asked.get();
+            let before = deadline_calls.get();
             assert_eq!(monitor.heartbeat(&peer, seq, now), Some(Heard::Fresh));
-            by_heartbeats += asked.get() - before;
+            by_heartbeats += deadline_calls.get() - before;
         }
     }
     assert_eq!(by_heartbeats, 0);
-    // Each deadline is looked at only when it comes up: at every third heartbeat of its peer, or less often.
-    assert!(asked.get() <= PEERS * 100 / 2, "{} deadlines for {} heartbeats", asked.get(), PEERS * 100);
+    // A deadline is recomputed only when it is reached: at every third heartbeat of its peer, or less often.
+    assert!(
+        deadline_calls.get() <= PEERS * 100 / 2,
+        "{} deadlines for {} heartbeats",
+        deadline_calls.get(),
+        PEERS * 100
+    );
 
     // When all peers fall silent at once, all are reported, in order.
     let told: Vec<_> =

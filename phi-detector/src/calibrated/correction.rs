@@ -1,9 +1,8 @@
-//! Corrects the level by feedback: it compares what was promised with what happened.
+//! Corrects the level by feedback, comparing the predicted rate of late heartbeats with the observed rate.
 //!
-//! A level of k promises that one heartbeat in 10^k exceeds it. Whether that is so can be counted as the heartbeats
-//! come. For each level there is a *knot*: the uncorrected φ that is shown as that level. Every heartbeat moves the
-//! knot down by γ·10^-k, and one that exceeds the knot also moves it up by a step γ. So the knot rests only where the
-//! promise is kept. Between the knots, the correction is linear.
+//! A level of k predicts that one heartbeat in 10^k exceeds it. Each level has a *knot*: the uncorrected φ that is reported as
+//! that level. Every heartbeat moves the knot down by γ·10^-k, and one that exceeds the knot also moves it up by a step γ. The
+//! knot is therefore stable only where the prediction holds. Between knots, the correction is linear.
 //!
 //! This is adaptive conformal inference (Gibbs and Candès, *Adaptive Conformal Inference Under Distribution Shift*,
 //! NeurIPS 2021), with one instance per level. Its guarantee needs no model of the network and no independence:
@@ -22,20 +21,20 @@ pub(crate) const KNOTS: usize = 12;
 /// Decades from one level to the next.
 const SPACING: f64 = 0.5;
 
-/// How far a knot may move from its level: up, where the curve promised too much, and down, where it was too cautious.
-/// Upwards, a bound is needed only against damaged saves.
+/// How far a knot may move from its level: up where the curve was overconfident, and down where it was too cautious. The upper
+/// bound is needed only against corrupt saved state.
 const UP_MAX: f32 = 6.0;
 const DOWN_MAX: f32 = 0.5;
 
-/// A [reserve](Correction::keep_reserve) grows by so many steps for each promised mistake, up to so many decades.
+/// A [reserve](Correction::keep_reserve) grows by this many steps per predicted mistake, up to this many decades.
 const RESERVE_STEPS: f32 = 0.5;
 const RESERVE_MAX: f32 = 0.2;
 
-/// The least distance between neighbouring knots.
+/// The minimum distance between neighbouring knots.
 const GAP_MIN: f32 = 0.1;
 
-/// The step γ of each level: 0.1 from level 3 on. The lower levels are exceeded so often that smaller steps are enough,
-/// and disturb less: each half decade down divides the step by 10^¼.
+/// The step γ of each level: 0.1 from level 3 on. Lower levels are exceeded so often that smaller steps suffice and add less
+/// noise, so each half decade down divides the step by 10^¼.
 const STEPS: [f32; KNOTS] =
     [0.005_623_413, 0.01, 0.017_782_794, 0.031_622_78, 0.056_234_132, 0.1, 0.1, 0.1, 0.1, 0.1, 0.1, 0.1];
 
@@ -55,8 +54,7 @@ const DECAYS: [f32; KNOTS] = [
     1e-7,
 ];
 
-/// The knots, each stored as its distance from its level. These numbers are small, so that small steps are not lost in
-/// rounding.
+/// The knots, each stored as its offset from its level. Offsets are small, so rounding does not lose small steps.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) struct Correction {
     offsets: [f32; KNOTS],
@@ -67,11 +65,11 @@ impl Correction {
         Self { offsets: [0.0; KNOTS] }
     }
 
-    /// Knots at these distances from their levels, moved into their bounds and into order. Each distance must be finite.
+    /// Creates knots with these offsets, clamped to their bounds and put in order. Each offset must be finite.
     #[cfg(any(feature = "serde", test))]
     pub(crate) fn from_offsets(offsets: [f32; KNOTS]) -> Self {
         let mut correction = Self { offsets };
-        correction.settle(0.0);
+        correction.decay(0.0);
         (1..KNOTS).for_each(|index| correction.put_in_order(index));
         correction
     }
@@ -92,7 +90,7 @@ impl Correction {
         phi <= self.knot(index)
     }
 
-    /// The corrected level for the uncorrected `phi`; it never falls as `phi` grows.
+    /// The corrected level for the uncorrected `phi`. It never decreases as `phi` grows.
     #[inline]
     pub(crate) fn apply(&self, phi: f64) -> f64 {
         let mut below = 0.0;
@@ -106,7 +104,7 @@ impl Correction {
         level(KNOTS - 1) + (phi - below)
     }
 
-    /// The uncorrected φ that is shown as `corrected`; the inverse of [`apply`](Self::apply) to within rounding.
+    /// The uncorrected φ that is reported as `corrected`: the inverse of [`apply`](Self::apply), to within rounding.
     pub(crate) fn invert(&self, corrected: f64) -> f64 {
         let mut below = 0.0;
         for index in 0..KNOTS {
@@ -127,13 +125,13 @@ impl Correction {
             self.offsets[index] = (self.offsets[index] + STEPS[index]).min(UP_MAX);
             index += 1;
         }
-        // The knots that moved keep their order, because no step is smaller than the one below it. The next knot may
-        // have to give way.
+        // The knots that moved stay in order, because no step is smaller than the one below it. The next knot may have to move up
+        // too.
         self.put_in_order(index.max(1));
     }
 
-    /// Moves every knot down by as many decays as heartbeats have come since the last call.
-    pub(crate) fn settle(&mut self, heartbeats: f32) {
+    /// Moves every knot down by one decay for each of the `heartbeats` since the last call.
+    pub(crate) fn decay(&mut self, heartbeats: f32) {
         for (index, offset) in self.offsets.iter_mut().enumerate() {
             *offset = (*offset - heartbeats * DECAYS[index]).clamp(down_max(index), UP_MAX);
         }
@@ -141,10 +139,10 @@ impl Correction {
         // knots must be.
     }
 
-    /// Lifts every knot to at least its level plus the reserve that is due after so many heartbeats in all.
+    /// Lifts every knot to at least its level plus the reserve that applies after this total of `heartbeats`.
     ///
-    /// Feedback alone raises a knot only by mistakes beyond those promised. A reserve is part of that climb made in advance. It
-    /// grows with the mistakes promised so far, so high levels, where it costs the most time, have next to none for long.
+    /// Feedback raises a knot only after more mistakes than predicted, and the reserve makes part of that rise in advance. It
+    /// grows with the mistakes predicted so far, so it long stays near zero at high levels, where it would delay detection most.
     pub(crate) fn keep_reserve(&mut self, heartbeats: u64) {
         for (offset, decay) in self.offsets.iter_mut().zip(DECAYS) {
             *offset = offset.max((RESERVE_STEPS * heartbeats as f32 * decay).min(RESERVE_MAX));
@@ -153,8 +151,8 @@ impl Correction {
         const { assert!(RESERVE_MAX + GAP_MIN <= SPACING as f32) };
     }
 
-    /// Pushes the knot `first`, and those above it, up until each is far enough from the one below. Stops at the first
-    /// that already is.
+    /// Pushes the knot `first` and those above it up until each is [`GAP_MIN`] above the one below. Stops at the first knot that
+    /// already is.
     #[inline]
     fn put_in_order(&mut self, first: usize) {
         for index in first..KNOTS {
@@ -172,7 +170,7 @@ const fn level(index: usize) -> f64 {
     SPACING * (index as f64 + 1.0)
 }
 
-/// The lowest offset of the knot `index`. The first knot must not come close to zero.
+/// The lowest offset of the knot `index`. The first knot must stay well above zero.
 fn down_max(index: usize) -> f32 {
     if index == 0 { -DOWN_MAX / 2.0 } else { -DOWN_MAX }
 }
@@ -183,14 +181,14 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn without_experience_nothing_is_corrected() {
+    fn a_new_correction_is_the_identity() {
         for phi in [0.0, 0.3, 0.5, 1.75, 6.0, 9.0, 1e6] {
             assert!((Correction::none().apply(phi) - phi).abs() < 1e-12, "{phi}");
         }
     }
 
     #[test]
-    fn steps_and_decays_belong_together() {
+    fn each_decay_is_its_step_times_the_predicted_rate() {
         for index in 0..KNOTS {
             let decay = f64::from(STEPS[index]) * libm::pow(10.0, -level(index));
             assert!((f64::from(DECAYS[index]) / decay - 1.0).abs() < 1e-6, "level {}", level(index));
@@ -207,13 +205,13 @@ mod tests {
                 *count += f64::from(u8::from(shown > level(index)));
             }
             correction.exceed(phi);
-            correction.settle(1.0);
+            correction.decay(1.0);
             n += 1.0;
         }
         (correction, counts.map(|count| count / n))
     }
 
-    /// The levels that a perfectly calibrated curve would give, times `scale`, from a fixed sequence without clumps.
+    /// The levels that a perfectly calibrated curve would give, times `scale`, from a fixed low-discrepancy sequence.
     fn exponential(n: u32, scale: f64) -> impl Iterator<Item = f64> {
         (0..n).map(move |i| {
             let uniform = (f64::from(i) * 0.618_033_988_749_895 + 0.5) % 1.0;
@@ -222,7 +220,7 @@ mod tests {
     }
 
     #[test]
-    fn a_curve_that_is_too_sure_is_brought_back_to_its_promise() {
+    fn an_overconfident_curve_becomes_calibrated() {
         let n = 200_000;
         for scale in [0.9, 1.0, 1.3, 1.6] {
             let (_, shares) = exceeded(exponential(n, scale));
@@ -238,15 +236,15 @@ mod tests {
     fn the_correction_is_bounded() {
         let (correction, _) = exceeded((0..10_000).map(|_| 20.0));
         assert!(correction.offsets().iter().all(|&offset| offset <= UP_MAX), "{correction:?}");
-        let (calm, _) = exceeded((0..10_000_000).map(|_| 0.0));
+        let (stable, _) = exceeded((0..10_000_000).map(|_| 0.0));
         assert!(
-            calm.offsets().iter().take(8).all(|&offset| offset == -DOWN_MAX || offset == down_max(0)),
-            "{calm:?}"
+            stable.offsets().iter().take(8).all(|&offset| offset == -DOWN_MAX || offset == down_max(0)),
+            "{stable:?}"
         );
     }
 
     proptest! {
-        /// The guarantee itself, for any sequence, with knots that decay in batches as in the estimator.
+        /// The bound holds for any sequence, with knots that decay in batches as in the estimator.
         #[test]
         fn no_sequence_exceeds_a_level_more_often_than_the_bound(
             levels in prop::collection::vec(prop_oneof![9 => 0.0..1.0_f64, 1 => 0.0..6.0_f64], 1..3_000),
@@ -260,7 +258,7 @@ mod tests {
                 highest = highest.max(phi);
                 correction.exceed(phi);
                 if n % batch == batch - 1 {
-                    correction.settle(batch as f32);
+                    correction.decay(batch as f32);
                 }
             }
             for (index, &count) in counts.iter().enumerate() {
@@ -270,16 +268,16 @@ mod tests {
             }
         }
 
-        /// The tighter guarantee with a reserve, from any move of the knots on. Answers raise knots, and count as no heartbeat.
+        /// With a reserve, the tighter bound holds from any update of the knots on. Replies raise knots, but are not heartbeats.
         #[test]
-        fn with_a_reserve_a_calm_past_buys_no_mistakes(
-            calm in prop_oneof![Just(0), 0..1_000_000_u64],
-            signs in prop::collection::vec((0.0..6.0_f64, any::<bool>()), 1..1_000),
+        fn with_a_reserve_a_stable_period_allows_no_extra_mistakes(
+            stable in prop_oneof![Just(0), 0..1_000_000_u64],
+            arrivals in prop::collection::vec((0.0..6.0_f64, any::<bool>()), 1..1_000),
         ) {
             let (mut correction, mut counts, mut highest, mut n) = (Correction::none(), [0.0; KNOTS], 0.0_f64, 0);
-            correction.settle(calm as f32);
-            correction.keep_reserve(calm);
-            for (phi, heartbeat) in signs {
+            correction.decay(stable as f32);
+            correction.keep_reserve(stable);
+            for (phi, heartbeat) in arrivals {
                 prop_assert!(correction.apply(phi) <= phi + 1e-9);
                 for (index, count) in counts.iter_mut().enumerate() {
                     *count += f64::from(u8::from(correction.apply(phi) > level(index) + 1e-9));
@@ -288,26 +286,26 @@ mod tests {
                 correction.exceed(phi);
                 n += u64::from(heartbeat);
                 if heartbeat && n % 16 == 0 {
-                    correction.settle(16.0);
-                    correction.keep_reserve(calm + n);
+                    correction.decay(16.0);
+                    correction.keep_reserve(stable + n);
                 }
             }
             for (index, &count) in counts.iter().enumerate() {
                 let (step, share) = (f64::from(STEPS[index]), libm::pow(10.0, -level(index)));
-                let reserve = (0.5 * step * calm as f64 * share).min(0.2);
+                let reserve = (0.5 * step * stable as f64 * share).min(0.2);
                 let bound = n as f64 * share + (highest - level(index) - reserve).max(0.0) / step + 1.0;
                 prop_assert!(count <= bound + 1e-3, "level {}: {count} > {bound}", level(index));
             }
         }
 
         #[test]
-        fn knots_keep_their_order_whatever_happens(
+        fn knots_stay_ordered_for_any_input(
             levels in prop::collection::vec(prop_oneof![Just(0.8), 0.0..3.0_f64, 0.0..9.0_f64], 1..400),
         ) {
             let mut correction = Correction::none();
             for &phi in &levels {
                 correction.exceed(phi);
-                correction.settle(3.0);
+                correction.decay(3.0);
                 for index in 1..KNOTS {
                     let gap = correction.knot(index) - correction.knot(index - 1);
                     prop_assert!(gap > f64::from(GAP_MIN) - 1e-5, "{gap} below {}", level(index));
@@ -316,7 +314,7 @@ mod tests {
         }
 
         #[test]
-        fn order_is_kept_and_the_inverse_leads_back(
+        fn apply_is_monotone_and_invert_undoes_it(
             offsets in prop::array::uniform12(-3.0..3.0_f32), phi in 0.0..9.0_f64, step in 0.0..1e-3_f64,
         ) {
             let correction = Correction::from_offsets(offsets);

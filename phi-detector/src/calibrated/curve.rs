@@ -1,46 +1,46 @@
-//! Turns counts into a survival curve: how probable it is that a live peer's next heartbeat is later than a given time.
+//! Turns counts into a survival curve: the probability that a live peer's next heartbeat is later than a given time.
 //!
-//! The curve is a product of conditional survivals, one per bin: of the heartbeats at least as late as the bin's lower
-//! edge, the share that is at least as late as its upper edge. Each share is an estimate shrunk towards a prior guess,
-//! `(survived + strength · prior) / (at risk + strength)`. Where there is data, the data decides; where there is none,
-//! the prior does. There are three levels, each the prior of the next:
+//! The curve is a product of conditional survival probabilities, one per bin: of the heartbeats at least as late as the bin's
+//! lower edge, the share that is at least as late as its upper edge. Each share is shrunk towards a prior, `(survived + strength
+//! · prior) / (at risk + strength)`, so the prior matters only where data is scarce. There are three layers, and each is the
+//! prior of the next:
 //!
-//! 1. the *shape*: each bin's share is like that of the bin below it, within bounds. Equal shares in bins of equal
-//!    ratio make a Pareto tail, so beyond the data the curve goes on as one, its index fitted by the shrinkage;
-//! 2. the *slow table*, which knows what this link is capable of;
-//! 3. the *fast table*, which knows what the link has been like lately.
+//! - the *shape*: each bin's share equals that of the bin below it, within bounds. Equal shares in bins of equal ratio form a
+//!   Pareto tail, so the curve continues as one beyond the data, with an index fitted by the shrinkage;
+//! - the *slow table*, which holds the link's long-term distribution, including rare events;
+//! - the *fast table*, which holds the link's recent distribution.
 
 use super::lateness::{BINS, FIRST_OCTAVE_BIN, LAST_BIN, Position};
 use super::life_table::LifeTable;
 use crate::math;
 use core::f64::consts::LOG10_2;
 
-/// How many heartbeats the shape counts for, against the slow table.
+/// The weight of the shape as the prior of the slow table, in heartbeats.
 const SHAPE_STRENGTH: f32 = 5.0;
 
-/// How many heartbeats the slow table counts for, against the fast one.
+/// The weight of the slow table as the prior of the fast table, in heartbeats.
 const SLOW_STRENGTH: f32 = 15.0;
 
-/// The share that survives half an octave under a Pareto tail, which is 2 to the power of -index/2. The first guess for
-/// the shape has index 1, which is also the heaviest tail that the data may make it. The lightest has index 1.5.
+/// The share that survives half an octave under a Pareto tail, 2^(-index/2). The shape starts at index 1, which is also the
+/// heaviest tail allowed. The lightest has index 1.5.
 ///
-/// Over eight octaves of lateness, on 26 measured links, the index was mostly between 1 and 2, with clumps.
+/// Over eight octaves of lateness on 26 measured links, the index was mostly between 1 and 2, with local clusters.
 const SHAPE_FIRST: f32 = core::f32::consts::FRAC_1_SQRT_2;
 const SHAPE_HEAVIEST: f32 = SHAPE_FIRST;
 const SHAPE_LIGHTEST: f32 = 0.594_603_56;
 
-/// The share that survives half an octave before there is data, in the bins where a peer may be suspected at all: index 3.
+/// The share that survives half an octave at a cold start, in the bins beyond the grace period: index 3.
 const COLD_SHARE: f32 = SHAPE_FIRST * SHAPE_FIRST * SHAPE_FIRST;
 
-/// After this many heartbeats, the shape counts as much as the guess of the cold start.
+/// After this many heartbeats, the shape has the same weight as the cold-start prior.
 const COLD_HEARTBEATS: f32 = 50.0;
 
-/// The smallest share that is estimated: six decades within one bin are enough.
+/// The smallest share that is estimated, which limits one bin to six decades.
 const SHARE_MIN: f32 = 1e-6;
 
-/// The most that φ climbs within half an octave, and within one, in decades: as fast as under a Pareto tail of index 1.
-/// It jumps the rest at the bin's upper edge. If it climbed in proportion, heartbeats that all arrive at one instant
-/// late in a bin would look improbable each time.
+/// The most that φ rises within a half-octave bin and within an octave bin: as fast as under a Pareto tail of index 1. The rest
+/// is a jump at the bin's upper edge. If φ rose proportionally, heartbeats that always arrive at the same point late in a bin
+/// would look improbable every time.
 const CLIMB_HALF_MAX: f64 = LOG10_2 / 2.0;
 const CLIMB_OCTAVE_MAX: f64 = LOG10_2;
 
@@ -50,7 +50,7 @@ fn climb(bin: usize, growth: f64) -> f64 {
     growth.min(if bin < FIRST_OCTAVE_BIN { CLIMB_HALF_MAX } else { CLIMB_OCTAVE_MAX })
 }
 
-/// What the slow table says: for each bin, the share of the heartbeats at risk in it that survives it.
+/// The slow table's estimate: for each bin, the share of the heartbeats at risk in it that survive it.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct SlowShares {
     shares: [f32; BINS],
@@ -88,7 +88,7 @@ impl SlowShares {
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Curve {
     edges: [f32; BINS],
-    /// Decades per octave in the last bin, which has no end.
+    /// Decades per octave in the last bin, which is unbounded.
     tail: f32,
 }
 
@@ -108,7 +108,7 @@ impl Curve {
         Self { edges, tail: -math::log10_f32(slow.shares[LAST_BIN].clamp(SHARE_MIN, 1.0)) }
     }
 
-    /// The uncorrected φ at `position`. It never falls as the position moves up.
+    /// The uncorrected φ at `position`. It never decreases as the position moves up.
     #[inline]
     pub(super) fn phi(&self, position: Position) -> f64 {
         let Position { bin, part } = position;
@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn with_plenty_of_data_the_curve_is_the_data() {
+    fn with_much_data_the_curve_is_the_empirical_distribution() {
         // One heartbeat in ten is a bin late, one in a hundred is three bins late.
         let counts = table(&[(0, 90_000.0), (1, 9_000.0), (3, 1_000.0)]);
         let curve = Curve::new(&counts, &SlowShares::new(&counts, 0));
@@ -167,13 +167,13 @@ mod tests {
     fn the_fast_table_decides_where_it_has_data_and_the_slow_one_where_it_has_none() {
         let slow = table(&[(0, 99_000.0), (10, 1_000.0)]);
         let shares = SlowShares::new(&slow, 0);
-        let calm = Curve::new(&table(&[(0, 400.0)]), &shares);
-        let stormy = Curve::new(&table(&[(0, 300.0), (5, 100.0)]), &shares);
-        assert!(phi_at(&calm, 5) > 2.0, "better than the slow table: {}", phi_at(&calm, 5));
-        assert!((phi_at(&stormy, 5) - 0.6).abs() < 0.02, "a quarter is late: {}", phi_at(&stormy, 5));
-        // Only the slow table knows how late those are that get beyond the tenth bin.
+        let stable = Curve::new(&table(&[(0, 400.0)]), &shares);
+        let jittery = Curve::new(&table(&[(0, 300.0), (5, 100.0)]), &shares);
+        assert!(phi_at(&stable, 5) > 2.0, "better than the slow table: {}", phi_at(&stable, 5));
+        assert!((phi_at(&jittery, 5) - 0.6).abs() < 0.02, "a quarter is late: {}", phi_at(&jittery, 5));
+        // Only the slow table has data beyond the tenth bin.
         let beyond = |curve: &Curve| phi_at(curve, 14) - phi_at(curve, 11);
-        assert!((beyond(&calm) - beyond(&stormy)).abs() < 1e-5);
+        assert!((beyond(&stable) - beyond(&jittery)).abs() < 1e-5);
     }
 
     #[test]
@@ -199,14 +199,14 @@ mod tests {
     }
 
     #[test]
-    fn the_position_of_a_level_leads_back_to_it() {
+    fn position_inverts_phi() {
         let counts = table(&[(0, 9_000.0), (2, 700.0), (9, 30.0), (17, 3.0)]);
         let curve = Curve::new(&counts, &SlowShares::new(&counts, 0));
         for tenths in 0..120 {
             let level = f64::from(tenths) / 10.0;
             let position = curve.position(level);
             assert!(curve.phi(position) >= level - 1e-9, "{level}");
-            // A little before it, the level has not been reached.
+            // Slightly earlier, the level has not been reached.
             if position.part > 1e-6 {
                 let before = Position { part: position.part - 1e-6, ..position };
                 assert!(curve.phi(before) < level, "{level}");

@@ -1,7 +1,7 @@
-//! Joins the stages: tables, curve and correction, each updated when it pays.
+//! Connects the tables, the curve and the correction, and decides when to update each.
 //!
-//! Recomputing the curve costs as much as a few dozen heartbeats. So it is done at every sixteenth heartbeat, and at
-//! once when a heartbeat was so late that the curve had called it improbable: that is when there is something to learn.
+//! Recomputing the curve costs as much as recording a few dozen heartbeats. The estimator therefore recomputes it at every
+//! sixteenth heartbeat, and immediately after a heartbeat that the curve rated improbable, since that one changes it most.
 
 use super::correction::Correction;
 use super::curve::{Curve, SlowShares};
@@ -11,37 +11,35 @@ use super::life_table::LifeTable;
 /// Heartbeats between two updates of the curve from the fast table.
 const FAST_EVERY: u32 = 16;
 
-/// Heartbeats between two updates of what the slow table says.
+/// Heartbeats between two updates of the slow table's shares.
 const SLOW_EVERY: u32 = 256;
 
-/// After this many heartbeats, a few hundred more change little in what the slow table says.
+/// After this many heartbeats, a few hundred more barely change the slow table's shares.
 const SLOW_STEADY: u32 = 1_024;
 
-/// Above the first uncorrected φ, a heartbeat is a surprise, and the curve is updated at once. Above the second, what
-/// the slow table says is updated too.
-const SURPRISE: f64 = 1.5;
-const GREAT_SURPRISE: f64 = 2.5;
+/// A heartbeat above the first uncorrected φ updates the curve at once. Above the second, it updates the slow shares too.
+const UPDATE_CURVE_PHI: f64 = 1.5;
+const UPDATE_SLOW_PHI: f64 = 2.5;
 
 /// The knot of the level 1.0.
 const LEVEL_1: usize = 1;
 
-/// How long the two tables remember, in heartbeats.
+/// The memory lengths of the two tables, in heartbeats.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Memories {
     pub(crate) fast: u32,
     pub(crate) slow: u32,
 }
 
-/// What is known about one peer's lateness.
+/// The estimated distribution of one peer's lateness.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Estimator {
     memories: Memories,
     /// The bin below which nothing is suspected until there is data.
     cold_bin: u8,
-    /// How many heartbeats have come since the start, counted only as far as it matters, and since the last update of
-    /// the curve.
+    /// Heartbeats since the start (kept below `SLOW_STEADY + SLOW_EVERY`), and since the last update of the curve.
     heartbeats: u32,
-    unsettled: u32,
+    since_update: u32,
     fast: LifeTable,
     slow: LifeTable,
     slow_shares: SlowShares,
@@ -50,7 +48,7 @@ pub(crate) struct Estimator {
 }
 
 impl Estimator {
-    /// Creates an estimator from these tables and this correction, which are empty, or were learnt before.
+    /// Creates an estimator from tables and a correction that are either empty or learnt earlier.
     pub(crate) fn new(
         memories: Memories,
         cold_bin: usize,
@@ -61,7 +59,17 @@ impl Estimator {
         let slow_shares = SlowShares::new(&slow, cold_bin);
         let curve = Curve::new(&fast, &slow_shares);
         let cold_bin = cold_bin as u8; // Below BINS.
-        Self { memories, cold_bin, heartbeats: 0, unsettled: 0, fast, slow, slow_shares, curve, correction }
+        Self {
+            memories,
+            cold_bin,
+            heartbeats: 0,
+            since_update: 0,
+            fast,
+            slow,
+            slow_shares,
+            curve,
+            correction,
+        }
     }
 
     /// φ at `position`.
@@ -75,12 +83,12 @@ impl Estimator {
         self.curve.position(self.correction.invert(threshold))
     }
 
-    /// Learns that a heartbeat arrived at `position`; returns what φ was at that moment, if it was above 1.
+    /// Records that a heartbeat arrived at `position`. Returns φ at that moment if it was above 1.
     #[inline]
     pub(crate) fn learn(&mut self, position: Position) -> Option<f64> {
         let uncorrected = self.curve.phi(position);
-        let remarkable = !self.correction.at_most(LEVEL_1, uncorrected);
-        let phi = remarkable.then(|| self.correction.apply(uncorrected));
+        let above_one = !self.correction.at_most(LEVEL_1, uncorrected);
+        let phi = above_one.then(|| self.correction.apply(uncorrected));
         self.correction.exceed(uncorrected);
         self.fast.add(position.bin);
         self.slow.add(position.bin);
@@ -88,22 +96,22 @@ impl Estimator {
         if self.heartbeats == SLOW_STEADY + SLOW_EVERY {
             self.heartbeats = SLOW_STEADY;
         }
-        self.unsettled += 1;
-        if uncorrected > SURPRISE || self.unsettled == FAST_EVERY {
-            // Early on, the slow table changes quickly too. Later, every `FAST_EVERY` heartbeats in which it is due have at
-            // least one update, whatever the surprises.
+        self.since_update += 1;
+        if uncorrected > UPDATE_CURVE_PHI || self.since_update == FAST_EVERY {
+            // The slow table changes quickly at first, so it is always due. Later it is due for `FAST_EVERY` heartbeats in a row,
+            // and at least one update falls among those, however outliers have shifted the schedule.
             let slow_due = self.heartbeats % SLOW_EVERY < FAST_EVERY || self.heartbeats < SLOW_STEADY;
-            self.settle(slow_due || uncorrected > GREAT_SURPRISE);
+            self.update(slow_due || uncorrected > UPDATE_SLOW_PHI);
         }
         phi
     }
 
-    /// Fades the tables for the heartbeats since the last update, and recomputes the curve.
+    /// Applies the decay for the heartbeats since the last update, and recomputes the curve.
     #[cold]
-    fn settle(&mut self, slow_too: bool) {
-        let due = self.unsettled as f32;
-        self.unsettled = 0;
-        self.correction.settle(due);
+    fn update(&mut self, slow_too: bool) {
+        let due = self.since_update as f32;
+        self.since_update = 0;
+        self.correction.decay(due);
         self.fast.fade(1.0 - due / self.memories.fast as f32);
         self.slow.fade(1.0 - due / self.memories.slow as f32);
         if slow_too {
@@ -112,8 +120,8 @@ impl Estimator {
         self.curve = Curve::new(&self.fast, &self.slow_shares);
     }
 
-    /// An estimator with the same memories that knows nothing but what is in `slow`.
-    pub(crate) fn anew(&self, cold_bin: usize, slow: LifeTable) -> Self {
+    /// A new estimator with the same memory lengths, whose only data is `slow`.
+    pub(crate) fn reset(&self, cold_bin: usize, slow: LifeTable) -> Self {
         Self::new(self.memories, cold_bin, LifeTable::new(), slow, Correction::none())
     }
 

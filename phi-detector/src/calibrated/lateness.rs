@@ -1,9 +1,9 @@
 //! The logarithmic scale on which lateness is counted.
 //!
-//! Lateness is the silence beyond one heartbeat interval. Delays on real links range over five decades, and their tails
-//! are close to straight lines in log-log coordinates, so a few bins of equal *ratio* are enough: one of a 64th of an
-//! interval at the bottom, where most heartbeats are, two per octave up to 8 intervals, then one per octave up to 512.
-//! Anything later falls into the last bin, which has no end.
+//! Lateness is the silence beyond one heartbeat interval. Delays on real links range over five decades, and their tails are
+//! nearly straight lines in log-log coordinates, so a few bins of equal *ratio* are enough. The first bin, which holds most
+//! heartbeats, is a 64th of an interval wide. Two bins per octave follow up to 8 intervals, then one per octave up to 512.
+//! Anything later falls into the last bin, which is unbounded.
 
 use crate::time::to_ns;
 use core::f64::consts::SQRT_2;
@@ -15,7 +15,7 @@ pub(crate) const BINS: usize = 26;
 /// The first bin that is a whole octave wide. Those from 1 up to this one are half an octave wide.
 pub(crate) const FIRST_OCTAVE_BIN: usize = 19;
 
-/// The bin without an end.
+/// The unbounded bin.
 pub(crate) const LAST_BIN: usize = BINS - 1;
 
 /// How many times the width of the first bin fits into an interval.
@@ -27,7 +27,7 @@ const FIRST_OCTAVE_LOG2: u64 = 9;
 const F64_FRACTION_BITS: u32 = 52;
 const F64_EXPONENT_BIAS: u64 = 1023;
 
-/// Where a lateness lies.
+/// The position of a lateness on the scale.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) struct Position {
     /// `0..BINS`.
@@ -37,7 +37,7 @@ pub(crate) struct Position {
     pub(crate) part: f64,
 }
 
-/// A heartbeat interval, and the scale of lateness that belongs to it.
+/// A heartbeat interval, and the lateness scale derived from it.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) struct Scale {
     interval_ns: u64,
@@ -55,8 +55,8 @@ impl Scale {
         self.interval_ns
     }
 
-    /// Where a silence of `silence_ns` lies. A longer silence never lies further down: each step is an exact or a
-    /// correctly rounded operation, and those keep order.
+    /// The position of a silence of `silence_ns`. A longer silence never has a lower position, because each operation is exact or
+    /// correctly rounded, and therefore monotone.
     #[inline]
     pub(crate) fn position(&self, silence_ns: u64) -> Position {
         let lateness_ns = silence_ns.saturating_sub(self.interval_ns);
@@ -70,7 +70,7 @@ impl Scale {
             (ratio.to_bits() & ((1 << F64_FRACTION_BITS) - 1)) | (F64_EXPONENT_BIAS << F64_FRACTION_BITS),
         );
         if octave < FIRST_OCTAVE_LOG2 {
-            // Which half of the octave it is depends on chance, so selecting costs less than a mispredicted branch.
+            // The half of the octave is unpredictable, so a table look-up costs less than a mispredicted branch.
             let upper = usize::from(mantissa >= SQRT_2);
             let part =
                 (mantissa - [1.0, SQRT_2][upper]) * [1.0 / (SQRT_2 - 1.0), 1.0 / (2.0 - SQRT_2)][upper];
@@ -124,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn the_edges_are_where_they_should_be() {
+    fn bin_edges_are_as_documented() {
         // An interval of 64 ms makes the first bin one millisecond wide.
         let at = |late_ms: u64| scale().position((64 + late_ms) * MS);
         for (late_ms, bin) in [(0, 0), (1, 1), (2, 3), (4, 5), (256, 17), (512, 19), (1024, 20), (16384, 24)]
@@ -141,7 +141,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn order_is_kept_and_nothing_falls_outside(
+        fn position_is_monotone_and_in_range(
             ns in any::<u64>(), shift in 0..64_u32, step in 0..1_000_u64, interval in 1..u64::MAX,
         ) {
             let scale = Scale::new(Duration::from_nanos(interval >> (shift / 2)));
@@ -153,7 +153,7 @@ mod tests {
         }
 
         #[test]
-        fn the_inverse_leads_back(ns in any::<u64>(), shift in 1..40_u32) {
+        fn silence_ns_inverts_position(ns in any::<u64>(), shift in 1..40_u32) {
             let scale = scale();
             let silence_ns = scale.interval_ns() + (ns >> shift);
             let back_ns = scale.silence_ns(scale.position(silence_ns));

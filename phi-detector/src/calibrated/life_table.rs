@@ -1,19 +1,17 @@
-//! Counts how late heartbeats have been, with one count per bin, and lets old ones fade.
+//! A histogram of lateness with exponential decay.
 //!
-//! A life table, as actuaries have kept since Halley (1693), answers the question: of those that lived to this age, how
-//! many lived through the next span? Here, the age is a heartbeat's lateness. The answer needs no assumption about the
-//! shape of the distribution.
+//! In survival analysis, a life table gives the share of those that reached an age who also survive the next span. Here the age
+//! is a heartbeat's lateness. The estimate needs no assumption about the shape of the distribution.
 
 use super::lateness::BINS;
 
 /// A smaller count becomes zero.
 const COUNT_MIN: f32 = 1e-12;
 
-/// The highest count: the longest memory is a million heartbeats, and a pool may hold many memories.
+/// The highest count. The longest memory is a million heartbeats, and a pooled table may hold many of them.
 pub(crate) const COUNT_MAX: f32 = 1e9;
 
-/// Counts of heartbeats by lateness. Forgetting is exponential: after as many heartbeats as the memory is long, a
-/// heartbeat counts for 1/e.
+/// Counts of heartbeats by lateness. After one memory length, a heartbeat's weight has decayed to 1/e.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) struct LifeTable {
     counts: [f32; BINS],
@@ -40,16 +38,16 @@ impl LifeTable {
         self.counts[bin] += 1.0;
     }
 
-    /// Fades every count to `keep` of what it was, `0.0..=1.0`.
+    /// Multiplies every count by `keep`, `0.0..=1.0`.
     pub(crate) fn fade(&mut self, keep: f32) {
         for count in &mut self.counts {
             let faded = *count * keep;
-            // Next to nothing becomes nothing, because processors are slow with numbers below the normal range.
+            // Flush tiny counts to zero, because CPUs are slow with subnormal numbers.
             *count = if faded < COUNT_MIN { 0.0 } else { faded };
         }
     }
 
-    /// The heartbeats of both tables.
+    /// The sum of both tables.
     pub(crate) fn with(&self, other: &Self) -> Self {
         let mut counts = self.counts;
         for (count, more) in counts.iter_mut().zip(&other.counts) {
@@ -58,7 +56,7 @@ impl LifeTable {
         Self { counts }
     }
 
-    /// The same table, faded as a whole so that it holds at most `heartbeats`.
+    /// The same table, scaled down if necessary so that it holds at most `heartbeats`.
     pub(crate) fn at_most(mut self, heartbeats: f32) -> Self {
         let held = self.at_risk()[0];
         if held > heartbeats {
@@ -82,7 +80,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_fades_is_gone_in_the_end_and_never_below_the_normal_range() {
+    fn counts_decay_to_zero_without_becoming_subnormal() {
         let mut table = LifeTable::new();
         table.add(3);
         for _ in 0..100_000 {
@@ -93,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn a_table_can_be_cut_to_size_but_not_enlarged() {
+    fn at_most_scales_down_but_never_up() {
         let mut counts = [0.0; BINS];
         (counts[0], counts[7]) = (900.0, 100.0);
         let table = LifeTable::from_counts(counts);
@@ -103,7 +101,7 @@ mod tests {
     }
 
     #[test]
-    fn those_at_risk_are_all_that_came_no_earlier() {
+    fn at_risk_counts_the_bin_and_all_later_bins() {
         let mut table = LifeTable::new();
         for bin in [0, 0, 0, 2, 2, 25] {
             table.add(bin);

@@ -1,14 +1,14 @@
-//! The estimator behind [`PhiDetector`](crate::PhiDetector): what is learnt about one peer's heartbeats.
+//! The estimator behind [`PhiDetector`](crate::PhiDetector), which learns the distribution of one peer's lateness.
 //!
-//! It takes lateness in nanoseconds, and gives a level in decades. The stages, each in a file of its own:
+//! Its input is a lateness in nanoseconds, and its output a suspicion level. Each stage has its own file:
 //!
-//! 1. [`lateness`] places a lateness on a logarithmic scale of 26 bins, relative to the heartbeat interval;
-//! 2. [`life_table`] counts how late heartbeats have been, with one count per bin, and forgets slowly;
-//! 3. [`curve`] turns a slow and a fast life table into one survival curve, φ at every bin edge;
-//! 4. [`correction`] compares what was promised with what happened, and bends the curve until they agree;
-//! 5. [`estimator`] joins these stages, and decides when to update each.
+//! 1. [`lateness`] maps a lateness to one of 26 logarithmic bins, relative to the heartbeat interval;
+//! 2. [`life_table`] counts heartbeats per bin, with exponential decay;
+//! 3. [`curve`] combines a slow and a fast life table into one survival curve, which gives φ at every bin edge;
+//! 4. [`correction`] adjusts the curve until each level is exceeded as often as it predicts;
+//! 5. [`estimator`] connects these stages, and decides when to update each.
 //!
-//! Clocks, sequence numbers and instants are the detector's business.
+//! Clocks, sequence numbers and arrival times are handled by the detector, not here.
 
 pub(crate) mod correction;
 mod curve;

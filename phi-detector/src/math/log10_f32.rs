@@ -1,4 +1,4 @@
-//! The decimal logarithm of a positive `f32`, fast enough to take two dozen at a time.
+//! A fast decimal logarithm of a positive `f32`, for the two dozen shares of a curve.
 //!
 //! x = 2^e · m with m in [√½, √2), log2 m = 2/ln 2 · artanh((m - 1)/(m + 1)), and the series of artanh (Gregory 1668; as
 //! in Abramowitz and Stegun 4.1.27) to the ninth power: |s| ≤ 0.1716, so the first term left out is below 7e-10. There are
@@ -10,7 +10,7 @@ const ONE: u32 = 127 << FRACTION_BITS;
 /// √½ as a bit pattern: subtracting it moves the octave boundary from 1 to √½.
 const SQRT_HALF: u32 = 0x3F35_04F3;
 const LOG10_2: f32 = core::f32::consts::LOG10_2;
-/// 2/ln 10: what turns artanh into a decimal logarithm.
+/// 2/ln 10, the factor that turns artanh into a decimal logarithm.
 const TWO_BY_LN_10: f32 = 0.868_589;
 
 /// log10 of `x`, a normal positive number; for zero, subnormal, negative and non-finite numbers the result has no meaning.

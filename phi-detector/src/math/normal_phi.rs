@@ -15,9 +15,9 @@
 //! -37.5, φ is a subnormal `f64`, and from about -38.5 on it is less than the smallest of them. There the error may
 //! also be as large as that smallest one.
 //!
-//! **Monotone by construction.** No library promises that the last bits of `erfc` and `ln` are monotone, and a level
-//! that dips by one bit breaks every search for a deadline. So [`snap`] first rounds z to a grid on which neighbouring
-//! values of φ differ by several times the error of computing them.
+//! **Monotone by construction.** No library guarantees that the last bits of `erfc` and `ln` are monotone, and a level that
+//! decreases by one bit breaks the search for a deadline. So [`snap`] first rounds z to a grid on which neighbouring values of φ
+//! differ by several times the error of computing them.
 
 use core::f64::consts::{FRAC_1_SQRT_2, LOG10_E};
 
@@ -31,12 +31,12 @@ const CONVERGENTS: u32 = 22;
 /// √(2π)
 const SQRT_TAU: f64 = 2.506_628_274_631_000_5;
 
-/// `-log10 Q(z)`; never negative, never NaN for a finite `z`, and does not fall as `z` grows.
+/// `-log10 Q(z)`. It is never negative, never NaN for a finite `z`, and does not decrease as `z` grows.
 pub(crate) fn normal_phi(z: f64) -> f64 {
     LOG10_E * neg_ln_tail(snap(z))
 }
 
-/// `-ln Q(z)`, right to the last two or three bits, but not promised to be monotone in them.
+/// `-ln Q(z)`, accurate up to the last two or three bits, in which it may not be monotone.
 pub(super) fn neg_ln_tail(z: f64) -> f64 {
     if z < 0.0 {
         -libm::log1p(-near_tail(-z))

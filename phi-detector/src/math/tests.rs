@@ -9,7 +9,7 @@ use std::prelude::v1::*;
 
 const GOLDEN: &str = include_str!("../../tests/golden/normal_phi.csv");
 
-/// The error that is promised for φ, relative to the reference.
+/// The documented maximum relative error of φ.
 const ERROR_MAX: f64 = 1e-12;
 
 fn golden() -> Vec<(f64, f64)> {
@@ -54,9 +54,9 @@ fn phi_agrees_with_sixty_digits() {
     assert!(error <= ERROR_MAX);
 }
 
-/// Shortcuts that are in use elsewhere. Each misses the bound, which shows that the comparison above can fail.
+/// Approximations that other implementations use. Each misses the bound, which shows that the comparison above can fail.
 #[test]
-fn the_golden_values_refuse_the_usual_shortcuts() {
+fn the_usual_approximations_fail_the_golden_values() {
     let logistic = |z: f64| {
         let e = libm::exp(-z * (1.5976 + 0.070566 * z * z));
         -libm::log10(if z > 0.0 { e / (1.0 + e) } else { 1.0 - 1.0 / (1.0 + e) })
@@ -90,7 +90,7 @@ fn phi_agrees_with_statrs() {
 }
 
 #[test]
-fn phi_is_finite_and_ends_where_it_should() {
+fn phi_is_correct_at_extreme_arguments() {
     assert_eq!(normal_phi(-1e300), 0.0);
     assert_eq!(normal_phi(-40.0), 0.0);
     assert_eq!(normal_phi(0.0), core::f64::consts::LOG10_2);
@@ -150,7 +150,7 @@ fn quantile_inverts_phi() {
 }
 
 #[test]
-fn quantile_ends_where_it_should() {
+fn quantile_is_correct_at_extreme_arguments() {
     assert_eq!(normal_quantile(0.0), f64::NEG_INFINITY);
     assert_eq!(normal_quantile(-1.0), f64::NEG_INFINITY);
     assert_eq!(normal_quantile(f64::INFINITY), f64::INFINITY);

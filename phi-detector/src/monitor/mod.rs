@@ -1,7 +1,7 @@
 //! Watches many peers, with one threshold and one deadline to sleep until.
 //!
-//! Heartbeats go in, suspicions come out. The detectors decide when a peer is due. The monitor only finds out which of
-//! many is due first (`peers`), and reports each change once. It reads no clock and does no I/O.
+//! The input is heartbeats, and the output is suspicions. Each peer's detector computes its deadline. The monitor only finds the
+//! earliest deadline (`peers`), and reports each change once. It reads no clock and does no I/O.
 
 mod peers;
 
@@ -12,19 +12,19 @@ use core::borrow::Borrow;
 use core::time::Duration;
 use peers::Peers;
 
-/// Watches many peers, each with its own detector. It says which peer has become suspect, and when to look again.
+/// Watches many peers, each with its own detector. It reports which peer has become suspect, and when to poll next.
 ///
 /// A peer is *trusted* until its suspicion level reaches the threshold, and *suspected* from then until its next fresh
 /// heartbeat. There is no second, lower threshold at which the suspicion ends. [`poll`](Self::poll) reports each
 /// suspicion once, and the [`heartbeat`](Self::heartbeat) that ends the suspicion reports that too.
 ///
-/// A peer that has never sent a heartbeat stays trusted. To give it a time limit, count the moment at which it joined
-/// as a heartbeat, with a number below those that it will send. If its interval is to be learnt, also set
+/// A peer that has never sent a heartbeat stays trusted. To give it a timeout, record the moment at which it joined as a
+/// heartbeat, with a number below those that it will send. If the detector is to learn the interval, also set
 /// [`Config::first_interval`](crate::Config::first_interval).
 ///
-/// **Drain it:** after time has passed, call `poll` until it returns `None`, then sleep until
-/// [`next_deadline`](Self::next_deadline). A heartbeat that you hand in before polling can prevent a suspicion that was
-/// already due. To have that suspicion reported, poll before each heartbeat too.
+/// **Poll until `None`:** after time has passed, call `poll` until it returns `None`, then sleep until
+/// [`next_deadline`](Self::next_deadline). A heartbeat that you pass in before polling can cancel a suspicion that was already
+/// due. To have that suspicion reported, also poll before each heartbeat.
 ///
 /// ```
 /// use core::time::Duration;
@@ -40,14 +40,14 @@ use peers::Peers;
 ///     monitor.heartbeat("bob", seq, second * seq as u32);
 /// }
 ///
-/// // Ada goes on, Bob is silent.
+/// Ada keeps sending, and Bob falls silent.
 /// monitor.heartbeat("ada", 10, second * 10);
-/// let now = monitor.next_deadline().expect("somebody has been heard");
-/// let suspicion = monitor.poll(now).expect("somebody is due");
+/// let now = monitor.next_deadline().expect("both peers have sent heartbeats");
+/// let suspicion = monitor.poll(now).expect("a deadline has passed");
 /// assert_eq!((suspicion.peer, suspicion.since), ("bob", now));
 /// assert_eq!(monitor.poll(now), None);
 ///
-/// // Until Bob is back.
+/// Bob's next heartbeat ends the suspicion.
 /// let heard = monitor.heartbeat("bob", 12, now + second);
 /// assert_eq!(heard, Some(Heard::TrustedAgain { suspected_since: now }));
 /// # Ok::<(), phi_detector::ConfigError>(())
@@ -55,13 +55,13 @@ use peers::Peers;
 ///
 /// # Cost
 ///
-/// With n peers, a heartbeat costs a look-up in a `BTreeMap` and a fixed amount of work: that peer's detector is
-/// updated once, and computes one level. The peer's deadline nearly always moves later. The new deadline is then not
-/// computed at once, but only when the old one comes up. So for each heartbeat since the last call, `poll` and
-/// `next_deadline` compute at most one deadline, and take O(log n).
+/// With n peers, a heartbeat costs a look-up in a `BTreeMap`, one update of that peer's detector and one evaluation of its level.
+/// A heartbeat nearly always moves the deadline later, so the monitor computes the new deadline lazily, when the old one is
+/// reached. For each heartbeat since the last call, `poll` and `next_deadline` therefore compute at most one deadline, and take
+/// O(log n).
 ///
-/// Each watched peer, suspected or not, takes one entry in each of four tables. This memory is allocated when the peer
-/// is first watched, and given back when most peers are gone; neither heartbeats nor polls allocate.
+/// Each watched peer, suspected or not, takes one entry in each of four tables. The monitor allocates this memory when the peer
+/// is first watched, and frees it once most peers have been removed. Heartbeats and polls never allocate.
 ///
 /// Keys are ordered rather than hashed, for three reasons: `alloc` has no hash map, a tree has no worst case that peers
 /// could bring about by their choice of names, and iteration has the same order in every run. Keys are cloned once per
@@ -77,11 +77,10 @@ pub struct Monitor<K, D = PhiDetector> {
 }
 
 impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
-    /// Makes a monitor without peers, which suspects a peer when its suspicion level reaches `threshold`: 0.01 to
-    /// 1,000,000.
+    /// Creates an empty monitor that suspects a peer when its level reaches `threshold`: 0.01 to 1,000,000.
     ///
-    /// The range suits every detector. For a [`PhiDetector`], 4 or 5 is usual, 8 takes minutes, and nothing ever reaches 100
-    /// ([`PhiDetector::deadline`]).
+    /// This range covers every kind of detector. For a [`PhiDetector`], 4 or 5 is usual, 8 takes minutes, and 100 is never
+    /// reached ([`PhiDetector::deadline`]).
     ///
     /// # Errors
     ///
@@ -98,12 +97,12 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
         Ok(Self { threshold, index: BTreeMap::new(), peers: Peers::new() })
     }
 
-    /// Watches `peer` with `detector`, which may already have heard from it. The peer starts out as trusted.
+    /// Watches `peer` with `detector`, which may already have received heartbeats. A new peer starts as trusted.
     ///
-    /// If the peer was already watched, `detector` takes the place of its old detector, which is returned. Do this when a
-    /// peer has restarted and counts its heartbeats from the beginning; with [`PhiDetector::restore`], the new one knows what
-    /// the old one has learnt. If the peer is suspected and `detector` has not heard from it, it stays so until its next
-    /// heartbeat, which reports the return.
+    /// If the peer was already watched, `detector` replaces its old detector, which is returned. Do this when a peer has
+    /// restarted and numbers its heartbeats from the beginning, and use [`PhiDetector::restore`] to keep what was learnt. If the
+    /// peer is suspected and `detector` has no heartbeat yet, it stays suspected until its next heartbeat, which reports the
+    /// recovery.
     ///
     /// ```
     /// # use core::time::Duration;
@@ -169,8 +168,8 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
         self.arrive(peer, |detector| detector.heartbeat(seq, now))
     }
 
-    /// Records a heartbeat of `peer` by another method of its detector than [`AccrualDetector::heartbeat`]. Returns
-    /// `None` if the peer is not watched.
+    /// Records a heartbeat of `peer` through a detector method other than [`AccrualDetector::heartbeat`]. Returns `None` if the
+    /// peer is not watched.
     ///
     /// ```
     /// # use core::time::Duration;
@@ -211,7 +210,7 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
     /// Peers come in the order in which they became suspect. Those that became suspect at the same instant come in the
     /// order of their keys.
     pub fn poll(&mut self, now: Duration) -> Option<Suspicion<K>> {
-        // A deadline that is out of date is too early, never too late. So if the first is not due, none is.
+        // A stale deadline is only ever too early. So if the earliest one is not due, none is.
         while let Some((slot, first)) = self.peers.first()
             && first.due <= now
             && first.due < Duration::MAX
@@ -242,13 +241,12 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
         None
     }
 
-    /// Changes the detector of `peer` other than by a heartbeat. Returns `None` if the peer is not watched.
+    /// Modifies the detector of `peer` without recording a heartbeat. Returns `None` if the peer is not watched.
     ///
-    /// Use [`arrive`](Self::arrive) for heartbeats: one that you hand to the detector in here would not end a
-    /// suspicion.
+    /// Use [`arrive`](Self::arrive) for heartbeats, because one that you record here does not end a suspicion.
     ///
-    /// A trusted peer becomes suspect when the changed detector says so. A suspected peer stays suspected until its
-    /// next fresh heartbeat.
+    /// A trusted peer becomes suspect at the modified detector's deadline. A suspected peer stays suspected until its next fresh
+    /// heartbeat.
     ///
     /// ```
     /// # use core::time::Duration;
@@ -256,8 +254,8 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
     /// let detector = |seconds| Exponential::new(ExponentialConfig::new(Duration::from_secs(seconds)));
     /// let mut monitor = Monitor::new(8.0)?;
     /// monitor.watch("ada", detector(1)?);
-    /// let patient = detector(60)?;
-    /// let old = monitor.adjust("ada", |detector| std::mem::replace(detector, patient));
+    /// let slower = detector(60)?;
+    /// let old = monitor.adjust("ada", |detector| std::mem::replace(detector, slower));
     /// assert_eq!(old.map(|old| old.mean()), Some(Duration::from_secs(1)));
     /// # Ok::<(), phi_detector::ConfigError>(())
     /// ```
@@ -274,7 +272,7 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
 
     /// Changes the detectors of all peers, in the order of their keys, as [`adjust`](Self::adjust) does for one peer.
     ///
-    /// Use this, for example, when the observer itself was stalled. It looks at each peer once.
+    /// Use this, for example, after a local pause of the observer. It takes one pass over the peers.
     pub fn adjust_all(&mut self, mut change: impl FnMut(&K, &mut D)) {
         for (key, &slot) in &self.index {
             if let Some(peer) = self.peers.get_mut(slot) {
@@ -342,11 +340,11 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
         self.len() == 0
     }
 
-    /// Keeps the deadline of a trusted peer exact or too early after the detector in `slot` has changed.
+    /// Ensures that a trusted peer's stored deadline is not too late after the detector in `slot` has changed.
     ///
-    /// Too early is cheap: the exact deadline is computed when the old one comes up. But the detector may also have
-    /// become less patient, for example because an outlier has left its window. A deadline left too late would then
-    /// delay the suspicion. Computing one level tells the two cases apart.
+    /// A deadline that is too early is harmless, since the exact one is computed when it is reached. But the detector's timeout
+    /// may also have become shorter, for example because an outlier has left its window, and the stored deadline would then delay
+    /// the suspicion. One evaluation of the level distinguishes the two cases.
     fn deadline_may_have_moved(&mut self, slot: usize) {
         let Some(peer) = self.peers.get_mut(slot) else {
             return;
@@ -368,18 +366,18 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
 pub struct Suspicion<K> {
     /// The key with which the peer is watched.
     pub peer: K,
-    /// The time at which the peer's level reached the threshold. How long ago that is shows how late the poll was.
+    /// The time at which the peer's level reached the threshold. It is in the past if the poll was late.
     pub since: Duration,
 }
 
-/// What a heartbeat turned out to be, as reported by [`Monitor::heartbeat`].
+/// The effect of a heartbeat, as reported by [`Monitor::heartbeat`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Heard {
     /// The newest heartbeat of a trusted peer.
     Fresh,
-    /// A duplicate, or a heartbeat that a newer one had overtaken. Nothing changed.
+    /// A duplicate, or a heartbeat that arrived after a newer one. The monitor ignored it.
     Stale,
-    /// The newest heartbeat of a peer that was suspected, and that it has made trusted again.
+    /// The newest heartbeat of a peer that was suspected, and is now trusted again.
     TrustedAgain {
         /// The time at which the peer's level had reached the threshold.
         suspected_since: Duration,
@@ -389,7 +387,7 @@ pub enum Heard {
 /// What the monitor last reported about a peer, as returned by [`Monitor::status`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Status {
-    /// The peer is not suspected, or no longer.
+    /// The peer is not currently suspected.
     Trusted,
     /// The suspicion was polled, and no fresh heartbeat has come since.
     Suspected {

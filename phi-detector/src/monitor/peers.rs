@@ -1,8 +1,7 @@
 //! The peers of a monitor in a dense table, and a binary heap of the trusted ones, ordered by deadline.
 //!
-//! The heap's entries carry their deadlines, and a table of its own says where in the heap each peer is. So moving an
-//! entry up or down touches two small arrays and not the peers, each of which takes a cache line or more. There is
-//! never more than one entry per peer.
+//! Heap entries carry their deadlines, and a separate table maps each peer to its heap position. Moving an entry therefore
+//! touches two small arrays but not the peers, each of which takes a cache line or more. A peer has at most one entry.
 
 use alloc::vec::Vec;
 use core::time::Duration;
@@ -28,15 +27,15 @@ struct Entry {
     slot: usize,
 }
 
-/// For so many peers, memory is kept even if nobody is watched.
-const ROOM_MIN: usize = 32;
+/// The capacity that is kept even when no peer is watched.
+const CAPACITY_MIN: usize = 32;
 
 /// The table and the heap.
 #[derive(Debug, Clone)]
 pub(super) struct Peers<K, D> {
     table: Vec<Peer<K, D>>,
     heap: Vec<Entry>,
-    /// Where each peer of the table is in the heap. Valid only while the peer is there.
+    /// The heap position of each peer of the table. Valid only while the peer is in the heap.
     places: Vec<usize>,
 }
 
@@ -62,7 +61,7 @@ impl<K: Ord, D> Peers<K, D> {
         self.heap.first().map(|entry| (entry.slot, &self.table[entry.slot]))
     }
 
-    /// Adds a trusted peer, and makes room in the heap for all peers. Returns the new peer's slot.
+    /// Adds a trusted peer, and reserves heap capacity for all peers. Returns the new peer's slot.
     pub(super) fn push(&mut self, key: K, detector: D, due: Duration) -> usize {
         let slot = self.table.len();
         self.table.push(Peer { key, detector, suspected_since: Some(due), due, exact: true });
@@ -75,7 +74,7 @@ impl<K: Ord, D> Peers<K, D> {
     /// Removes a peer. The last peer of the table takes over its slot, unless it was itself the one removed.
     pub(super) fn remove(&mut self, slot: usize) -> D {
         if self.table[slot].suspected_since.is_none() {
-            self.take_out(slot);
+            self.remove_from_heap(slot);
         }
         let removed = self.table.swap_remove(slot);
         self.places.swap_remove(slot);
@@ -84,14 +83,14 @@ impl<K: Ord, D> Peers<K, D> {
         {
             self.heap[self.places[slot]].slot = slot;
         }
-        self.give_back();
+        self.shrink();
         removed.detector
     }
 
-    /// Gives memory back when three quarters of it are unused, and keeps half of the rest free. So a peer that goes costs
-    /// constant time on average, however peers come and go.
-    fn give_back(&mut self) {
-        let needed = self.table.len().max(ROOM_MIN);
+    /// Shrinks the tables to twice the needed size once three quarters are unused. Removing a peer therefore takes amortised
+    /// constant time, for any pattern of additions and removals.
+    fn shrink(&mut self) {
+        let needed = self.table.len().max(CAPACITY_MIN);
         if self.table.capacity() > 4 * needed {
             self.table.shrink_to(2 * needed);
             self.heap.shrink_to(2 * needed);
@@ -113,7 +112,7 @@ impl<K: Ord, D> Peers<K, D> {
 
     /// Takes a trusted peer out of the heap, and marks it as suspected.
     pub(super) fn suspect(&mut self, slot: usize, since: Duration) {
-        self.take_out(slot);
+        self.remove_from_heap(slot);
         self.table[slot].suspected_since = Some(since);
     }
 
@@ -128,7 +127,7 @@ impl<K: Ord, D> Peers<K, D> {
         self.sift_down(place);
     }
 
-    fn take_out(&mut self, slot: usize) {
+    fn remove_from_heap(&mut self, slot: usize) {
         let place = self.places[slot];
         self.heap.swap_remove(place);
         if let Some(moved) = self.heap.get(place) {
@@ -138,7 +137,7 @@ impl<K: Ord, D> Peers<K, D> {
         }
     }
 
-    /// Moves an entry towards the root as long as it belongs before its parent. Returns where it came to rest.
+    /// Moves an entry towards the root as long as it belongs before its parent. Returns its final position.
     fn sift_up(&mut self, mut place: usize) -> usize {
         while place > 0 {
             let parent = (place - 1) / 2;
@@ -169,7 +168,7 @@ impl<K: Ord, D> Peers<K, D> {
 
     fn is_before(&self, place: usize, other: usize) -> bool {
         let (a, b) = (self.heap[place], self.heap[other]);
-        // The keys are far away in memory, so they are compared only if they matter.
+        // Reading the keys may miss the cache, so they are compared only to break a tie.
         a.due < b.due || (a.due == b.due && self.table[a.slot].key < self.table[b.slot].key)
     }
 
@@ -197,12 +196,12 @@ mod tests {
         }
         let trusted = peers.table.iter().filter(|peer| peer.suspected_since.is_none()).count();
         assert_eq!(peers.heap.len(), trusted);
-        assert!(peers.heap.capacity() >= peers.table.len(), "there is not room for all");
+        assert!(peers.heap.capacity() >= peers.table.len(), "the heap lacks capacity for all peers");
     }
 
     proptest! {
         #[test]
-        fn the_heap_is_a_heap(operations in prop::collection::vec((0..4_u8, any::<u8>(), any::<u8>()), 0..200)) {
+        fn heap_invariants_hold_after_any_operations(operations in prop::collection::vec((0..4_u8, any::<u8>(), any::<u8>()), 0..200)) {
             let mut peers = Peers::new();
             for (operation, which, due) in operations {
                 let due = Duration::from_nanos(u64::from(due));
@@ -222,9 +221,9 @@ mod tests {
         }
     }
 
-    /// What a hundred thousand peers needed is given back when they are gone.
+    /// The memory of a hundred thousand peers is freed when they are removed.
     #[test]
-    fn memory_goes_with_the_peers() {
+    fn removing_peers_frees_memory() {
         let mut peers = Peers::new();
         for key in 0..100_000_u32 {
             peers.push(key, (), Duration::ZERO);
@@ -232,8 +231,8 @@ mod tests {
         while peers.len() > 10 {
             peers.remove(peers.len() / 2);
         }
-        for room in [peers.table.capacity(), peers.heap.capacity(), peers.places.capacity()] {
-            assert!((10..=200).contains(&room), "room for {room}");
+        for capacity in [peers.table.capacity(), peers.heap.capacity(), peers.places.capacity()] {
+            assert!((10..=200).contains(&capacity), "capacity {capacity}");
         }
     }
 

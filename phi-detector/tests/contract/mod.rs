@@ -1,27 +1,27 @@
-//! What every accrual detector promises, as properties that can be tested on any of them.
+//! The guarantees of every accrual detector, as properties that can be tested on any implementation.
 //!
-//! [`check`] drives a detector through random histories (regular, lost, repeated, overtaken and simultaneous
-//! heartbeats, stalls up to centuries, time going backwards) and looks at it from many instants after each step. It
-//! returns what went wrong, so that `accrual.rs` can also show that it notices detectors that break their promises.
+//! [`check`] drives a detector through random histories (regular, lost, duplicated, reordered and simultaneous heartbeats, stalls
+//! of up to centuries, a clock that goes backwards), and queries it at many instants after each step. It returns the violation
+//! instead of panicking, so that `accrual.rs` can also show that it catches faulty detectors.
 
 use phi_detector::{AccrualDetector, Arrival};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
 use std::time::Duration;
 
-/// Tests the detectors that `make` makes, with other histories each time. The error says which promise was broken, and
-/// how.
+/// Tests the detectors that `make` creates, with different histories in each run. The error says which guarantee was violated,
+/// and how.
 pub(crate) fn check<D: AccrualDetector + Clone>(make: impl Fn() -> D) -> Result<(), String> {
     check_with(TestRunner::new(config()), make)
 }
 
-/// The same with the same histories each time, so that a flaw that is found once is always found.
+/// The same with fixed histories, so that a bug that is found once is always found.
 pub(crate) fn check_again<D: AccrualDetector + Clone>(make: impl Fn() -> D) -> Result<(), String> {
     let rng = TestRng::deterministic_rng(RngAlgorithm::default());
     check_with(TestRunner::new_with_rng(config(), rng), make)
 }
 
-/// The histories are short and shrink well; there is nothing to gain from a file of old failures.
+/// The histories are short and shrink well, so failures are not persisted to a file.
 fn config() -> Config {
     Config { failure_persistence: None, ..Config::default() }
 }
@@ -33,13 +33,13 @@ fn check_with<D: AccrualDetector + Clone>(
     runner.run(&history(), |history| keeps_the_contract(make(), &history)).map_err(|error| error.to_string())
 }
 
-/// What happens to a detector, and from where and how it is looked at.
+/// The heartbeats that a detector receives, and the queries made after each.
 #[derive(Debug, Clone)]
 struct History {
     first_seq: u64,
     origin_ns: u64,
     heartbeats: Vec<Heartbeat>,
-    /// Distances from the newest heartbeat to the instants at which to look.
+    /// The instants at which to query, as distances from the newest heartbeat.
     probes_ns: Vec<u64>,
     thresholds: Vec<f64>,
 }
@@ -97,32 +97,32 @@ fn keeps_the_contract<D: AccrualDetector + Clone>(
     mut detector: D,
     history: &History,
 ) -> Result<(), TestCaseError> {
-    knows_nothing_yet(&detector, history)?;
+    check_initial_state(&detector, history)?;
 
     let (mut seq, mut newest_ns) = (history.first_seq, history.origin_ns);
     prop_assert_eq!(detector.heartbeat(seq, ns(newest_ns)), Arrival::Fresh, "the first heartbeat is fresh");
-    looks_right(&detector, newest_ns, history)?;
+    check_queries(&detector, newest_ns, history)?;
 
     for step in &history.heartbeats {
         let (next_seq, at_ns) =
             (seq.saturating_add_signed(step.seq_step), newest_ns.saturating_add_signed(step.time_step_ns));
         if next_seq <= seq {
-            ignores_the_stale(&mut detector, next_seq, ns(at_ns), newest_ns, history)?;
+            check_stale_is_ignored(&mut detector, next_seq, ns(at_ns), newest_ns, history)?;
             continue;
         }
         if at_ns < newest_ns {
-            follows_the_clock_back(&detector, next_seq, at_ns, newest_ns, history)?;
+            check_clock_step_back(&detector, next_seq, at_ns, newest_ns, history)?;
         }
         let arrival = detector.heartbeat(next_seq, ns(at_ns));
         prop_assert_eq!(arrival, Arrival::Fresh, "{} is above {}", next_seq, seq);
         (seq, newest_ns) = (next_seq, at_ns);
-        looks_right(&detector, newest_ns, history)?;
+        check_queries(&detector, newest_ns, history)?;
     }
     Ok(())
 }
 
-/// Before the first heartbeat there is no suspicion and nothing to wait for.
-fn knows_nothing_yet<D: AccrualDetector>(detector: &D, history: &History) -> Result<(), TestCaseError> {
+/// Before the first heartbeat, the level is zero and there is no deadline.
+fn check_initial_state<D: AccrualDetector>(detector: &D, history: &History) -> Result<(), TestCaseError> {
     for now in instants(history.origin_ns, history) {
         prop_assert_eq!(detector.phi(now), 0.0, "phi before the first heartbeat, at {:?}", now);
     }
@@ -133,17 +133,17 @@ fn knows_nothing_yet<D: AccrualDetector>(detector: &D, history: &History) -> Res
     Ok(())
 }
 
-fn looks_right<D: AccrualDetector>(
+fn check_queries<D: AccrualDetector>(
     detector: &D,
     newest_ns: u64,
     history: &History,
 ) -> Result<(), TestCaseError> {
-    level_is_a_level(detector, newest_ns, history)?;
-    deadlines_agree(detector, newest_ns, history)
+    check_level(detector, newest_ns, history)?;
+    check_deadlines(detector, newest_ns, history)
 }
 
-/// The level is finite, not negative, and does not fall, from before the newest heartbeat to the end of time.
-fn level_is_a_level<D: AccrualDetector>(
+/// The level is finite, non-negative and monotone, from before the newest heartbeat to the largest time.
+fn check_level<D: AccrualDetector>(
     detector: &D,
     newest_ns: u64,
     history: &History,
@@ -165,7 +165,7 @@ fn level_is_a_level<D: AccrualDetector>(
 }
 
 /// At the deadline, the level has reached the threshold. One nanosecond earlier, it has not.
-fn deadlines_agree<D: AccrualDetector>(
+fn check_deadlines<D: AccrualDetector>(
     detector: &D,
     newest_ns: u64,
     history: &History,
@@ -201,8 +201,8 @@ fn deadlines_agree<D: AccrualDetector>(
     Ok(())
 }
 
-/// A stale heartbeat changes nothing that can be seen, now or after the next fresh one.
-fn ignores_the_stale<D: AccrualDetector + Clone>(
+/// A stale heartbeat has no observable effect, either immediately or after the next fresh one.
+fn check_stale_is_ignored<D: AccrualDetector + Clone>(
     detector: &mut D,
     seq: u64,
     now: Duration,
@@ -211,11 +211,11 @@ fn ignores_the_stale<D: AccrualDetector + Clone>(
 ) -> Result<(), TestCaseError> {
     let before = detector.clone();
     prop_assert_eq!(detector.heartbeat(seq, now), Arrival::Stale, "{} is not above the newest", seq);
-    same_in_every_respect(&before, detector, newest_ns, history, "a stale heartbeat changed something")
+    check_equivalent(&before, detector, newest_ns, history, "a stale heartbeat changed something")
 }
 
-/// A heartbeat with a time before the newest one came right after it, on a clock that was set back.
-fn follows_the_clock_back<D: AccrualDetector + Clone>(
+/// A heartbeat with a time before the newest one counts as a gap of zero, on a clock that was set back.
+fn check_clock_step_back<D: AccrualDetector + Clone>(
     detector: &D,
     seq: u64,
     at_ns: u64,
@@ -233,14 +233,14 @@ fn follows_the_clock_back<D: AccrualDetector + Clone>(
     Ok(())
 }
 
-fn same_in_every_respect<D: AccrualDetector + Clone>(
+fn check_equivalent<D: AccrualDetector + Clone>(
     a: &D,
     b: &D,
     newest_ns: u64,
     history: &History,
     what: &str,
 ) -> Result<(), TestCaseError> {
-    prop_assert_eq!(look(a, newest_ns, history), look(b, newest_ns, history), "{}", what);
+    prop_assert_eq!(observe(a, newest_ns, history), observe(b, newest_ns, history), "{}", what);
     let (mut a, mut b) = (a.clone(), b.clone());
     let later = ns(newest_ns.saturating_add(3 * SECOND_NS as u64));
     prop_assert_eq!(
@@ -249,19 +249,19 @@ fn same_in_every_respect<D: AccrualDetector + Clone>(
         "{}, for the next heartbeat",
         what
     );
-    prop_assert_eq!(look(&a, newest_ns, history), look(&b, newest_ns, history), "{}, seen later", what);
+    prop_assert_eq!(observe(&a, newest_ns, history), observe(&b, newest_ns, history), "{}, seen later", what);
     Ok(())
 }
 
-/// Everything that can be seen of a detector, to the last bit.
-fn look<D: AccrualDetector>(detector: &D, newest_ns: u64, history: &History) -> (Vec<u64>, Vec<Duration>) {
+/// All observable outputs of a detector, bit for bit.
+fn observe<D: AccrualDetector>(detector: &D, newest_ns: u64, history: &History) -> (Vec<u64>, Vec<Duration>) {
     (
         instants(newest_ns, history).into_iter().map(|now| detector.phi(now).to_bits()).collect(),
         history.thresholds.iter().map(|&threshold| detector.deadline(threshold)).collect(),
     )
 }
 
-/// The instants from which to look, in order: neighbouring nanoseconds, and the far ends.
+/// The instants at which to query, in order: adjacent nanoseconds, and the extremes.
 fn instants(newest_ns: u64, history: &History) -> Vec<Duration> {
     let mut instants = vec![Duration::ZERO, ns(newest_ns / 2), LAST_NS, LAST_NS + ONE_NS, Duration::MAX];
     for &probe_ns in history.probes_ns.iter().chain(&[0]) {
@@ -272,7 +272,7 @@ fn instants(newest_ns: u64, history: &History) -> Vec<Duration> {
     instants
 }
 
-/// The thresholds to ask for, in order: the useful range, the levels of some instants exactly, and nonsense.
+/// The thresholds to query, in order: the useful range, the exact levels of some instants, and invalid values.
 fn thresholds<D: AccrualDetector>(detector: &D, newest_ns: u64, history: &History) -> Vec<f64> {
     let mut thresholds = vec![0.0, -0.0, 1e-300, 0.3, 1.0, 8.0, 1e4, f64::MAX, f64::INFINITY];
     thresholds.extend([f64::NAN, f64::NEG_INFINITY, -1.0]);

@@ -1,4 +1,4 @@
-//! How long live peers that were asked take to show a sign of life.
+//! Estimates how long a live peer takes to respond to a probe, with either a reply or a heartbeat.
 
 use crate::calibrated::correction::Correction;
 use crate::calibrated::estimator::{Estimator, Memories};
@@ -11,31 +11,31 @@ use crate::interval::{INTERVAL_MAX, INTERVAL_MIN};
 use crate::learnt_answers::LearntAnswers;
 use core::time::Duration;
 
-/// The first question in a silence.
+/// The first probe sent during a silence.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Question {
+pub(crate) struct Probe {
     pub(crate) at_ns: u64,
-    /// The level of the silence at that moment.
+    /// The suspicion level when the probe was sent.
     pub(crate) level: f64,
-    /// How much of the time since then was a stall of the observer.
+    /// The length of the observer's local pauses since then.
     pub(crate) stalled_ns: u64,
 }
 
-impl Question {
-    /// For how long the observer has waited for a sign of life, without its own stalls.
+impl Probe {
+    /// How long the observer has waited for a response, excluding its local pauses.
     pub(crate) fn waited_ns(&self, now_ns: u64) -> u64 {
         now_ns.saturating_sub(self.at_ns).saturating_sub(self.stalled_ns)
     }
 }
 
-/// The same estimator as for heartbeats, on the scale of the time that an answer may take.
+/// The same estimator as for heartbeats, scaled to the expected response time.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Answers {
+pub(crate) struct ResponseTimes {
     scale: Scale,
     estimator: Estimator,
 }
 
-impl Answers {
+impl ResponseTimes {
     pub(crate) fn new(memories: Memories, first: Duration) -> Result<Self, ConfigError> {
         Self::start(memories, first, (LifeTable::new(), LifeTable::new()), Correction::none())
     }
@@ -72,27 +72,27 @@ impl Answers {
         Ok(Self { scale, estimator: Estimator::new(memories, cold_bin, fast, slow, correction) })
     }
 
-    /// How improbable it is, in decades, that a live peer that was asked shows no sign of life for this long.
+    /// -log10 of the probability that a live peer takes this long to respond to a probe.
     pub(crate) fn phi(&self, waited_ns: u64) -> f64 {
-        self.estimator.phi(self.scale.position(self.on_scale(waited_ns)))
+        self.estimator.phi(self.scale.position(self.as_silence_ns(waited_ns)))
     }
 
-    /// After which wait the level is `phi`, to within rounding.
+    /// The wait at which the level reaches `phi`, to within rounding.
     pub(crate) fn wait_at(&self, phi: f64) -> f64 {
         self.scale.silence_ns(self.estimator.position(phi)) - self.scale.interval_ns() as f64
     }
 
-    /// Learns that a sign of life came after this wait.
+    /// Records that a response arrived after this wait.
     pub(crate) fn learn(&mut self, waited_ns: u64) {
-        self.estimator.learn(self.scale.position(self.on_scale(waited_ns)));
+        self.estimator.learn(self.scale.position(self.as_silence_ns(waited_ns)));
     }
 
-    /// The scale begins one unit after the last sign, since heartbeats are due then. An answer is due at once.
-    fn on_scale(&self, waited_ns: u64) -> u64 {
+    /// Adds one unit, because the scale expects a heartbeat to be due after one unit, while a reply is due immediately.
+    fn as_silence_ns(&self, waited_ns: u64) -> u64 {
         waited_ns.saturating_add(self.scale.interval_ns())
     }
 
-    /// What was learnt about answers, with the correction and the self-check of the level as a whole.
+    /// The learnt response times, with the correction and the calibration counts of the combined level.
     pub(crate) fn learnt(&self, whole: Correction, calibration: Calibration) -> LearntAnswers {
         LearntAnswers {
             first_answer: Duration::from_nanos(self.scale.interval_ns()),
