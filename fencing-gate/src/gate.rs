@@ -1,15 +1,14 @@
-//! The gate itself: a number that never goes back, and the lease that the number belongs to.
+//! The in-memory gate: the highest token admitted so far, and the lease that it belongs to.
 
 use core::fmt;
 
 use crate::{LeaseName, NameError, Token};
 
-/// Admits the holder of a lease, and keeps out everybody who held it before. See the [crate](crate) for how to use it.
+/// Admits the current holder of a lease, and rejects all earlier holders. See the [crate](crate) for how to use it.
 ///
-/// The gate lives in memory, so after a restart of the resource it has seen nothing. A holder from before the restart
-/// is then admitted. That is right as long as nobody has held the lease after it, but wrong if somebody has. Where that
-/// matters, use `PersistentGate`, or store [`highest`](Self::highest) beside the data, in the same transaction, and
-/// [`resume`](Self::resume) from it.
+/// This gate is in memory, so it forgets the highest token when the resource restarts. It then admits a holder from before the
+/// restart, which is wrong if the lease has had a later holder. Where that matters, use `PersistentGate`, or store
+/// [`highest`](Self::highest) in the same transaction as the data and [`resume`](Self::resume) from it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FencingGate {
     genesis: u64,
@@ -17,63 +16,63 @@ pub struct FencingGate {
     highest: Option<Token>,
 }
 
-/// Why a token was not admitted. Nothing was changed.
+/// Why the gate rejected a token. The gate is unchanged.
 #[derive(Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Refused {
-    /// The token was counted in another history.
+    /// The token has a different cluster id.
+    #[doc(alias = "ClusterId")]
     Genesis {
-        /// The gate's history.
+        /// The gate's cluster id.
         gate: u64,
-        /// The token's history.
+        /// The token's cluster id.
         given: u64,
     },
     /// The token belongs to another lease.
     Lease {
-        /// The lease that this gate stands for.
+        /// The lease that this gate checks.
         gate: LeaseName,
     },
-    /// The token is outdated: somebody with a later grant has been here, so its bearer no longer holds the lease.
+    /// The token is outdated: the gate has admitted a later grant, so the caller no longer holds the lease.
     Stale {
         /// The highest token that was admitted.
         highest: Token,
-        /// The token that was refused.
+        /// The rejected token.
         given: Token,
     },
 }
 
 impl FencingGate {
-    /// Makes a gate that nobody has passed yet, for this lease in the history with this genesis id.
+    /// Creates a gate for `lease` in the cluster with the id `genesis`. It has admitted no token yet.
     ///
     /// # Errors
     ///
-    /// [`NameError`] if no lease can have that name.
+    /// [`NameError`] if `lease` is not a valid lease name.
     pub fn new(genesis: u64, lease: &str) -> Result<Self, NameError> {
         Self::resume(genesis, lease, None)
     }
 
-    /// Makes a gate that continues where an earlier one stopped. `highest` is the highest token that the earlier gate
-    /// admitted.
+    /// Creates a gate that continues from an earlier one, whose highest admitted token was `highest`.
     ///
     /// # Errors
     ///
-    /// [`NameError`] if no lease can have that name.
+    /// [`NameError`] if `lease` is not a valid lease name.
     pub fn resume(genesis: u64, lease: &str, highest: Option<Token>) -> Result<Self, NameError> {
         Ok(Self { genesis, lease: LeaseName::new(lease)?, highest })
     }
 
-    /// Admits this token, and from now on no lower one. Call it before reads too (rule T3 of `docs/protocol.md`).
+    /// Admits this token, and rejects all lower ones from now on. Call it before reads too (rule T3 of `docs/protocol.md`).
     ///
     /// # Errors
     ///
-    /// [`Refused`] says why the token was not admitted: do not act for its bearer.
+    /// [`Refused`] says why the token was rejected. Do not carry out the request.
     pub fn admit(&mut self, genesis: u64, lease: &str, token: Token) -> Result<(), Refused> {
         self.check(genesis, lease, token)?;
         self.highest = self.highest.max(Some(token));
         Ok(())
     }
 
-    /// Whether [`admit`](Self::admit) would admit this token. This changes nothing, so it keeps nobody out either.
+    /// Whether [`admit`](Self::admit) would admit this token. It records nothing, so it does not fence off earlier holders.
     ///
     /// # Errors
     ///
@@ -91,23 +90,23 @@ impl FencingGate {
         }
     }
 
-    /// The highest token that was admitted, if there was any.
+    /// The highest token admitted so far, if any.
     pub fn highest(&self) -> Option<Token> {
         self.highest
     }
 
-    /// The history in which this gate's tokens are counted.
+    /// The cluster id that tokens must have.
     pub fn genesis(&self) -> u64 {
         self.genesis
     }
 
-    /// The lease that this gate stands for.
+    /// The lease that this gate checks.
     pub fn lease(&self) -> &str {
         self.lease.as_str()
     }
 }
 
-/// The message, as a `main` prints it that returns this error.
+/// Prints the same message as `Display`, so that it is readable when `main` returns this error.
 impl fmt::Debug for Refused {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         fmt::Display::fmt(self, f)
@@ -119,13 +118,13 @@ impl fmt::Display for Refused {
         match self {
             Self::Genesis { gate, given } => write!(
                 f,
-                "the token was counted in history {given:016x}, this gate is for {gate:016x}: one of the two belongs to another \
-                 cluster, or to one that was founded anew"
+                "the token has cluster id {given:016x}, but this gate is for {gate:016x}: one of the two belongs to another \
+                 cluster, or to one that was bootstrapped again"
             ),
-            Self::Lease { gate } => write!(f, "the token is of another lease, this gate is for \"{gate}\""),
+            Self::Lease { gate } => write!(f, "the token is for another lease, this gate is for \"{gate}\""),
             Self::Stale { highest, given } => write!(
                 f,
-                "token {given} is outdated, a holder with token {highest} has been here: step down, and acquire the lease anew"
+                "token {given} is outdated, the gate has already admitted token {highest}: step down, and acquire the lease again"
             ),
         }
     }

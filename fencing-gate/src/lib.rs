@@ -1,25 +1,24 @@
-//! A gate in front of a resource that keeps out holders of outdated leases.
+//! Checks fencing tokens at a resource, so that it rejects holders of outdated leases.
 //!
-//! A lease tells its holder that it is the only one, and ends by the holder's own clock. That is not enough. Between
-//! the last look at the clock and the write that follows, the scheduler, the garbage collector or the hypervisor can
-//! pause a process for any length of time, and a packet can wait in a queue. By the time the write arrives, the lease
-//! is somebody else's. So every grant has a number that only grows, its **fencing token**, and the resource refuses any
-//! token lower than the highest it has seen. Burrows calls it a sequencer (*The Chubby lock service for loosely-coupled
-//! distributed systems*, OSDI 2006, §2.4); Kleppmann explains why nothing less will do (*How to do distributed
-//! locking*, 2016).
+//! A lease makes its holder exclusive, and expires by the holder's own clock. That alone is not safe. Between the holder's last
+//! check of the clock and its write, the scheduler, the garbage collector or the hypervisor can pause the process for any length
+//! of time, and a packet can wait in a queue. When the write arrives, the lease may have another holder. Every grant therefore
+//! has an increasing number, its **fencing token**, and the resource rejects any token lower than the highest that it has seen.
+//! Burrows calls this a sequencer (*The Chubby lock service for loosely-coupled distributed systems*, OSDI 2006, §2.4), and
+//! Kleppmann explains why it is necessary (*How to do distributed locking*, 2016).
 //!
 //! ```
 //! use fencing_gate::{FencingGate, Refused, Token};
 //!
 //! # fn main() -> Result<(), Box<dyn std::error::Error>> {
-//! let genesis = 0x5eed; // the history that tokens are counted in
-//! let mut gate = FencingGate::new(genesis, "orders/leader")?;
+//! let cluster_id = 0x5eed; // tokens are comparable only within one cluster
+//! let mut gate = FencingGate::new(cluster_id, "orders/leader")?;
 //!
-//! gate.admit(genesis, "orders/leader", Token::new(7))?; // the first holder
-//! gate.admit(genesis, "orders/leader", Token::new(7))?; // … may come as often as it likes
-//! gate.admit(genesis, "orders/leader", Token::new(9))?; // the next one takes over
+//! gate.admit(cluster_id, "orders/leader", Token::new(7))?; // the first holder
+//! gate.admit(cluster_id, "orders/leader", Token::new(7))?; // … may use its token repeatedly
+//! gate.admit(cluster_id, "orders/leader", Token::new(9))?; // the next holder takes over
 //!
-//! let late = gate.admit(genesis, "orders/leader", Token::new(7)); // the first wakes up from its pause
+//! let late = gate.admit(cluster_id, "orders/leader", Token::new(7)); // the first resumes after a pause
 //! assert!(matches!(late, Err(Refused::Stale { .. })));
 //! # Ok(())
 //! # }
@@ -27,29 +26,26 @@
 //!
 //! # How to use it
 //!
-//! - **The genesis id** names the history in which tokens are counted. Holders get it with their lease
-//!   (`Lease::genesis`, `Permit::genesis` in the crate `gossip`) and show it with the token. To create the gate, take
-//!   it from a node of the cluster (`Node::genesis`) or from the configuration, and not from the first client that
-//!   comes by.
-//! - **Keep the gate locked while you act.** `admit` says that the token is good *now*. If another token is admitted
-//!   before the write, the write is late after all. `admit` takes `&mut self`: keep the lock that gave you that until
-//!   the write is done, or compare the token in the same transaction as the write.
-//! - **Reads pass it too** (rule T3 of `docs/protocol.md`). A new holder must pass the gate once before it reads anything that it will act
-//!   on. Otherwise the old holder is still admitted, may write after that read, and the new one acts on outdated data.
-//! - **One gate per resource and lease**, at the resource. The client is the wrong place: it is what cannot be trusted
-//!   here.
+//! - **The cluster id** (`genesis`) identifies the cluster that issued a token. A holder gets it with its lease
+//!   (`Lease::genesis`, `Permit::genesis` in the crate `gossip`) and presents it with the token. When you create the gate, take
+//!   it from a node of the cluster (`Node::genesis`) or from your configuration, not from the first client that connects.
+//! - **Keep the gate locked while you act.** `admit` only says that the token is valid *now*, and a higher token may be admitted
+//!   before your write. `admit` takes `&mut self`: hold the lock that gave you that reference until the write is done, or compare
+//!   the token in the same transaction as the write.
+//! - **Reads must pass the gate too** (rule T3 of `docs/protocol.md`). A new holder must pass it once before it reads anything
+//!   that it will act on. Otherwise the old holder can still write after that read, and the new one acts on stale data.
+//! - **Use one gate per resource and lease**, and put it at the resource. A check in the client does not help, because the client
+//!   is the process that may be paused.
 //!
-//! # What it promises, and what it does not
+//! # Guarantees and limits
 //!
-//! - Once a token has been admitted, no lower one is. With the feature `std`, `PersistentGate` keeps this promise
-//!   across crashes and restarts, as long as its file is neither removed nor restored from a backup.
-//! - Tokens of another history (another genesis id) or of another lease are refused: their numbers cannot be compared
-//!   with these.
-//! - It does **not** keep out a holder whose lease has ended until a later holder has come to the gate: before that,
-//!   nobody is harmed.
-//! - It does **not** check that a token was ever granted. It assumes that its callers are honest: authenticate them by
-//!   other means.
-//! - It does **not** put the requests of one holder in order, or make sure that an admitted write succeeds.
+//! - Once the gate has admitted a token, it admits no lower one. With the feature `std`, `PersistentGate` guarantees this across
+//!   crashes and restarts, as long as its file is neither removed nor restored from a backup.
+//! - The gate rejects tokens of another cluster id or another lease, because their numbers are not comparable with its own.
+//! - It does **not** reject a holder whose lease has expired until a later holder has passed the gate. Until then there is no
+//!   conflict.
+//! - It does **not** check that a token was ever granted. It assumes honest callers, so authenticate them by other means.
+//! - It does **not** order the requests of one holder, or ensure that an admitted write succeeds.
 //!
 //! # Features
 //!

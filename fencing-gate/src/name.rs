@@ -18,10 +18,10 @@ pub struct NameError {
 }
 
 impl LeaseName {
-    /// The most bytes that a name can have.
+    /// The maximum length of a name, in bytes.
     pub const LEN_MAX: usize = 64;
 
-    /// Makes a name of 1 to 64 bytes.
+    /// Creates a name of 1 to 64 bytes.
     ///
     /// # Errors
     ///
@@ -30,7 +30,7 @@ impl LeaseName {
         let len = name.len();
         let mut bytes = [0; Self::LEN_MAX];
         match bytes.get_mut(..len) {
-            Some(room) if len > 0 => room.copy_from_slice(name.as_bytes()),
+            Some(prefix) if len > 0 => prefix.copy_from_slice(name.as_bytes()),
             _ => return Err(NameError { len }),
         }
         // The length is at most 64, so it fits.
@@ -56,7 +56,7 @@ impl fmt::Debug for LeaseName {
     }
 }
 
-/// The message, as a `main` prints it that returns this error.
+/// Prints the same message as `Display`, so that it is readable when `main` returns this error.
 impl fmt::Debug for NameError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         fmt::Display::fmt(self, f)

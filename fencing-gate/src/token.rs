@@ -2,7 +2,7 @@
 
 use core::fmt;
 
-/// A fencing token: of two grants of the same lease in the same history, the later one has the higher token.
+/// A fencing token. Of two grants of the same lease under the same cluster id, the later one has the higher token.
 ///
 /// ```
 /// use fencing_gate::Token;
@@ -14,7 +14,7 @@ use core::fmt;
 pub struct Token(u64);
 
 impl Token {
-    /// Makes the token with this number.
+    /// Creates the token with this number.
     pub const fn new(number: u64) -> Self {
         Self(number)
     }

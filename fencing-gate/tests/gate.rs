@@ -5,7 +5,7 @@ use fencing_gate::{FencingGate, LeaseName, Refused, Token};
 use proptest::prelude::*;
 
 #[test]
-fn other_histories_and_other_leases_are_kept_out_and_change_nothing() {
+fn tokens_of_other_clusters_and_leases_are_rejected_without_effect() {
     let mut gate = FencingGate::new(1, "db").expect("a name");
     gate.admit(1, "db", Token::new(5)).expect("the first");
     let before = gate.clone();
@@ -20,13 +20,13 @@ fn other_histories_and_other_leases_are_kept_out_and_change_nothing() {
 #[test]
 fn refusals_say_what_to_do() {
     let mut gate = FencingGate::resume(1, "db", Some(Token::new(9))).expect("a name");
-    let said = |refused: Result<(), Refused>| refused.expect_err("refused").to_string();
+    let message = |refused: Result<(), Refused>| refused.expect_err("refused").to_string();
     assert_eq!(
-        said(gate.admit(1, "db", Token::new(7))),
-        "token 7 is outdated, a holder with token 9 has been here: step down, and acquire the lease anew"
+        message(gate.admit(1, "db", Token::new(7))),
+        "token 7 is outdated, the gate has already admitted token 9: step down, and acquire the lease again"
     );
-    assert!(said(gate.admit(2, "db", Token::new(9))).contains("history 0000000000000002"));
-    assert!(said(gate.admit(1, "x", Token::new(9))).contains("for \"db\""));
+    assert!(message(gate.admit(2, "db", Token::new(9))).contains("cluster id 0000000000000002"));
+    assert!(message(gate.admit(1, "x", Token::new(9))).contains("for \"db\""));
     let long = "x".repeat(65);
     assert!(FencingGate::new(1, &long).expect_err("too long").to_string().ends_with("this one has 65"));
     assert!(FencingGate::new(1, "").is_err());
@@ -35,7 +35,7 @@ fn refusals_say_what_to_do() {
 
 proptest! {
     #[test]
-    fn the_highest_never_goes_back_and_nothing_lower_gets_in(tokens in prop::collection::vec(0_u64..50, 0..100)) {
+    fn the_highest_token_never_decreases_and_lower_ones_are_rejected(tokens in prop::collection::vec(0_u64..50, 0..100)) {
         let mut gate = FencingGate::new(1, "db").expect("a name");
         let mut highest = None;
         for token in tokens.into_iter().map(Token::new) {

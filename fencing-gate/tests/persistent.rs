@@ -44,7 +44,7 @@ fn a_restart_changes_nothing() {
 }
 
 #[test]
-fn nothing_is_made_where_something_should_be_and_nothing_is_made_twice() {
+fn open_needs_the_file_and_create_needs_its_absence() {
     let (_dir, path, _) = used();
     assert!(matches!(PersistentGate::create(&path, 1, "db"), Err(GateError::Exists { .. })));
     fs::remove_file(&path).expect("removed");
@@ -60,10 +60,10 @@ fn a_second_process_is_locked_out_until_the_first_is_gone() {
     open(&path).expect("free again");
 }
 
-/// A program that is being started holds all open files of its parent for a moment, and locks with them.
+/// A child process that is being spawned briefly holds all descriptors of its parent, and with them the locks.
 #[cfg(unix)]
 #[test]
-fn a_gate_is_free_at_once_although_other_programs_are_started() {
+fn the_lock_is_released_at_once_even_while_children_are_spawned() {
     use std::sync::atomic::{AtomicBool, Ordering};
     let (_dir, path, _) = used();
     let done = AtomicBool::new(false);
@@ -81,13 +81,13 @@ fn a_gate_is_free_at_once_although_other_programs_are_started() {
 
 #[cfg(unix)]
 #[test]
-fn a_gate_is_one_by_whatever_path_it_is_opened() {
+fn all_paths_to_a_gate_share_its_lock_and_state() {
     use std::os::unix::fs::symlink;
     let (dir, path, _) = used();
-    let (link, way) = (dir.path().join("link"), dir.path().join("way"));
+    let (link, dir_link) = (dir.path().join("link"), dir.path().join("dir-link"));
     symlink(&path, &link).expect("linked");
-    symlink(dir.path(), &way).expect("linked");
-    for other in [&link, &way.join("gate")] {
+    symlink(dir.path(), &dir_link).expect("linked");
+    for other in [&link, &dir_link.join("gate")] {
         let first = open(&path).expect("opens");
         assert!(matches!(open(other), Err(GateError::Locked { .. })), "{}", other.display());
         drop(first);
@@ -101,21 +101,22 @@ fn a_gate_is_one_by_whatever_path_it_is_opened() {
 
 #[cfg(unix)]
 #[test]
-fn no_gate_is_made_where_there_is_a_link() {
+fn create_rejects_a_symbolic_link() {
     use std::os::unix::fs::symlink;
     let (dir, path, _) = used();
-    let (link, dangling, way) =
-        (dir.path().join("link"), dir.path().join("dangling"), dir.path().join("way"));
+    let (link, dangling, dir_link) =
+        (dir.path().join("link"), dir.path().join("dangling"), dir.path().join("dir-link"));
     symlink(&path, &link).expect("linked");
     symlink(dir.path().join("nothing"), &dangling).expect("linked");
-    symlink(dir.path(), &way).expect("linked");
+    symlink(dir.path(), &dir_link).expect("linked");
     for link in [&link, &dangling] {
         let error = PersistentGate::create(link, 1, "db").expect_err("a link");
         assert!(matches!(&error, GateError::Link { path } if path == link), "{error}");
         assert!(error.to_string().contains("is a symbolic link"), "{error}");
     }
     assert!(matches!(open(&dangling), Err(GateError::Missing { .. })));
-    let made = PersistentGate::create(way.join("new"), 1, "db").expect("made behind the way");
+    let made =
+        PersistentGate::create(dir_link.join("new"), 1, "db").expect("creates through a linked directory");
     assert!(matches!(open(&dir.path().join("new")), Err(GateError::Locked { .. })));
     drop(made);
     assert!(matches!(PersistentGate::create(dir.path().join(".."), 1, "db"), Err(GateError::Io { .. })));
@@ -144,7 +145,7 @@ fn every_truncation_and_every_flipped_bit_is_found() {
 }
 
 #[test]
-fn the_gate_of_another_lease_or_history_is_refused() {
+fn the_gate_of_another_lease_or_cluster_is_rejected() {
     let (_dir, path, _) = used();
     for (genesis, lease) in [(2, "db"), (1, "mail")] {
         let error = PersistentGate::open(&path, genesis, lease).expect_err("foreign");
@@ -163,7 +164,7 @@ fn a_torn_temporary_file_does_not_matter() {
 
 #[cfg(target_os = "linux")]
 #[test]
-fn a_full_disk_lets_nobody_in_until_the_gate_is_opened_again() {
+fn after_a_full_disk_no_token_is_admitted_until_the_gate_is_reopened() {
     let (dir, path, bytes) = used();
     let mut gate = open(&path).expect("opens");
     let temporary = dir.path().join("gate.tmp");

@@ -1,4 +1,4 @@
-//! Replaces a small file as a whole: after a crash it holds either the old bytes or the new ones.
+//! Replaces a small file atomically: after a crash it holds either the old bytes or the new ones.
 
 use std::ffi::OsString;
 use std::fs::{self, File, TryLockError};
@@ -8,24 +8,24 @@ use std::path::{Path, PathBuf};
 use super::error::GateError;
 use super::format::FILE_LEN_MAX;
 
-/// The steps by which a file is read and replaced. Tests stop between any two of them.
+/// The steps by which a file is read and replaced. Tests simulate a crash between any two of them.
 pub(super) trait Disk {
     /// The path of the file, for errors.
     fn path(&self) -> &Path;
     /// The file's bytes, or `None` if there is no file. Reads at most one byte more than `FILE_LEN_MAX`.
     fn read(&mut self) -> Result<Option<Vec<u8>>, GateError>;
-    /// Creates the temporary file with these bytes, in place of any that was left behind.
+    /// Creates the temporary file with these bytes, overwriting any that a crash left behind.
     fn write_temporary(&mut self, bytes: &[u8]) -> Result<(), GateError>;
-    /// Waits until the bytes of the temporary file are on the disk.
+    /// Calls fsync on the temporary file.
     fn sync_temporary(&mut self) -> Result<(), GateError>;
     /// Renames the temporary file, so that it replaces the file.
     fn rename(&mut self) -> Result<(), GateError>;
-    /// Waits until the renaming is on the disk.
+    /// Calls fsync on the directory, which makes the rename durable.
     fn sync_directory(&mut self) -> Result<(), GateError>;
 }
 
-/// Replaces the file. The order of the steps matters: the file's name never refers to bytes that are not on the disk,
-/// and the call succeeds only once the renaming is on the disk too.
+/// Replaces the file. In this order, the file's name never refers to bytes that are not durable, and the call succeeds only once
+/// the rename is durable too.
 pub(super) fn replace(disk: &mut impl Disk, bytes: &[u8]) -> Result<(), GateError> {
     disk.write_temporary(bytes)?;
     disk.sync_temporary()?;
@@ -44,20 +44,20 @@ pub(super) struct Files {
     _lock: Lock,
 }
 
-/// A locked file, unlocked when this is dropped. Closing the file would not be enough: a program that is being started at that
-/// moment holds a copy of every open file of its parent, and the lock lasts until the last copy is closed.
+/// A file lock that is released explicitly on drop. Closing the file is not enough: a child process that is being spawned holds a
+/// copy of every descriptor of its parent, and the lock lasts until the last copy is closed.
 #[derive(Debug)]
 struct Lock(File);
 
 impl Drop for Lock {
     fn drop(&mut self) {
-        // If this fails, the lock ends with the last copy.
+        // If this fails, the lock is released when the last copy of the descriptor is closed.
         _ = self.0.unlock();
     }
 }
 
-/// The canonical path of an existing file, however the caller has named it. Otherwise a second path to the same file
-/// would have a lock of its own, and the first write would replace a symbolic link by a second file.
+/// The canonical path of an existing file. Without canonicalising, a second path to the same file would get its own lock, and the
+/// first write would replace a symbolic link with a second file.
 pub(super) fn locate(path: &Path) -> Result<PathBuf, GateError> {
     fs::canonicalize(path).map_err(|error| match error.kind() {
         io::ErrorKind::NotFound => GateError::Missing { path: path.to_owned() },
@@ -65,7 +65,7 @@ pub(super) fn locate(path: &Path) -> Result<PathBuf, GateError> {
     })
 }
 
-/// The canonical path of a file that is to be created. Anything may exist there already, except a symbolic link.
+/// The canonical path of a file to be created. Fails if the path is a symbolic link, but not if another file exists there.
 pub(super) fn locate_new(path: &Path) -> Result<PathBuf, GateError> {
     let nameless = || GateError::io("create", path)(io::ErrorKind::InvalidInput.into());
     let name = path.file_name().ok_or_else(nameless)?;
@@ -88,7 +88,7 @@ impl Files {
     /// Locks the file at a path that [`locate`] or [`locate_new`] has returned.
     pub(super) fn lock(path: &Path) -> Result<Self, GateError> {
         let directory = parent(path);
-        let lock_path = beside(path, ".lock");
+        let lock_path = with_suffix(path, ".lock");
         let lock = File::options()
             .create(true)
             .truncate(false)
@@ -100,13 +100,13 @@ impl Files {
             Err(TryLockError::WouldBlock) => return Err(GateError::Locked { path: lock_path }),
             Err(TryLockError::Error(e)) => return Err(GateError::io("lock", &lock_path)(e)),
         }
-        let temporary = beside(path, ".tmp");
+        let temporary = with_suffix(path, ".tmp");
         Ok(Self { path: path.to_owned(), directory, temporary, writing: None, _lock: Lock(lock) })
     }
 }
 
-/// The path with `suffix` appended to its last part.
-fn beside(path: &Path, suffix: &str) -> PathBuf {
+/// The path with `suffix` appended to its file name.
+fn with_suffix(path: &Path, suffix: &str) -> PathBuf {
     let mut name = OsString::from(path);
     name.push(suffix);
     name.into()
@@ -148,7 +148,7 @@ impl Disk for Files {
     }
 
     fn sync_directory(&mut self) -> Result<(), GateError> {
-        // Only Unix lets a directory be opened and synced; elsewhere the rename is all there is.
+        // Only Unix supports fsync on a directory. Other systems rely on the rename alone.
         #[cfg(unix)]
         File::open(&self.directory)
             .and_then(|directory| directory.sync_all())

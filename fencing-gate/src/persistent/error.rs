@@ -1,4 +1,4 @@
-//! What can go wrong with a persistent gate. Each message names the file and says what to do.
+//! The errors of a persistent gate. Each message names the file and says what to do.
 
 use std::error::Error;
 use std::fmt;
@@ -7,33 +7,33 @@ use std::path::{Path, PathBuf};
 
 use crate::{NameError, Refused};
 
-/// Why a gate could not be created, opened or passed.
+/// Why a gate could not be created or opened, or did not admit a token.
 #[non_exhaustive]
 pub enum GateError {
-    /// The token was not admitted. The gate is unchanged.
+    /// The token was rejected. The gate is unchanged.
     Refused(Refused),
-    /// No lease can have that name.
+    /// The lease name is invalid.
     Name(NameError),
-    /// The system refused an operation.
+    /// A file operation failed.
     Io {
-        /// The operation that was refused.
+        /// The operation that failed.
         action: &'static str,
-        /// The file or directory that it was for.
+        /// The file or directory.
         path: PathBuf,
-        /// What the system said.
+        /// The operating system's error.
         source: io::Error,
     },
-    /// There is no file to continue from.
+    /// The file to open does not exist.
     Missing {
         /// The file.
         path: PathBuf,
     },
-    /// The file exists already.
+    /// The file to create already exists.
     Exists {
         /// The file.
         path: PathBuf,
     },
-    /// A gate was to be created where there is a symbolic link.
+    /// The path at which to create the gate is a symbolic link.
     Link {
         /// The link.
         path: PathBuf,
@@ -43,12 +43,12 @@ pub enum GateError {
         /// The lock file.
         path: PathBuf,
     },
-    /// The file is not the file of a gate.
+    /// The file is not a gate file.
     Magic {
         /// The file.
         path: PathBuf,
     },
-    /// The file was written by another release.
+    /// The file has a format version that this release cannot read.
     Version {
         /// The file.
         path: PathBuf,
@@ -57,11 +57,11 @@ pub enum GateError {
         /// The format version that this release can read.
         known: u16,
     },
-    /// The file was cut off, or something was appended to it.
+    /// The file is truncated, or has trailing bytes.
     Length {
         /// The file.
         path: PathBuf,
-        /// The length of the file in bytes. If it is longer than any gate's file, this is one more than the longest.
+        /// The length of the file in bytes, capped at one more than the longest valid gate file.
         found: usize,
     },
     /// The contents do not match their checksum.
@@ -69,16 +69,16 @@ pub enum GateError {
         /// The file.
         path: PathBuf,
     },
-    /// The file is the gate of another lease or another history.
+    /// The file belongs to another lease or another cluster id.
     Foreign {
         /// The file.
         path: PathBuf,
-        /// The lease and the history that the file belongs to.
+        /// The lease and the cluster id in the file.
         found: String,
-        /// The lease and the history that the gate was opened for.
+        /// The lease and the cluster id that the caller asked for.
         wanted: String,
     },
-    /// An earlier write has failed, so it is unknown what is on the disk.
+    /// An earlier write failed, so the contents of the file are unknown.
     Broken {
         /// The file.
         path: PathBuf,
@@ -92,10 +92,10 @@ impl GateError {
     }
 }
 
-/// What to do about a file that can no longer be read.
-const LOST: &str = "If it is lost for good, make sure that no former holder of the lease is left, remove it, and create it anew";
+/// Advice for a file that can no longer be read.
+const LOST_FILE_ADVICE: &str = "If it cannot be recovered, make sure that no former holder of the lease is still running, then remove it and create the gate again";
 
-/// The message with what the system said, as a `main` prints it that returns this error.
+/// Prints the message and the operating system's error, so that both are readable when `main` returns this error.
 impl fmt::Debug for GateError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -115,21 +115,21 @@ impl fmt::Display for GateError {
                 let path = path.display();
                 write!(
                     f,
-                    "{path} is missing: check the path; create the gate only for a resource that nobody has used"
+                    "{path} is missing: check the path; create the gate only for a resource that has never been used"
                 )
             }
             Self::Exists { path } => {
-                write!(f, "{} exists already: open it, it knows who has been here", path.display())
+                write!(f, "{} already exists: open it instead, to keep its highest token", path.display())
             }
             Self::Link { path } => {
                 let path = path.display();
                 write!(
                     f,
-                    "{path} is a symbolic link: remove it, or create the gate at the path that it leads to"
+                    "{path} is a symbolic link: remove it, or create the gate at the path that it points to"
                 )
             }
             Self::Locked { path } => {
-                write!(f, "{} is locked: another process stands at this gate. Stop it first", path.display())
+                write!(f, "{} is locked: another process is using this gate. Stop it first", path.display())
             }
             Self::Magic { path } => {
                 write!(f, "{} is not the file of a fencing gate: check the path", path.display())
@@ -142,22 +142,22 @@ impl fmt::Display for GateError {
             Self::Length { path, found } => {
                 write!(
                     f,
-                    "{} has {found} bytes, which is not its full length: it is torn. {LOST}",
+                    "{} has {found} bytes, which is not its full length: it is torn. {LOST_FILE_ADVICE}",
                     path.display()
                 )
             }
             Self::Checksum { path } => {
-                write!(f, "{} is corrupt: its checksum does not match. {LOST}", path.display())
+                write!(f, "{} is corrupt: its checksum does not match. {LOST_FILE_ADVICE}", path.display())
             }
             Self::Foreign { path, found, wanted } => write!(
                 f,
                 "{} is the gate of {found}, not of {wanted}: every resource needs a gate of its own, and a cluster that was \
-                 founded anew a new one",
+                 bootstrapped again needs a new one",
                 path.display()
             ),
             Self::Broken { path } => write!(
                 f,
-                "an earlier write of {} has failed: nobody is let in before the gate has been opened again",
+                "an earlier write of {} has failed: the gate admits no token until it is opened again",
                 path.display()
             ),
         }

@@ -3,7 +3,7 @@
 //! ```text
 //! "fencing\n"   8 bytes
 //! version       u16
-//! genesis       u64
+//! cluster id    u64
 //! admitted      u8        whether any token was admitted
 //! highest       u64       the highest token admitted; 0 if none was
 //! lease         u8 length, bytes
@@ -36,8 +36,7 @@ pub(super) fn serialize(gate: &FencingGate) -> Vec<u8> {
     file
 }
 
-/// Checks the parts of the file in the order that gives the most helpful error: is it a gate's file, of a known
-/// version, complete, undamaged?
+/// Parses a gate file. It checks magic, version, length and checksum in that order, which gives the most specific error.
 pub(super) fn parse(file: &[u8], path: &Path) -> Result<FencingGate, GateError> {
     let at = || path.to_owned();
     let length = || GateError::Length { path: path.to_owned(), found: file.len() };
@@ -74,7 +73,7 @@ fn array<const N: usize>(file: &[u8], at: usize) -> Option<[u8; N]> {
     file.get(at..at + N)?.try_into().ok()
 }
 
-/// CRC-32C (Castagnoli; RFC 3720, appendix B.4), bit by bit: a hundred bytes per grant are not worth a table.
+/// CRC-32C (Castagnoli; RFC 3720, appendix B.4), computed bit by bit, since a hundred bytes per grant do not need a table.
 fn crc32c(bytes: &[u8]) -> u32 {
     const REVERSED: u32 = 0x82f6_3b78;
     let step = |crc: u32, byte: &u8| {
@@ -88,7 +87,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_checksum_is_the_one_of_the_rfc() {
+    fn the_checksum_matches_the_rfc_vectors() {
         assert_eq!(crc32c(&[0; 32]), 0x8a91_36aa);
         assert_eq!(crc32c(&[0xff; 32]), 0x62a8_ab43);
         assert_eq!(crc32c(b"123456789"), 0xe306_9283);

@@ -1,4 +1,4 @@
-//! Crashes between any two steps of any write, with everything that the disk may hold afterwards.
+//! Simulates a crash between any two steps of any write, and checks every state that the disk may be in afterwards.
 
 use std::path::Path;
 
@@ -7,7 +7,7 @@ use super::*;
 const GENESIS: u64 = 7;
 const LEASE: &str = "db";
 
-/// A file system that, in a crash, may lose whatever it was not told to keep.
+/// A model of a file system that may lose, in a crash, anything that was not fsynced.
 #[derive(Debug, Clone, Default)]
 struct Model {
     /// What the name refers to, and what it may still refer to after a crash.
@@ -16,18 +16,18 @@ struct Model {
     temporary: Option<Inode>,
     /// How many steps are left before the power fails.
     power: usize,
-    lies: Lies,
+    ignored: IgnoredFsync,
 }
 
-/// Mutants: disks that claim to have stored what they have not.
+/// Mutants: disks that ignore an fsync.
 #[derive(Debug, Clone, Copy, PartialEq, Default)]
-enum Lies {
+enum IgnoredFsync {
     #[default]
     None,
-    /// The disk lies about the bytes of a file.
-    Bytes,
-    /// The disk lies about the name that a file was given.
-    Name,
+    /// The disk ignores the fsync of a file.
+    File,
+    /// The disk ignores the fsync of the directory.
+    Directory,
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -45,19 +45,21 @@ impl Model {
         Ok(())
     }
 
-    /// Everything that may be found after a crash at this moment.
-    fn aftermath(&self) -> Vec<Model> {
+    /// All states that a crash at this moment may leave.
+    fn crash_states(&self) -> Vec<Model> {
         let mut names = vec![self.file.clone()];
         names.extend(self.file_before.clone());
-        let lives = |inode: Option<Inode>| match inode {
+        let contents = |inode: Option<Inode>| match inode {
             None => vec![None],
             Some(inode) if inode.synced => vec![Some(inode)],
             Some(inode) => (0..=inode.bytes.len())
                 .map(|len| Some(Inode { bytes: inode.bytes[..len].to_vec(), synced: true }))
                 .collect(),
         };
-        let files = names.into_iter().flat_map(lives);
-        files.map(|file| Model { file, lies: self.lies, power: usize::MAX, ..Model::default() }).collect()
+        let files = names.into_iter().flat_map(contents);
+        files
+            .map(|file| Model { file, ignored: self.ignored, power: usize::MAX, ..Model::default() })
+            .collect()
     }
 }
 
@@ -81,7 +83,7 @@ impl Disk for &mut Model {
 
     fn sync_temporary(&mut self) -> Result<(), GateError> {
         self.step()?;
-        if let Some(inode) = self.temporary.as_mut().filter(|_| self.lies != Lies::Bytes) {
+        if let Some(inode) = self.temporary.as_mut().filter(|_| self.ignored != IgnoredFsync::File) {
             inode.synced = true;
         }
         Ok(())
@@ -96,7 +98,7 @@ impl Disk for &mut Model {
 
     fn sync_directory(&mut self) -> Result<(), GateError> {
         self.step()?;
-        if self.lies != Lies::Name {
+        if self.ignored != IgnoredFsync::Directory {
             self.file_before = None;
         }
         Ok(())
@@ -110,14 +112,14 @@ fn gate() -> FencingGate {
 /// Opens the gate and admits tokens until the power fails. Returns the highest token that was admitted.
 fn run(disk: &mut Model, tokens: &[u64]) -> Option<Token> {
     let mut admitted = None;
-    // If opening fails, nobody has been admitted.
-    let Ok(mut kept) = Kept::open(disk, &gate()) else { return None };
+    // If opening fails, no token has been admitted.
+    let Ok(mut stored) = StoredGate::open(disk, &gate()) else { return None };
     for &token in tokens {
-        match kept.admit(GENESIS, LEASE, Token::new(token)) {
+        match stored.admit(GENESIS, LEASE, Token::new(token)) {
             Ok(()) => admitted = admitted.max(Some(Token::new(token))),
             Err(GateError::Refused(_)) => {}
             Err(_) => {
-                let again = kept.admit(GENESIS, LEASE, Token::new(token));
+                let again = stored.admit(GENESIS, LEASE, Token::new(token));
                 assert!(matches!(again, Err(GateError::Broken { .. })), "its outcome is unknown");
                 return admitted;
             }
@@ -127,17 +129,17 @@ fn run(disk: &mut Model, tokens: &[u64]) -> Option<Token> {
 }
 
 /// Whether the gate opens after every possible crash, and still knows the highest token that it had admitted.
-fn survives(lies: Lies) -> bool {
-    let mut new = Model { power: usize::MAX, lies, ..Model::default() };
-    if Kept::create(&mut new, gate()).is_err() {
+fn survives(ignored: IgnoredFsync) -> bool {
+    let mut new = Model { power: usize::MAX, ignored, ..Model::default() };
+    if StoredGate::create(&mut new, gate()).is_err() {
         return false;
     }
     let tokens = [3, 3, 5, 4, 9];
     for power in 0.. {
         let mut disk = Model { power, ..new.clone() };
         let admitted = run(&mut disk, &tokens);
-        for mut after in disk.aftermath() {
-            let Ok(again) = Kept::open(&mut after, &gate()) else { return false };
+        for mut after in disk.crash_states() {
+            let Ok(again) = StoredGate::open(&mut after, &gate()) else { return false };
             if again.gate.highest() < admitted {
                 return false;
             }
@@ -150,40 +152,42 @@ fn survives(lies: Lies) -> bool {
 }
 
 #[test]
-fn a_crash_between_any_two_steps_forgets_no_token_that_got_in() {
-    assert!(survives(Lies::None));
+fn a_crash_between_any_two_steps_loses_no_admitted_token() {
+    assert!(survives(IgnoredFsync::None));
 }
 
 #[test]
-fn the_test_would_notice_what_is_not_synced() {
-    assert!(!survives(Lies::Bytes));
-    assert!(!survives(Lies::Name));
+fn the_crash_test_catches_a_missing_fsync() {
+    assert!(!survives(IgnoredFsync::File));
+    assert!(!survives(IgnoredFsync::Directory));
 }
 
 #[test]
-fn a_creation_that_crashes_can_be_done_again_or_is_done() {
+fn after_a_crash_in_create_either_create_or_open_succeeds() {
     for power in 0..4 {
         let mut disk = Model { power, ..Model::default() };
-        assert!(Kept::create(&mut disk, gate()).is_err());
-        for mut after in disk.aftermath() {
-            assert!(Kept::create(&mut after, gate()).is_ok() || Kept::open(&mut after, &gate()).is_ok());
+        assert!(StoredGate::create(&mut disk, gate()).is_err());
+        for mut after in disk.crash_states() {
+            assert!(
+                StoredGate::create(&mut after, gate()).is_ok()
+                    || StoredGate::open(&mut after, &gate()).is_ok()
+            );
         }
     }
 }
 
 #[test]
-fn what_was_read_is_written_before_it_is_relied_on() {
-    // A process died after renaming the file. The next one reads the new file from the system's cache, but the disk
-    // does not have it yet.
+fn open_makes_the_file_durable() {
+    // A process crashed after the rename. The next one reads the new file from the page cache, but it is not durable yet.
     let mut disk = &mut Model { power: usize::MAX, ..Model::default() };
     disk::replace(&mut disk, &format::serialize(&gate())).expect("power");
     let newer = FencingGate::resume(GENESIS, LEASE, Some(Token::new(5))).expect("a name");
     disk.power = 3;
     assert!(disk::replace(&mut disk, &format::serialize(&newer)).is_err());
     disk.power = usize::MAX;
-    let mut kept = Kept::open(&mut *disk, &gate()).expect("opens");
-    kept.admit(GENESIS, LEASE, Token::new(5)).expect("the same token");
-    for mut after in disk.aftermath() {
-        assert_eq!(Kept::open(&mut after, &gate()).expect("opens").gate.highest(), Some(Token::new(5)));
+    let mut stored = StoredGate::open(&mut *disk, &gate()).expect("opens");
+    stored.admit(GENESIS, LEASE, Token::new(5)).expect("the same token");
+    for mut after in disk.crash_states() {
+        assert_eq!(StoredGate::open(&mut after, &gate()).expect("opens").gate.highest(), Some(Token::new(5)));
     }
 }
