@@ -1,24 +1,24 @@
-//! What a datagram can be spoken in.
+//! Identifies an entry of a key list: a key, or plaintext.
 
 use std::fmt;
 
-/// An entry of a list of keys, without the key: what a datagram is sealed with, or that it is not.
+/// An entry of a key list, without the key material: the key that a datagram is encrypted with, or plaintext.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Entry {
-    /// Plain text, which anybody can read and forge.
+    /// Plaintext, which anyone on the network can read and forge.
     Plain,
-    /// The key with this tag. The tag says nothing about the key, and is in every datagram that is sealed with it.
+    /// The key with this tag. The tag reveals nothing about the key, and is in every datagram encrypted with it.
     Key([u8; 4]),
 }
 
 impl Entry {
-    /// The entry that these bytes of a datagram name.
-    pub(super) fn named(tag: [u8; 4]) -> Self {
+    /// The entry that this key tag in a datagram identifies.
+    pub(super) fn from_tag(tag: [u8; 4]) -> Self {
         if tag == [0; 4] { Self::Plain } else { Self::Key(tag) }
     }
 
-    /// How a datagram names this entry.
-    pub(super) fn name(self) -> [u8; 4] {
+    /// The key tag that identifies this entry in a datagram.
+    pub(super) fn tag(self) -> [u8; 4] {
         match self {
             Self::Plain => [0; 4],
             Self::Key(tag) => tag,
@@ -26,7 +26,7 @@ impl Entry {
     }
 }
 
-/// As in a list of keys: `plain`, or the tag in hexadecimal digits.
+/// Prints `plain`, or the key tag in hexadecimal.
 impl fmt::Display for Entry {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

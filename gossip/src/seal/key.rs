@@ -1,4 +1,4 @@
-//! One key, and the cipher that it is for.
+//! One key, with its AES-256-GCM-SIV cipher.
 
 use std::fmt;
 
@@ -9,7 +9,7 @@ use aes_gcm_siv::{Aes256GcmSiv, Nonce};
 use super::frame::{HEADER_LEN, TAG_LEN};
 use crate::core::identity::NodeId;
 
-/// A key of one cluster. Its memory is overwritten when it is dropped.
+/// A key of one cluster. Its memory is zeroed when it is dropped.
 #[derive(Clone)]
 pub(super) struct Key {
     cipher: Aes256GcmSiv,
@@ -19,26 +19,26 @@ pub(super) struct Key {
 
 impl Key {
     pub(super) const LEN: usize = 32;
-    const TAGGED: &[u8] = b"gossip key tag";
+    const KEY_TAG_LABEL: &[u8] = b"gossip key tag";
 
     pub(super) fn new(bytes: &[u8; Self::LEN], cluster: NodeId) -> Self {
         let cipher = Aes256GcmSiv::from(Aes256::new(bytes.into()));
         let mut key = Self { cipher, cluster, tag: [0; 4] };
-        // A count never gets this far, so no datagram has this nonce.
-        let [a, b, c, d, ..] = key.encrypt([0xff; 12], Self::TAGGED, &mut []).unwrap_or_default();
+        // No count gets this high, so no datagram uses this nonce.
+        let [a, b, c, d, ..] = key.encrypt([0xff; 12], Self::KEY_TAG_LABEL, &mut []).unwrap_or_default();
         key.tag = [a, b, c, d];
         key
     }
 
-    /// Encrypts in place. Returns the tag, or nothing if the cipher refuses, which it does only for gigabytes.
+    /// Encrypts in place. Returns the authentication tag, or `None` if the cipher fails, which it does only for gigabytes.
     pub(super) fn encrypt(&self, nonce: [u8; 12], header: &[u8], body: &mut [u8]) -> Option<[u8; TAG_LEN]> {
-        let mut buf = [0; Self::ALONG_MAX];
-        let along = self.along(header, &mut buf);
-        let tag = self.cipher.encrypt_inout_detached(&Nonce::from(nonce), along, body.into());
+        let mut buf = [0; Self::AAD_LEN_MAX];
+        let aad = self.associated_data(header, &mut buf);
+        let tag = self.cipher.encrypt_inout_detached(&Nonce::from(nonce), aad, body.into());
         tag.ok().map(Into::into)
     }
 
-    /// Decrypts in place. Returns whether all of it is as it was sealed; if not, the bytes stay as they are.
+    /// Decrypts in place. Returns whether header and body are authentic. If not, the bytes are unchanged.
     pub(super) fn decrypt(
         &self,
         nonce: [u8; 12],
@@ -46,15 +46,15 @@ impl Key {
         body: &mut [u8],
         tag: [u8; TAG_LEN],
     ) -> bool {
-        let mut buf = [0; Self::ALONG_MAX];
-        let along = self.along(header, &mut buf);
-        self.cipher.decrypt_inout_detached(&Nonce::from(nonce), along, body.into(), &tag.into()).is_ok()
+        let mut buf = [0; Self::AAD_LEN_MAX];
+        let aad = self.associated_data(header, &mut buf);
+        self.cipher.decrypt_inout_detached(&Nonce::from(nonce), aad, body.into(), &tag.into()).is_ok()
     }
 
-    const ALONG_MAX: usize = HEADER_LEN + NodeId::LEN_MAX;
+    const AAD_LEN_MAX: usize = HEADER_LEN + NodeId::LEN_MAX;
 
-    /// What is authenticated along with the encrypted bytes. `header` is at most as long as that of a datagram.
-    fn along<'a>(&self, header: &[u8], buf: &'a mut [u8; Self::ALONG_MAX]) -> &'a [u8] {
+    /// The associated data: `header`, which is at most `HEADER_LEN` long, then the cluster's name.
+    fn associated_data<'a>(&self, header: &[u8], buf: &'a mut [u8; Self::AAD_LEN_MAX]) -> &'a [u8] {
         let name = self.cluster.as_str().as_bytes();
         let len = header.len() + name.len();
         buf[..header.len()].copy_from_slice(header);
@@ -63,7 +63,7 @@ impl Key {
     }
 }
 
-/// Shows the tag only.
+/// Shows only the tag, never the key.
 impl fmt::Debug for Key {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Key({:08x})", u32::from_be_bytes(self.tag))
@@ -76,7 +76,7 @@ mod tests {
 
     /// RFC 8452, appendix C.2, the first message that is not empty.
     #[test]
-    fn the_cipher_is_that_of_the_rfc() {
+    fn the_cipher_matches_the_rfc_vector() {
         let (mut key, mut nonce) = ([0; 32], [0; 12]);
         (key[0], nonce[0]) = (1, 3);
         let cipher = Aes256GcmSiv::from(Aes256::new(&key.into()));

@@ -1,11 +1,11 @@
-//! The list of keys that a node hears, the newest first.
+//! The list of keys that a node accepts, newest first.
 
 use std::fmt;
 
 use super::entry::Entry;
 use super::key::Key;
 
-/// The keys of a cluster, the newest first, and perhaps plain text among them. There is at least one entry.
+/// The keys of a cluster, newest first. One of the entries may be plaintext, and there is at least one entry.
 ///
 /// ```
 /// use gossip::seal::Keys;
@@ -19,6 +19,7 @@ use super::key::Key;
 /// # Ok::<(), gossip::seal::KeysError>(())
 /// ```
 #[derive(Clone)]
+#[doc(alias = "keyring")]
 pub struct Keys {
     listed: Vec<Listed>,
 }
@@ -39,10 +40,10 @@ impl Listed {
 }
 
 impl Keys {
-    /// How many entries a list can have.
+    /// The maximum number of entries.
     pub const MAX: usize = 8;
 
-    /// A list, unless it is empty.
+    /// Returns `None` if `listed` is empty.
     pub(super) fn new(listed: Vec<Listed>) -> Option<Self> {
         (!listed.is_empty()).then_some(Self { listed })
     }
@@ -52,7 +53,7 @@ impl Keys {
         self.listed.iter().map(Listed::entry)
     }
 
-    /// Whether nothing is heard that is not sealed.
+    /// Whether the list requires encryption, that is, has no plaintext entry.
     pub fn is_closed(&self) -> bool {
         self.entries().all(|entry| entry != Entry::Plain)
     }
@@ -69,7 +70,7 @@ impl Keys {
     }
 }
 
-/// Shows the tags only.
+/// Shows only the tags, never the keys.
 impl fmt::Debug for Keys {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_list().entries(self.entries()).finish()

@@ -1,4 +1,4 @@
-//! Reading a list of keys. People write it, with whatever editor they have.
+//! Parses a key file. Operators write it by hand, so the parser tolerates what common editors produce.
 
 use base64ct::{Base64, Encoding};
 use zeroize::Zeroizing;
@@ -8,20 +8,20 @@ use super::keys::{Keys, Listed};
 use crate::core::identity::NodeId;
 use crate::error::IdError;
 
-/// Why a list of keys cannot be used. No message repeats a key, or what may be one.
+/// Why a key list is invalid. No message contains a key, or any text that might be one.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum KeysError {
-    /// Nothing but comments and blank lines.
+    /// The file has only comments and blank lines.
     #[error("it lists no key: write a line `key KEY`, with a KEY from `openssl rand -base64 32`")]
     Empty,
-    /// Not text in UTF-8.
+    /// The file is not UTF-8.
     #[error("it is not UTF-8 text{}", if *wide { " but UTF-16, as some editors and shells write it: save it as UTF-8" } else { "" })]
     Encoding {
-        /// Whether it begins like UTF-16.
+        /// Whether it begins with a UTF-16 byte order mark.
         wide: bool,
     },
-    /// A line begins with another word.
+    /// A line begins with neither `key` nor `plain`.
     #[error(
         "line {line} begins with a word of {found} characters: write `key KEY`, with a KEY from `openssl rand -base64 32`, or `plain`"
     )]
@@ -31,7 +31,7 @@ pub enum KeysError {
         /// How many characters the word has.
         found: usize,
     },
-    /// A line has more words than it should have.
+    /// A line has too many words.
     #[error(
         "line {line} has {found} words: write one entry a line, `key KEY` or `plain`, and `#` before a comment"
     )]
@@ -41,10 +41,10 @@ pub enum KeysError {
         /// How many words it has.
         found: usize,
     },
-    /// A key has another length.
+    /// A key has the wrong length.
     #[error(
         "the key in line {line} has {found} characters instead of 44: it is 32 random bytes in base64, as from `openssl rand -base64 \
-         32`, and no password"
+         32`, not a password"
     )]
     Length {
         /// The number of the line, from 1.
@@ -61,7 +61,7 @@ pub enum KeysError {
         /// The number of the line, from 1.
         line: usize,
     },
-    /// Two lines say the same.
+    /// Two lines have the same entry.
     #[error("line {line} repeats line {first}: remove one of them")]
     Twice {
         /// The number of the later line, from 1.
@@ -69,21 +69,21 @@ pub enum KeysError {
         /// The number of the earlier line.
         first: usize,
     },
-    /// Two keys cannot be told from each other by their tags, or a key from plain text.
+    /// A key's tag collides with that of another key, or with the tag reserved for plaintext.
     #[error(
-        "the key in line {line} has a tag that is taken, by chance: put another in its place, from `openssl rand -base64 32`, on all nodes"
+        "the key in line {line} happens to have a tag that is already taken: replace it on all nodes with a new key from `openssl rand -base64 32`"
     )]
     Tag {
         /// The number of the line, from 1.
         line: usize,
     },
-    /// There are more entries than are heard.
-    #[error("line {line} is entry {}: list at most {}, and remove those that nobody uses", Keys::MAX + 1, Keys::MAX)]
+    /// There are more than [`Keys::MAX`] entries.
+    #[error("line {line} is entry {}: list at most {}, and remove those that no node uses", Keys::MAX + 1, Keys::MAX)]
     Many {
-        /// The number of the first line that is too many, from 1.
+        /// The number of the first line over the limit, from 1.
         line: usize,
     },
-    /// The name of the cluster cannot be used.
+    /// The name of the cluster is invalid.
     #[error("the name of the cluster cannot be used: {0}")]
     Cluster(#[from] IdError),
 }
@@ -91,13 +91,13 @@ pub enum KeysError {
 type Bytes = Zeroizing<[u8; Key::LEN]>;
 
 impl Keys {
-    /// Reads a list of keys for the cluster with this name, the newest first.
+    /// Parses a key list, newest first, for the cluster with this name.
     ///
-    /// Each line is `key KEY`, where KEY is 32 bytes in base64, or `plain`. Blank lines, and what follows a `#`, mean nothing.
+    /// Each line is `key KEY`, where KEY is 32 bytes in base64, or `plain`. Blank lines and everything after a `#` are ignored.
     ///
     /// # Errors
     ///
-    /// [`KeysError`] names the line and says what to do. There is no list unless all of it can be read.
+    /// [`KeysError`] names the line and says what to do. One invalid line invalidates the whole list.
     pub fn parse(text: &[u8], cluster: &str) -> Result<Self, KeysError> {
         let cluster = NodeId::new(cluster)?;
         let wide = text.starts_with(&[0xff, 0xfe]) || text.starts_with(&[0xfe, 0xff]);
@@ -107,7 +107,7 @@ impl Keys {
         let mut found: Vec<(usize, Option<Bytes>)> = Vec::with_capacity(Self::MAX);
         let mut listed = Vec::with_capacity(Self::MAX);
         for (line, text) in (1..).zip(text.lines()) {
-            let Some(bytes) = entry(line, text)? else { continue };
+            let Some(bytes) = parse_line(line, text)? else { continue };
             if let Some((first, _)) = found.iter().find(|(_, known)| *known == bytes) {
                 return Err(KeysError::Twice { line, first: *first });
             }
@@ -128,8 +128,8 @@ impl Keys {
     }
 }
 
-/// The entry in a line, if there is one: a key, or nothing for plain text.
-fn entry(line: usize, text: &str) -> Result<Option<Option<Bytes>>, KeysError> {
+/// Parses one line: `None` if it is blank, `Some(None)` for `plain`, and otherwise the key.
+fn parse_line(line: usize, text: &str) -> Result<Option<Option<Bytes>>, KeysError> {
     let text = text.split('#').next().unwrap_or_default();
     let mut words = text.split_whitespace();
     let Some(first) = words.next() else { return Ok(None) };
@@ -137,15 +137,15 @@ fn entry(line: usize, text: &str) -> Result<Option<Option<Bytes>>, KeysError> {
     let found = text.split_whitespace().count();
     match (first.to_ascii_lowercase().as_str(), second) {
         ("plain", None) => Ok(Some(None)),
-        ("key", Some(key)) if found == 2 => bytes(line, key).map(|bytes| Some(Some(bytes))),
+        ("key", Some(key)) if found == 2 => decode_key(line, key).map(|bytes| Some(Some(bytes))),
         ("key", None) => Err(KeysError::Length { line, found: 0 }),
         ("key" | "plain", _) => Err(KeysError::Words { line, found }),
-        // The word itself may be a key, or a password.
+        // Report only the length, because the word may be a key or a password.
         _ => Err(KeysError::Word { line, found: first.chars().count() }),
     }
 }
 
-fn bytes(line: usize, key: &str) -> Result<Bytes, KeysError> {
+fn decode_key(line: usize, key: &str) -> Result<Bytes, KeysError> {
     let found = key.chars().count();
     if found != Key::LEN.div_ceil(3) * 4 {
         return Err(KeysError::Length { line, found });
@@ -157,9 +157,9 @@ fn bytes(line: usize, key: &str) -> Result<Bytes, KeysError> {
     }
 }
 
-/// Whether a tag can be told from those before it, and from plain text.
+/// Checks that a tag differs from the earlier ones, and from the tag reserved for plaintext.
 pub(super) fn check_tag(tag: [u8; 4], before: &[Listed]) -> Result<(), ()> {
-    let taken = tag == [0; 4] || before.iter().any(|listed| listed.entry().name() == tag);
+    let taken = tag == [0; 4] || before.iter().any(|listed| listed.entry().tag() == tag);
     if taken { Err(()) } else { Ok(()) }
 }
 
@@ -167,7 +167,7 @@ pub(super) fn check_tag(tag: [u8; 4], before: &[Listed]) -> Result<(), ()> {
 mod tests {
     use super::*;
 
-    /// It takes four billion keys to find two with one tag, so the check is tested alone.
+    /// Finding two keys with the same tag takes some four billion tries, so this tests the check directly.
     #[test]
     fn tags_must_differ_from_each_other_and_from_plain_text() {
         let key = Key::new(&[1; 32], NodeId::new("golden").expect("a name"));

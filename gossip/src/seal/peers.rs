@@ -1,4 +1,4 @@
-//! What is known of the lives that have been heard: which entries they show, and what they have sent.
+//! State per peer incarnation: which key entries it supports, and which of its datagrams have been seen.
 
 use std::collections::BTreeMap;
 
@@ -7,27 +7,27 @@ use super::window::Seen;
 use crate::core::identity::Life;
 use crate::wire::{Minor, Tag};
 
-/// What a datagram shows about its sender.
+/// What a datagram reveals about its sender's keys and protocol version.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Shown {
-    /// The entry that it was spoken in.
+    /// The entry that the datagram was sent with.
     pub(super) used: Entry,
-    /// A newer entry that it names.
+    /// A newer entry that the datagram advertises.
     pub(super) named: Option<Entry>,
     pub(super) reads: Minor,
 }
 
 #[derive(Debug, Clone)]
 pub(super) struct Peer {
-    /// What the latest datagram that was said to this life shows, and its count.
+    /// What the latest datagram addressed to this incarnation revealed, and (`said`) its count.
     pub(super) shown: Shown,
     said: u64,
     seen: Seen,
-    /// When it was last heard, as a number that goes up with each datagram.
+    /// When the peer last sent a datagram, on a logical clock that advances with each datagram received.
     heard: u64,
 }
 
-/// The lives that have spoken to this very life. Nobody gets in here with old copies of what was said to others.
+/// The peers that have addressed this node's current incarnation. Replaying traffic between other nodes adds no entry.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Peers {
     lives: BTreeMap<u64, Peer>,
@@ -37,8 +37,8 @@ pub(super) struct Peers {
 }
 
 impl Peers {
-    /// How many lives are remembered. Of more, those that were silent longest are forgotten, and old copies of what they said may pass
-    /// again. No node has more than 192 peers at a time.
+    /// The most peer incarnations that are tracked. Beyond that, the least recently heard is dropped, and its old datagrams could
+    /// be replayed. A node has at most 192 peers at a time.
     pub(super) const MAX: usize = 4096;
 
     pub(super) fn is_new(&self, life: Life, count: u64) -> bool {
@@ -58,46 +58,46 @@ impl Peers {
         floors
     }
 
-    /// Notes a datagram that was said to this life. Plain text has no count.
-    pub(super) fn hear(&mut self, life: Life, shown: Shown, count: Option<u64>) {
-        if self.lives.len() >= Self::MAX && !self.lives.contains_key(&life.0) {
-            self.forget_oldest();
+    /// Records a datagram addressed to this node's current incarnation. A plaintext datagram has no count.
+    pub(super) fn record(&mut self, instance: Life, shown: Shown, count: Option<u64>) {
+        if self.lives.len() >= Self::MAX && !self.lives.contains_key(&instance.0) {
+            self.evict_least_recent();
         }
         self.heard += 1;
         let heard = self.heard;
         let new = || Peer { shown, said: 0, seen: Seen::new(), heard };
-        let peer = self.lives.entry(life.0).or_insert_with(new);
+        let peer = self.lives.entry(instance.0).or_insert_with(new);
         peer.heard = heard;
-        // What was overtaken on the way says nothing about the present.
+        // A reordered datagram must not overwrite what a newer one revealed.
         if count.is_none_or(|count| count > peer.said) {
             (peer.shown, peer.said) = (shown, count.unwrap_or(peer.said));
         }
-        count.into_iter().for_each(|count| peer.seen.note(count));
+        count.into_iter().for_each(|count| peer.seen.mark(count));
     }
 
-    /// Notes a datagram that a known life has said to somebody else.
-    pub(super) fn overhear(&mut self, life: Life, count: u64) {
-        if let Some(peer) = self.lives.get_mut(&life.0) {
-            peer.seen.note(count);
+    /// Records a datagram that a known peer addressed to a different incarnation or node.
+    pub(super) fn record_misaddressed(&mut self, instance: Life, count: u64) {
+        if let Some(peer) = self.lives.get_mut(&instance.0) {
+            peer.seen.mark(count);
         }
     }
 
-    /// The life with this tag.
+    /// The peer whose instance id has this tag.
     pub(super) fn by_tag(&self, tag: Tag) -> Option<&Peer> {
         by_tag(&self.lives, tag)
     }
 
     pub(super) fn iter(&self) -> impl Iterator<Item = (Life, &Peer)> {
-        self.lives.iter().map(|(&life, peer)| (Life(life), peer))
+        self.lives.iter().map(|(&instance, peer)| (Life(instance), peer))
     }
 
-    fn forget_oldest(&mut self) {
-        let oldest = self.lives.iter().min_by_key(|(_, peer)| peer.heard).map(|(&life, _)| life);
-        oldest.and_then(|life| self.lives.remove(&life));
+    fn evict_least_recent(&mut self) {
+        let oldest = self.lives.iter().min_by_key(|(_, peer)| peer.heard).map(|(&instance, _)| instance);
+        oldest.and_then(|instance| self.lives.remove(&instance));
     }
 }
 
-/// The value of the life with this tag, which is the upper half of a life.
+/// Looks up an instance id by its tag, which is its upper 32 bits.
 pub(super) fn by_tag<T>(lives: &BTreeMap<u64, T>, tag: Tag) -> Option<&T> {
     let first = u64::from(tag.0) << 32;
     lives.range(first..=first | u64::from(u32::MAX)).next().map(|(_, value)| value)

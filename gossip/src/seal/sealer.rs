@@ -1,9 +1,9 @@
-//! Between a node and its network: which entry to speak to whom, and what to believe of what arrives.
+//! Chooses the key for each outgoing datagram, and authenticates each incoming one.
 
 use std::collections::BTreeMap;
 
 use super::entry::Entry;
-use super::frame::{self, COUNT_MAX, Outside};
+use super::frame::{self, COUNT_MAX, Header};
 use super::keys::{Keys, Listed};
 use super::peers::{Peers, Shown, by_tag};
 use crate::config::{Cluster, Config};
@@ -11,9 +11,9 @@ use crate::core::identity::Life;
 use crate::wire::{self, Minor, Reject, Tag};
 use crate::{DATAGRAM_MAX, Identity};
 
-/// Seals what one node sends, and opens what it receives. The rules are in the [module](super).
+/// Encrypts the datagrams that one node sends, and decrypts those that it receives. The [module](super) has the rules.
 ///
-/// The node must leave room in its datagrams ([`ConfigBuilder::sealed`](crate::ConfigBuilder::sealed)).
+/// The node must leave room for the overhead in its datagrams ([`ConfigBuilder::sealed`](crate::ConfigBuilder::sealed)).
 ///
 /// ```
 /// use gossip::seal::{Keys, Sealer};
@@ -26,7 +26,7 @@ use crate::{DATAGRAM_MAX, Identity};
 ///     id: NodeId::new(name)?,
 ///     storage: StorageId::default(),
 ///     incarnation: Incarnation::FIRST,
-///     boot: BootId([7; 16]), // from the system's randomness, really
+///     boot: BootId([7; 16]), // a real node uses random bytes
 /// });
 /// let (a, b) = (node("a")?, node("b")?);
 /// let (mut of_a, mut of_b) = (Sealer::new(&config, keys.clone(), &a), Sealer::new(&config, keys, &b));
@@ -46,19 +46,19 @@ pub struct Sealer {
     cluster: Cluster,
     keys: Keys,
     life: Life,
-    /// The count of the last datagram that this life has sealed.
+    /// The count of the last datagram that this incarnation encrypted.
     count: u64,
     peers: Peers,
-    /// Who has said something since the last answers that was not meant for this very life, and in which entry.
+    /// Senders of pending requests that were not addressed to this incarnation, and the entry that each used.
     callers: BTreeMap<u64, Entry>,
     out: Box<[u8; DATAGRAM_MAX]>,
 }
 
 impl Sealer {
-    /// How many callers get an answer at a time in the entry of their question. The core has no more answers than that.
+    /// The most such senders that are tracked at a time. The core queues no more replies than this.
     const CALLERS_MAX: usize = 1024;
 
-    /// For the first life of a node.
+    /// Creates the state for a node's first incarnation.
     pub fn new(config: &Config, keys: Keys, identity: &Identity) -> Self {
         Self {
             cluster: config.cluster.clone(),
@@ -71,9 +71,9 @@ impl Sealer {
         }
     }
 
-    /// The node begins another life. What was said to the former one counts no longer.
+    /// Switches to a new incarnation of the node, and discards the state of the previous one.
     pub fn begin(&mut self, identity: &Identity) {
-        // Another life counts from the beginning, but the same one must not.
+        // Only a new instance id may restart the count, because otherwise nonces would repeat.
         if identity.life() != self.life {
             self.life = identity.life();
             self.count = 0;
@@ -82,25 +82,25 @@ impl Sealer {
         }
     }
 
-    /// The present keys.
+    /// The current keys.
     pub fn keys(&self) -> &Keys {
         &self.keys
     }
 
-    /// Uses another list from now on.
+    /// Replaces the key list.
     pub fn set_keys(&mut self, keys: Keys) {
         self.keys = keys;
     }
 
-    /// In which entry each life last spoke to this one.
+    /// The entry that each peer last used in a datagram to this incarnation.
     pub fn heard(&self) -> impl Iterator<Item = (Life, Entry)> {
         self.peers.iter().map(|(life, peer)| (life, peer.shown.used))
     }
 
-    /// What a datagram is sealed with, as anybody can read there, if it looks like one.
+    /// The entry that a datagram's header claims, without authenticating it. `None` if the header is invalid.
     pub fn entry_of(datagram: &[u8]) -> Option<Entry> {
-        let outside = Outside::of(datagram).ok()?;
-        Some(if outside.sealed { Entry::Key(outside.key) } else { Entry::Plain })
+        let header = Header::parse(datagram).ok()?;
+        Some(if header.sealed { Entry::Key(header.key) } else { Entry::Plain })
     }
 }
 
@@ -125,45 +125,45 @@ impl Sealer {
 
 /// Receiving.
 impl Sealer {
-    /// Opens a datagram in place. Returns the length of the plain one that is there afterwards, for
+    /// Authenticates and decrypts a datagram in place. Returns the length of the resulting plaintext datagram, for
     /// [`handle_datagram`](crate::core::Node::handle_datagram).
     ///
     /// # Errors
     ///
-    /// [`Reject`] if it is not from a member, or was seen before. It has changed nothing then.
+    /// [`Reject`] if the datagram is not authentic, or is a replay. The state of the `Sealer` is then unchanged.
     pub fn open(&mut self, datagram: &mut [u8]) -> Result<usize, Reject> {
-        let outside = Outside::of(datagram)?;
-        let (len, used, named) = if outside.sealed {
-            let key = self.keys.key(outside.key).ok_or(Reject::Key)?;
-            let (len, named) = frame::open(&self.cluster, key, &outside, datagram)?;
-            if !self.peers.is_new(outside.from, outside.count) {
-                // A machine that was set back to a snapshot counts from there, and may call for help. Nobody believes a call before
-                // its sender has answered, so old copies do no harm.
-                return if frame::is_call(datagram) { Ok(len) } else { Err(Reject::Replay) };
+        let header = Header::parse(datagram)?;
+        let (len, used, named) = if header.sealed {
+            let key = self.keys.key(header.key).ok_or(Reject::Key)?;
+            let (len, named) = frame::open(&self.cluster, key, &header, datagram)?;
+            if !self.peers.is_new(header.from, header.count) {
+                // A machine restored from a snapshot reuses counts, and must still be able to send join requests. A replayed one
+                // is harmless, because a node trusts a join request only after its sender has replied.
+                return if frame::is_unaddressed_join(datagram) { Ok(len) } else { Err(Reject::Replay) };
             }
-            (len, Entry::Key(outside.key), named)
+            (len, Entry::Key(header.key), named)
         } else {
             wire::frame::open(&self.cluster, datagram)?;
             if self.keys.is_closed() {
                 return Err(Reject::Key);
             }
-            (datagram.len(), Entry::Plain, frame::named(&outside, datagram))
+            (datagram.len(), Entry::Plain, frame::advertised(&header, datagram))
         };
-        let shown = Shown { used, named, reads: outside.reads };
-        let count = outside.sealed.then_some(outside.count);
-        self.note(outside.from, frame::receiver(datagram), shown, count);
+        let shown = Shown { used, named, reads: header.reads };
+        let count = header.sealed.then_some(header.count);
+        self.record_sender(header.from, frame::receiver(datagram), shown, count);
         Ok(len)
     }
 
-    fn note(&mut self, from: Life, to: Tag, shown: Shown, count: Option<u64>) {
+    fn record_sender(&mut self, from: Life, to: Tag, shown: Shown, count: Option<u64>) {
         if from == self.life {
             return;
         }
         if to == self.life.tag() {
-            self.peers.hear(from, shown, count);
+            self.peers.record(from, shown, count);
             return;
         }
-        count.into_iter().for_each(|count| self.peers.overhear(from, count));
+        count.into_iter().for_each(|count| self.peers.record_misaddressed(from, count));
         if self.callers.len() < Self::CALLERS_MAX {
             self.callers.insert(from.0, shown.used);
         }
@@ -172,57 +172,65 @@ impl Sealer {
 
 /// Sending.
 impl Sealer {
-    /// Seals a datagram of the node, and hands `send` one or several that carry it.
+    /// Encrypts an outgoing datagram, and passes each resulting copy to `send`.
     pub fn seal(&mut self, plain: &[u8], mut send: impl FnMut(&[u8])) {
         if plain.len() < frame::PLAIN_MIN {
             return;
         }
         let to = frame::receiver(plain);
         match self.choose(to) {
-            Choice::One { at, names } => self.seal_in(at, names, plain, &mut send),
-            // The newest comes last, so that it is what the receiver goes by.
+            Choice::One { index, advertises } => self.seal_with(index, advertises, plain, &mut send),
+            // The newest entry is sent last, because the receiver goes by the latest datagram.
             Choice::Each => {
-                (0..self.keys.listed().len()).rev().for_each(|at| self.seal_in(at, None, plain, &mut send));
+                (0..self.keys.listed().len())
+                    .rev()
+                    .for_each(|index| self.seal_with(index, None, plain, &mut send));
             }
         }
     }
 
-    /// Notes that all answers to what has been opened have been sealed.
+    /// Call this after sealing all replies to the datagrams opened so far.
     pub fn answered(&mut self) {
         self.callers.clear();
     }
 
-    /// What to speak to the life with this tag.
+    /// Chooses the entry for the peer with this tag.
     fn choose(&self, to: Tag) -> Choice {
-        let place = |entry: Entry| self.keys.entries().position(|known| known == entry);
-        if let Some(at) = by_tag(&self.callers, to).and_then(|&used| place(used)) {
-            return Choice::One { at, names: None };
+        let index_of = |entry: Entry| self.keys.entries().position(|known| known == entry);
+        if let Some(index) = by_tag(&self.callers, to).and_then(|&used| index_of(used)) {
+            return Choice::One { index, advertises: None };
         }
         let Some(peer) = self.peers.by_tag(to) else {
-            // Too many callers to remember them all: nobody is to get more bytes than he has sent.
+            // If the table of requesters is full, this may be one of them: send a single copy, to avoid amplification.
             let full = self.callers.len() >= Self::CALLERS_MAX;
-            return if full { Choice::One { at: 0, names: None } } else { Choice::Each };
+            return if full { Choice::One { index: 0, advertises: None } } else { Choice::Each };
         };
         let Shown { used, named, reads } = peer.shown;
-        let Some(at) = place(used).into_iter().chain(named.and_then(place)).min() else {
+        let Some(index) = index_of(used).into_iter().chain(named.and_then(index_of)).min() else {
             return Choice::Each;
         };
-        let names = self.keys.entries().next().filter(|_| at > 0 && reads >= Minor::MORE);
-        Choice::One { at, names }
+        let advertises = self.keys.entries().next().filter(|_| index > 0 && reads >= Minor::MORE);
+        Choice::One { index, advertises }
     }
 
-    fn seal_in(&mut self, at: usize, names: Option<Entry>, plain: &[u8], send: &mut impl FnMut(&[u8])) {
-        let sealed = match (&self.keys.listed()[at], names) {
+    fn seal_with(
+        &mut self,
+        index: usize,
+        advertises: Option<Entry>,
+        plain: &[u8],
+        send: &mut impl FnMut(&[u8]),
+    ) {
+        let sealed = match (&self.keys.listed()[index], advertises) {
             (Listed::Plain, None) => return send(plain),
-            (Listed::Plain, Some(entry)) => frame::name(&self.cluster, plain, entry, &mut self.out),
-            (Listed::Key(key), names) => {
-                // No nonce is ever used twice.
+            (Listed::Plain, Some(entry)) => frame::advertise(&self.cluster, plain, entry, &mut self.out),
+            (Listed::Key(key), advertises) => {
+                // Stop sending rather than reuse a nonce.
                 if self.count >= COUNT_MAX {
                     return;
                 }
                 self.count += 1;
                 self.count += u64::from(self.count.is_multiple_of(2) != wire::looks_like_heartbeat(plain));
-                frame::seal(key, plain, self.count, names, &mut self.out)
+                frame::seal(key, plain, self.count, advertises, &mut self.out)
             }
         };
         debug_assert!(sealed.is_some(), "the node leaves room for this");
@@ -231,8 +239,8 @@ impl Sealer {
 }
 
 enum Choice {
-    /// This entry, and the name of a newer one.
-    One { at: usize, names: Option<Entry> },
-    /// One copy in each entry.
+    /// Use the entry at this index, and perhaps advertise a newer one.
+    One { index: usize, advertises: Option<Entry> },
+    /// Send one copy per entry.
     Each,
 }

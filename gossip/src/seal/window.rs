@@ -1,6 +1,6 @@
-//! Which datagrams of one life have been seen.
+//! The replay window: which datagrams of one peer incarnation have been seen.
 
-/// Even counts and odd ones, each by themselves: after a pause, all heartbeats are read before anything else that came meanwhile.
+/// Separate windows for even and odd counts, because after a pause a node reads all queued heartbeats before other datagrams.
 #[derive(Debug, Clone)]
 pub(super) struct Seen([Window; 2]);
 
@@ -13,19 +13,19 @@ impl Seen {
         self.0[(count % 2) as usize].is_new(count.div_ceil(2))
     }
 
-    /// Notes that a datagram was seen, which must be done only once it is known to be genuine.
-    pub(super) fn note(&mut self, count: u64) {
-        self.0[(count % 2) as usize].note(count.div_ceil(2));
+    /// Marks a count as seen. Call it only after the datagram has been authenticated.
+    pub(super) fn mark(&mut self, count: u64) {
+        self.0[(count % 2) as usize].mark(count.div_ceil(2));
     }
 }
 
-/// The highest count so far, and which of the 1,024 up to it were seen. All older ones count as seen.
+/// The highest count so far, and which of the last 1,024 counts were seen. All older ones count as seen.
 ///
-/// A life counts its datagrams to everybody together, so one receiver sees few of the numbers: with 192 peers, 1,024 are half a second.
+/// A sender has one counter for all receivers, so each sees few of the numbers: with 192 peers, 1,024 span half a second.
 #[derive(Debug, Clone)]
 struct Window {
     highest: u64,
-    /// A ring of words. One more than the window needs, so that a word is emptied as a whole.
+    /// A ring of bitmap words, one more than the window needs, so that a word can be cleared as a whole.
     words: [u64; Self::WORDS],
 }
 
@@ -34,7 +34,7 @@ impl Window {
     const WORDS: usize = Self::LEN as usize / 64 + 1;
 
     fn new() -> Self {
-        // A count of 0 is none, so it is never new.
+        // No datagram has count 0, so mark it as seen.
         let mut words = [0; Self::WORDS];
         words[0] = 1;
         Self { highest: 0, words }
@@ -45,7 +45,7 @@ impl Window {
             || (self.highest - count < Self::LEN && self.words[Self::word(count)] & Self::bit(count) == 0)
     }
 
-    fn note(&mut self, count: u64) {
+    fn mark(&mut self, count: u64) {
         let (last, word) = (self.highest / 64, count / 64);
         for emptied in (last + 1..=word).rev().take(Self::WORDS) {
             self.words[Self::word(emptied * 64)] = 0;
@@ -71,19 +71,19 @@ mod tests {
     use crate::hash;
 
     #[test]
-    fn heartbeats_that_are_read_first_make_nothing_else_old() {
+    fn reading_heartbeats_first_does_not_expire_other_datagrams() {
         let mut seen = Seen::new();
         assert!(!seen.is_new(0));
         for count in (2..10_000).step_by(2).chain((1..10_000).step_by(2)) {
             assert!(seen.is_new(count), "{count}");
-            seen.note(count);
+            seen.mark(count);
             assert!(!seen.is_new(count), "{count}");
         }
     }
 
-    /// Against a set of all counts, with jumps of all sizes, back and forth.
+    /// Compares the window with a set of all counts, under forward and backward jumps of all sizes.
     #[test]
-    fn it_knows_what_it_has_seen() {
+    fn the_window_agrees_with_a_set() {
         let mut state = 0;
         let mut below = |bound: u64| {
             state += 1;
@@ -97,7 +97,7 @@ mod tests {
                 let new = !seen.contains(&count) && count + Window::LEN > highest;
                 assert_eq!(window.is_new(count), new, "{count} after {highest}");
                 if new {
-                    window.note(count);
+                    window.mark(count);
                     seen.insert(count);
                     highest = highest.max(count);
                 }
