@@ -8,7 +8,7 @@ use super::key::Key;
 /// The keys of a cluster, newest first. One of the entries may be plaintext, and there is at least one entry.
 ///
 /// ```
-/// use gossip::seal::Keys;
+/// use gossip::crypto::Keys;
 ///
 /// let file = b"# newest first
 /// key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=
@@ -16,7 +16,7 @@ use super::key::Key;
 /// ";
 /// let keys = Keys::parse(file, "golden")?;
 /// assert_eq!(format!("{keys:?}"), "[f5a8ccb4, plain]"); // never the key itself
-/// # Ok::<(), gossip::seal::KeysError>(())
+/// # Ok::<(), gossip::crypto::KeysError>(())
 /// ```
 #[derive(Clone)]
 #[doc(alias = "keyring")]

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::entry::Entry;
 use super::frame::{self, COUNT_MAX, Header};
 use super::keys::{Keys, Listed};
-use super::peers::{Peers, Shown, by_tag};
+use super::peers::{PeerKeys, Peers, by_tag};
 use crate::config::{Cluster, Config};
 use crate::core::identity::Life;
 use crate::wire::{self, Minor, Reject, Tag};
@@ -16,7 +16,7 @@ use crate::{DATAGRAM_MAX, Identity};
 /// The node must leave room for the overhead in its datagrams ([`ConfigBuilder::sealed`](crate::ConfigBuilder::sealed)).
 ///
 /// ```
-/// use gossip::seal::{Keys, Sealer};
+/// use gossip::crypto::{Keys, Sealer};
 /// use gossip::wire::{Encoder, Head};
 /// use gossip::{BootId, Config, DATAGRAM_MAX, Identity, Incarnation, NodeId, StorageId};
 ///
@@ -50,13 +50,13 @@ pub struct Sealer {
     count: u64,
     peers: Peers,
     /// Senders of pending requests that were not addressed to this incarnation, and the entry that each used.
-    callers: BTreeMap<u64, Entry>,
+    requesters: BTreeMap<u64, Entry>,
     out: Box<[u8; DATAGRAM_MAX]>,
 }
 
 impl Sealer {
     /// The most such senders that are tracked at a time. The core queues no more replies than this.
-    const CALLERS_MAX: usize = 1024;
+    const REQUESTERS_MAX: usize = 1024;
 
     /// Creates the state for a node's first incarnation.
     pub fn new(config: &Config, keys: Keys, identity: &Identity) -> Self {
@@ -66,7 +66,7 @@ impl Sealer {
             life: identity.life(),
             count: 0,
             peers: Peers::default(),
-            callers: BTreeMap::new(),
+            requesters: BTreeMap::new(),
             out: Box::new([0; DATAGRAM_MAX]),
         }
     }
@@ -78,7 +78,7 @@ impl Sealer {
             self.life = identity.life();
             self.count = 0;
             self.peers = Peers::default();
-            self.callers.clear();
+            self.requesters.clear();
         }
     }
 
@@ -94,7 +94,7 @@ impl Sealer {
 
     /// The entry that each peer last used in a datagram to this incarnation.
     pub fn heard(&self) -> impl Iterator<Item = (Life, Entry)> {
-        self.peers.iter().map(|(life, peer)| (life, peer.shown.used))
+        self.peers.iter().map(|(life, peer)| (life, peer.peer_keys.used))
     }
 
     /// The entry that a datagram's header claims, without authenticating it. `None` if the header is invalid.
@@ -133,15 +133,15 @@ impl Sealer {
     /// [`Reject`] if the datagram is not authentic, or is a replay. The state of the `Sealer` is then unchanged.
     pub fn open(&mut self, datagram: &mut [u8]) -> Result<usize, Reject> {
         let header = Header::parse(datagram)?;
-        let (len, used, named) = if header.sealed {
+        let (len, used, advertised) = if header.sealed {
             let key = self.keys.key(header.key).ok_or(Reject::Key)?;
-            let (len, named) = frame::open(&self.cluster, key, &header, datagram)?;
+            let (len, advertised) = frame::open(&self.cluster, key, &header, datagram)?;
             if !self.peers.is_new(header.from, header.count) {
                 // A machine restored from a snapshot reuses counts, and must still be able to send join requests. A replayed one
                 // is harmless, because a node trusts a join request only after its sender has replied.
                 return if frame::is_unaddressed_join(datagram) { Ok(len) } else { Err(Reject::Replay) };
             }
-            (len, Entry::Key(header.key), named)
+            (len, Entry::Key(header.key), advertised)
         } else {
             wire::frame::open(&self.cluster, datagram)?;
             if self.keys.is_closed() {
@@ -149,23 +149,23 @@ impl Sealer {
             }
             (datagram.len(), Entry::Plain, frame::advertised(&header, datagram))
         };
-        let shown = Shown { used, named, reads: header.reads };
+        let peer_keys = PeerKeys { used, advertised, reads: header.reads };
         let count = header.sealed.then_some(header.count);
-        self.record_sender(header.from, frame::receiver(datagram), shown, count);
+        self.record_sender(header.from, frame::receiver(datagram), peer_keys, count);
         Ok(len)
     }
 
-    fn record_sender(&mut self, from: Life, to: Tag, shown: Shown, count: Option<u64>) {
+    fn record_sender(&mut self, from: Life, to: Tag, peer_keys: PeerKeys, count: Option<u64>) {
         if from == self.life {
             return;
         }
         if to == self.life.tag() {
-            self.peers.record(from, shown, count);
+            self.peers.record(from, peer_keys, count);
             return;
         }
         count.into_iter().for_each(|count| self.peers.record_misaddressed(from, count));
-        if self.callers.len() < Self::CALLERS_MAX {
-            self.callers.insert(from.0, shown.used);
+        if self.requesters.len() < Self::REQUESTERS_MAX {
+            self.requesters.insert(from.0, peer_keys.used);
         }
     }
 }
@@ -191,22 +191,22 @@ impl Sealer {
 
     /// Call this after sealing all replies to the datagrams opened so far.
     pub fn answered(&mut self) {
-        self.callers.clear();
+        self.requesters.clear();
     }
 
     /// Chooses the entry for the peer with this tag.
     fn choose(&self, to: Tag) -> Choice {
         let index_of = |entry: Entry| self.keys.entries().position(|known| known == entry);
-        if let Some(index) = by_tag(&self.callers, to).and_then(|&used| index_of(used)) {
+        if let Some(index) = by_tag(&self.requesters, to).and_then(|&used| index_of(used)) {
             return Choice::One { index, advertises: None };
         }
         let Some(peer) = self.peers.by_tag(to) else {
             // If the table of requesters is full, this may be one of them: send a single copy, to avoid amplification.
-            let full = self.callers.len() >= Self::CALLERS_MAX;
+            let full = self.requesters.len() >= Self::REQUESTERS_MAX;
             return if full { Choice::One { index: 0, advertises: None } } else { Choice::Each };
         };
-        let Shown { used, named, reads } = peer.shown;
-        let Some(index) = index_of(used).into_iter().chain(named.and_then(index_of)).min() else {
+        let PeerKeys { used, advertised, reads } = peer.peer_keys;
+        let Some(index) = index_of(used).into_iter().chain(advertised.and_then(index_of)).min() else {
             return Choice::Each;
         };
         let advertises = self.keys.entries().next().filter(|_| index > 0 && reads >= Minor::MORE);

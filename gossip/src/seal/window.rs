@@ -2,9 +2,9 @@
 
 /// Separate windows for even and odd counts, because after a pause a node reads all queued heartbeats before other datagrams.
 #[derive(Debug, Clone)]
-pub(super) struct Seen([Window; 2]);
+pub(super) struct ReplayWindow([Window; 2]);
 
-impl Seen {
+impl ReplayWindow {
     pub(super) fn new() -> Self {
         Self([Window::new(), Window::new()])
     }
@@ -72,7 +72,7 @@ mod tests {
 
     #[test]
     fn reading_heartbeats_first_does_not_expire_other_datagrams() {
-        let mut seen = Seen::new();
+        let mut seen = ReplayWindow::new();
         assert!(!seen.is_new(0));
         for count in (2..10_000).step_by(2).chain((1..10_000).step_by(2)) {
             assert!(seen.is_new(count), "{count}");

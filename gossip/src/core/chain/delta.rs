@@ -1,4 +1,4 @@
-//! Deltas: what can be decided, as steps from one view to the next.
+//! Deltas: the changes that the voters can decide, each leading from one view to the next.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,35 +9,35 @@ use super::voters::Voters;
 use crate::core::identity::{Identity, Incarnation, NodeId};
 use crate::wire::Minor;
 
-/// All lives of a name up to an incarnation. Suspension, vouchers, certificates and death apply to such a group of
-/// lives.
+/// All incarnations of a node up to and including a given one (X@i in `docs/protocol.md`). Suspensions, vouchers, certificates
+/// and evictions apply to this whole range.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Subject {
     /// The name of the node.
     pub id: NodeId,
-    /// The highest incarnation that is meant.
+    /// The highest incarnation in the range.
     pub incarnation: Incarnation,
 }
 
-/// The subjects of one decision: as many as fit a datagram.
+/// The subjects of one delta, limited to what fits in a datagram.
 pub type Subjects = Table<NodeId, Incarnation, 8>;
 
 /// The name of a lease: 1 to 64 bytes of UTF-8 without control characters, like a [`NodeId`].
 pub type LeaseName = NodeId;
 
-/// One decision.
+/// One decided change to the view.
 ///
-/// The proposer ([`Quorum`](crate::core::quorum::Quorum)) makes sure of what must be known before a delta may be proposed. The view
-/// checks whether the delta can follow it.
+/// The proposer ([`Quorum`](crate::core::quorum::Quorum)) checks that it has the evidence needed to propose a delta.
+/// [`View::after`](super::View::after) checks that the delta is valid for the view.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Delta {
     /// Voters that have stored this stop vouching for these subjects.
     Suspend(Subjects),
     /// Voters vouch for this subject again.
     Restore(Subject),
-    /// These subjects are dead for ever, and their leases are free.
+    /// Declares these subjects permanently dead, and frees their leases.
     Evict(Subjects),
-    /// A lease is granted. Its token is the epoch of the view that this delta makes.
+    /// Grants a lease. Its fencing token is the epoch of the resulting view.
     Acquire {
         /// The lease.
         lease: LeaseName,
@@ -46,31 +46,35 @@ pub enum Delta {
         /// The number of the request that is granted.
         request: u64,
     },
-    /// A lease is given back.
+    /// Releases a lease.
     Release {
         /// The lease.
         lease: LeaseName,
-        /// The process that gives it back.
+        /// The process that releases it.
         owner: Identity,
         /// The token that the lease was granted with.
         token: Epoch,
     },
-    /// This subject has left, which is as final as death.
+    /// Records the graceful leave of this subject, which is as final as an eviction.
     Leave(Subject),
-    /// These nodes are to be the next voters. From now on, leases need a majority of the present and of the next
-    /// voters.
+    /// Enters a joint configuration with these next voters. From now on, a lease needs vouchers from a majority of both the
+    /// current and the next voters.
+    #[doc(alias = "EnterJoint")]
     Seal(Voters),
-    /// The seal is taken back, and the voters stay as they were.
+    /// Aborts the joint configuration. The current voters remain.
+    #[doc(alias = "AbortJoint")]
     Unseal,
-    /// The next voters replace the present ones.
+    /// Completes the joint configuration: the next voters replace the current ones.
+    #[doc(alias = "LeaveJoint")]
     Change,
-    /// Vouchers given from now on last this long. Beside a higher level than the view's, it raises the level instead, and the length
-    /// stays.
+    /// Sets the lease length for new vouchers. If the value carries a higher cluster version than the view's, it raises the
+    /// cluster version instead, and the length is unchanged.
+    #[doc(alias = "SetLeaseLength")]
     SetVouch(VouchFor),
 }
 
 impl Delta {
-    /// The level that all who store this must be able to follow ([`View::level`](super::View::level)).
+    /// The cluster version that a node must support to store this delta ([`View::level`](super::View::level)).
     pub(crate) fn level(&self) -> Minor {
         match self {
             Self::SetVouch(length) => length.level(),
@@ -78,13 +82,13 @@ impl Delta {
         }
     }
 
-    /// Whether this delta ends the life `whom`, by ending that life itself or a later one of the same name.
-    pub(crate) fn ends(&self, whom: &Identity) -> bool {
+    /// Whether this delta evicts `node` or records its leave, either directly or through a later incarnation of the same name.
+    pub(crate) fn ends(&self, node: &Identity) -> bool {
         match self {
             Self::Evict(subjects) => {
-                subjects.get(&whom.id).is_some_and(|highest| whom.incarnation <= *highest)
+                subjects.get(&node.id).is_some_and(|highest| node.incarnation <= *highest)
             }
-            Self::Leave(subject) => subject.id == whom.id && whom.incarnation <= subject.incarnation,
+            Self::Leave(subject) => subject.id == node.id && node.incarnation <= subject.incarnation,
             _ => false,
         }
     }

@@ -1,4 +1,4 @@
-//! How views and histories are numbered.
+//! Epochs, which number the views, and the cluster id.
 
 use std::fmt;
 
@@ -6,15 +6,15 @@ use serde::{Deserialize, Serialize};
 
 use crate::error::IdError;
 
-/// The number of a view. The genesis has number 0, and each decision adds one.
+/// The number of a view. The first view has epoch 0, and each delta adds one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize)]
 #[serde(try_from = "u64", into = "u64")]
 pub struct Epoch(u64);
 
 impl Epoch {
-    /// The number of the genesis.
+    /// The epoch of the first view.
     pub const GENESIS: Self = Self(0);
-    /// The largest number that is accepted from any node.
+    /// The largest epoch that a node accepts.
     pub const MAX: Self = Self(1 << 48);
 
     /// This epoch as a number.
@@ -22,7 +22,7 @@ impl Epoch {
         self.0
     }
 
-    /// The next epoch. It stays at [`Self::MAX`], which no honest cluster reaches.
+    /// The next epoch. It saturates at [`Self::MAX`], which no correct cluster reaches.
     #[must_use]
     pub fn next(self) -> Self {
         Self((self.0 + 1).min(Self::MAX.0))
@@ -43,7 +43,7 @@ impl From<Epoch> for u64 {
     }
 }
 
-/// The token of a lease, as the gate in front of the resource takes it.
+/// Converts the token of a lease to the type that a fencing gate checks.
 #[cfg(feature = "fencing")]
 impl From<Epoch> for fencing_gate::Token {
     fn from(epoch: Epoch) -> Self {
@@ -57,8 +57,9 @@ impl fmt::Display for Epoch {
     }
 }
 
-/// Identifies one history of a cluster: the hash of its list of founders.
+/// The cluster id: the hash of the initial voters. It distinguishes clusters that have the same name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[doc(alias = "ClusterId")]
 pub struct GenesisId(pub u64);
 
 impl fmt::Display for GenesisId {
@@ -67,7 +68,7 @@ impl fmt::Display for GenesisId {
     }
 }
 
-/// Reads the digits that `Display` writes.
+/// Parses the 16 hexadecimal digits that `Display` writes.
 impl std::str::FromStr for GenesisId {
     type Err = IdError;
 

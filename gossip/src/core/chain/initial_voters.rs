@@ -1,4 +1,4 @@
-//! The founders: the list that a history begins with.
+//! The initial voters, from which a cluster is bootstrapped.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,35 +9,36 @@ use super::voters::Voters;
 use crate::core::identity::{NodeId, StorageId};
 use crate::hash;
 
-/// The voters of the first view, by disk and name, and how long they vouch.
+/// The initial voters, by storage id and name, and the initial lease length.
 ///
-/// The list is one of disks, not of names. Otherwise a majority of names could found a second history after one disk
-/// was wiped.
+/// The list has storage ids because names are not enough: after one node's storage was wiped, a majority of the names could
+/// bootstrap a second cluster.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[doc(alias = "InitialVoters", alias = "bootstrap")]
 pub struct Founders {
     /// The voters.
     pub voters: Voters,
-    /// How long they vouch.
+    /// The lease length.
     pub vouch_for: VouchFor,
 }
 
 impl Founders {
-    /// The fingerprint of the list, which identifies the history.
+    /// The cluster id, which is the hash of this list.
     pub fn id(&self) -> GenesisId {
         GenesisId(hash::bytes(&crate::wire::pack(self)))
     }
 
-    /// The first view of the history.
+    /// The first view of the cluster.
     pub fn view(&self) -> View {
         View::genesis(self.id(), self.voters.clone(), self.vouch_for)
     }
 
-    /// The founders' names, in the order of their disks.
+    /// The names of the initial voters, ordered by storage id.
     pub fn names(&self) -> Vec<NodeId> {
         self.voters.iter().map(|(_, name)| name.clone()).collect()
     }
 
-    /// Whether this disk is on the list.
+    /// Whether this storage id is on the list.
     pub fn has(&self, storage: &StorageId) -> bool {
         self.voters.contains(storage)
     }

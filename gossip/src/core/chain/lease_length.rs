@@ -1,4 +1,4 @@
-//! How long voters promise, and the level beside it.
+//! The lease length, whose encoding also carries the cluster version.
 
 use std::cmp::Ordering;
 use std::hash::{Hash, Hasher};
@@ -8,14 +8,15 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 use crate::wire::Minor;
 
-/// How long a voter vouches, L_v: 50 ms to 10 min, in milliseconds.
+/// The lease length, L_v, for which a voucher lasts: 50 ms to 10 min, in milliseconds.
 ///
-/// Also carries the *level* of a view ([`View::level`](super::View::level)), since views and deltas cannot get another field:
-/// programs build the ones, and match the others. Two lengths are equal if they are equally long, whatever the levels.
+/// It also carries the cluster version ([`View::level`](super::View::level)). Views and deltas cannot gain a field for that,
+/// because programs construct and match them exhaustively. Comparisons ignore the version.
 ///
-/// Both are written as one number. Its lower 24 bits are the length, the upper 8 the level. So at level 0 the number is what it has
-/// always been, and a node that knows no levels refuses any other as out of range.
+/// Both are encoded in one number: the length in the lower 24 bits, and the version in the upper 8. At version 0 the number is
+/// just the length, and a node that predates cluster versions rejects any other version as out of range.
 #[derive(Debug, Clone, Copy)]
+#[doc(alias = "LeaseLength")]
 pub struct VouchFor {
     ms: u32,
     level: Minor,
@@ -29,7 +30,7 @@ impl VouchFor {
 
     const LENGTH_BITS: u32 = 24;
 
-    /// This length in whole milliseconds. A length outside the range is moved to its nearest end.
+    /// Creates a lease length in whole milliseconds, clamped to the valid range.
     pub fn clamped(length: Duration) -> Self {
         // The clamp keeps it below u32::MAX.
         Self { ms: length.clamp(Self::MIN, Self::MAX).as_millis() as u32, level: Minor::FIRST }
@@ -40,12 +41,12 @@ impl VouchFor {
         Duration::from_millis(u64::from(self.ms))
     }
 
-    /// The level beside it.
+    /// The cluster version.
     pub(crate) fn level(self) -> Minor {
         self.level
     }
 
-    /// This length, beside another level.
+    /// The same length with another cluster version.
     #[must_use]
     pub(crate) fn at(self, level: Minor) -> Self {
         Self { level, ..self }
@@ -86,12 +87,12 @@ impl TryFrom<u32> for VouchFor {
         if (Self::MIN..=Self::MAX).contains(&length) {
             Ok(Self::clamped(length))
         } else {
-            Err("voucher outside 50 ms to 10 min")
+            Err("lease length outside 50 ms to 10 min")
         }
     }
 }
 
-/// The milliseconds.
+/// The length in milliseconds.
 impl From<VouchFor> for u32 {
     fn from(length: VouchFor) -> u32 {
         length.ms
@@ -106,10 +107,10 @@ impl Serialize for VouchFor {
 
 impl<'de> Deserialize<'de> for VouchFor {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        let both = u32::deserialize(from)?;
-        let length = Self::try_from(both & ((1 << Self::LENGTH_BITS) - 1)).map_err(de::Error::custom)?;
-        let level = u8::try_from(both >> Self::LENGTH_BITS).ok().and_then(Minor::new);
-        level.map(|level| length.at(level)).ok_or_else(|| de::Error::custom("level above 15"))
+        let encoded = u32::deserialize(from)?;
+        let length = Self::try_from(encoded & ((1 << Self::LENGTH_BITS) - 1)).map_err(de::Error::custom)?;
+        let level = u8::try_from(encoded >> Self::LENGTH_BITS).ok().and_then(Minor::new);
+        level.map(|level| length.at(level)).ok_or_else(|| de::Error::custom("cluster version above 15"))
     }
 }
 
@@ -119,12 +120,12 @@ mod tests {
     use crate::wire::{pack, unpack};
 
     #[test]
-    fn at_level_0_a_length_is_written_as_it_always_was_and_others_can_tell_a_higher_one() {
+    fn version_0_encodes_as_a_plain_length_and_higher_versions_are_distinguishable() {
         let second = VouchFor::clamped(Duration::from_secs(1));
         assert_eq!(pack(&second), pack(&1000_u32));
         let raised = second.at(Minor::OURS);
         assert_eq!(pack(&raised), pack(&(1000 | 1_u32 << 24)));
-        assert!(VouchFor::try_from(1000 | 1 << 24).is_err(), "so does whoever knows no levels");
+        assert!(VouchFor::try_from(1000 | 1 << 24).is_err(), "a node without cluster versions rejects it");
 
         let read: VouchFor = unpack(&pack(&raised)).expect("it is read");
         assert_eq!((read, read.level(), u32::from(read)), (second, Minor::OURS, 1000));

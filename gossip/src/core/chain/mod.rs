@@ -1,8 +1,8 @@
-//! The chain of views: what a majority has decided, as pure data.
+//! Views and deltas: the state that the voters replicate, as plain data.
 //!
-//! Lives here: the founders' list that a history begins with, the views, and the deltas between them. Flows in: a decided
-//! [`Delta`]. Flows out: the next [`View`], the same on every node, or why that delta cannot follow. Never here: time,
-//! messages, opinions, or who may propose what.
+//! A cluster starts from its initial voters ([`Founders`]). [`View::after`] applies a decided [`Delta`] and gives the same next
+//! [`View`] on every node, or the reason why the delta is invalid. This module does not deal with time, messages, opinions, or
+//! the evidence that a proposer needs.
 
 mod delta;
 mod epoch;

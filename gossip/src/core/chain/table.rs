@@ -1,13 +1,13 @@
-//! A small sorted map that cannot grow beyond its limit, in memory or from the wire.
+//! A small sorted map with a size limit, which also holds for deserialised data.
 
 use std::fmt;
 use std::marker::PhantomData;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
-/// At most `MAX` entries, sorted by key, no key twice.
+/// A map of at most `MAX` entries, sorted by key.
 ///
-/// This is a sorted vector: the tables are small, and equal contents have equal bytes, in memory and when hashed.
+/// It is a sorted vector, because the tables are small and equal contents must serialise and hash to equal bytes.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Table<K, V, const MAX: usize>(Vec<(K, V)>);
 
@@ -18,17 +18,17 @@ impl<K, V, const MAX: usize> Default for Table<K, V, MAX> {
 }
 
 impl<K: Ord, V, const MAX: usize> Table<K, V, MAX> {
-    /// How many entries it has.
+    /// The number of entries.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether it has none.
+    /// Whether the table is empty.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Whether no further key fits.
+    /// Whether the table has `MAX` entries.
     pub fn is_full(&self) -> bool {
         self.0.len() >= MAX
     }
@@ -48,7 +48,7 @@ impl<K: Ord, V, const MAX: usize> Table<K, V, MAX> {
         self.get(key).is_some()
     }
 
-    /// Sets the value of a key. Returns false, and changes nothing, if the key is new and there is no room.
+    /// Sets the value of a key. Returns false, and changes nothing, if the key is new and the table is full.
     #[must_use]
     pub fn insert(&mut self, key: K, value: V) -> bool {
         match self.0.binary_search_by(|(k, _)| k.cmp(&key)) {
@@ -110,7 +110,7 @@ where
                 if count > MAX {
                     return Err(de::Error::custom("too many entries"));
                 }
-                // The vector grows with the entries that really arrive, so a false count costs nothing.
+                // Do not preallocate from `count`, so that a false count cannot cause a large allocation.
                 let mut entries: Vec<(K, V)> = Vec::new();
                 while let Some(entry) = seq.next_element::<(K, V)>()? {
                     if entries.len() >= MAX || entries.last().is_some_and(|(last, _)| *last >= entry.0) {

@@ -1,7 +1,4 @@
-//! The view: what a majority has decided, numbered.
-//!
-//! Lives here: the state itself and how one view follows from another. Flows in: a decided [`Delta`]. Flows out: the
-//! next view, or why that delta cannot follow. Never here: time, messages, opinions, or who may propose what.
+//! The view, which is the state that the voters have decided, and the pure function that applies a [`Delta`] to it.
 
 use std::sync::Arc;
 
@@ -16,27 +13,27 @@ use crate::core::identity::{Identity, Incarnation, NodeId};
 use crate::hash;
 use crate::wire::Minor;
 
-/// The most suspensions in a view.
+/// The maximum number of suspensions in a view.
 pub const SUSPENDED_MAX: usize = 64;
-/// The most names that a view remembers as gone. Beyond it, an old one is forgotten, and its incarnation becomes the
-/// floor.
+/// The maximum number of tombstones in a view. Beyond it, an old one is dropped and the low-water mark ([`View::floor`]) rises.
 pub const GONE_MAX: usize = 512;
-/// The most leases in a view.
+/// The maximum number of leases in a view.
 pub const LEASES_MAX: usize = 128;
 
-/// Why a life is over.
+/// Why an incarnation ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Cause {
     /// The node was evicted.
     Dead,
-    /// The node left, as it asked to.
+    /// The node left gracefully.
     Left,
 }
 
-/// The end of a node: all its lives up to this incarnation are over.
+/// A tombstone: all incarnations of a node up to and including this one have ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[doc(alias = "Tombstone")]
 pub struct Gone {
-    /// The highest incarnation that is over.
+    /// The highest incarnation that has ended.
     pub incarnation: Incarnation,
     /// How that incarnation ended.
     pub cause: Cause,
@@ -64,49 +61,51 @@ pub struct Grant {
     pub token: Epoch,
 }
 
-/// What a majority has decided so far.
+/// One decided state of the cluster: voters, tombstones, suspensions and leases.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct View {
     /// The number of the view.
     pub epoch: Epoch,
-    /// The history that the view belongs to.
+    /// The cluster id.
+    #[doc(alias = "cluster_id")]
     pub genesis: GenesisId,
-    /// Who decides the next view.
+    /// The voter configuration, which decides the next view.
     pub electorate: Electorate,
-    /// How long vouchers are good from now on, and the [`level`](Self::level).
+    /// The lease length for new vouchers. It also carries the cluster version ([`level`](Self::level)).
     pub vouch_for: VouchFor,
-    /// The nodes whose lives are over.
+    /// The tombstones of nodes that were evicted or have left.
+    #[doc(alias = "tombstones")]
     pub gone: Table<NodeId, Gone, GONE_MAX>,
-    /// The highest incarnation that had to be dropped from `gone`. Newcomers must be above it.
+    /// The low-water mark: at least the highest incarnation dropped from `gone`. An unknown node must join above it.
     pub floor: Option<Incarnation>,
-    /// The nodes that voters do not vouch for.
+    /// The suspended nodes, for which voters do not vouch.
     pub suspended: Table<NodeId, Suspension, SUSPENDED_MAX>,
-    /// Who holds which lease.
+    /// The holder of each lease.
     pub leases: Table<LeaseName, Grant, LEASES_MAX>,
 }
 
-/// Why a delta cannot follow a view.
+/// Why a delta is invalid for a view.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Inapplicable {
-    /// The delta is already in force, or has been overtaken.
+    /// The delta is already in effect, or is obsolete.
     Moot,
-    /// The subject of the delta, or the owner of the lease, is suspended or gone.
+    /// The subject of the delta, or the owner of the lease, is suspended or has a tombstone.
     Barred,
     /// Another node holds the lease.
     Held,
-    /// An earlier life of the node that leaves still owns a lease.
+    /// An earlier incarnation of the leaving node still owns a lease.
     EarlierLife,
     /// A voter cannot leave before it is replaced.
     Votes,
-    /// There is no room for another entry.
+    /// The view's table for this kind of entry is full.
     Full,
-    /// The level is not raised while the voters are being replaced.
+    /// The cluster version cannot be raised during a joint configuration.
     Sealed,
 }
 
 impl View {
-    /// Makes the first view of a history.
+    /// Creates the first view of a cluster.
     pub fn genesis(id: GenesisId, voters: Voters, vouch_for: VouchFor) -> Self {
         Self {
             epoch: Epoch::GENESIS,
@@ -120,55 +119,56 @@ impl View {
         }
     }
 
-    /// Whether something that this view has decided in an epoch is not in an earlier one.
+    /// Whether a decision made at the epoch `decided` is new to a node whose previous view was `before`.
     pub(crate) fn is_news(&self, decided: Epoch, before: Option<&Self>) -> bool {
         before.is_none_or(|before| before.genesis != self.genesis || decided > before.epoch)
     }
 
-    /// The level: the minor version of the wire format that all voters have decided to rely on. Whoever reads less cannot follow this
-    /// view. It never falls.
+    /// The cluster version: the minor version of the wire format that the voters have agreed to rely on. A node that supports
+    /// only a lower one cannot follow this view. It never decreases.
     ///
-    /// At level 0 views are packed as they always were. What a later release adds to them belongs to a higher one.
+    /// At version 0, views are encoded as in release 0.1.0. Anything that a later release adds to them needs a higher version.
+    #[doc(alias = "cluster_version")]
     pub fn level(&self) -> Minor {
         self.vouch_for.level()
     }
 
-    /// Whether this life of a node is over. If a life is over, so are all before it.
+    /// Whether a tombstone covers this incarnation of a node. A tombstone also covers all earlier incarnations.
     pub fn is_gone(&self, id: &NodeId, incarnation: Incarnation) -> bool {
         self.gone.get(id).is_some_and(|gone| incarnation <= gone.incarnation)
     }
 
-    /// The suspension of this life of a node, if it is suspended.
+    /// The suspension that covers this incarnation of a node, if any.
     pub fn suspension(&self, id: &NodeId, incarnation: Incarnation) -> Option<Suspension> {
         self.suspended.get(id).copied().filter(|s| incarnation <= s.incarnation)
     }
 
-    /// Whether a lease may be granted to this life of a node, and whether a voter that has stored this view may vouch
-    /// for it.
+    /// Whether this incarnation is neither suspended nor covered by a tombstone. Only then may it be granted a lease, or get
+    /// vouchers from a voter that has stored this view.
     pub fn is_good(&self, id: &NodeId, incarnation: Incarnation) -> bool {
         !self.is_gone(id, incarnation) && self.suspension(id, incarnation).is_none()
     }
 
-    /// The highest life of the same name that owns a lease, if it is neither `whom` nor an earlier life.
+    /// The highest incarnation of the same name that owns a lease, unless that is `node` itself or an earlier incarnation.
     ///
-    /// One name stands for one process. So if there is such a life, `whom` began without knowing how far its name had
-    /// come (I2).
-    pub fn outranks(&self, whom: &Identity) -> Option<&Identity> {
-        let owners = self.leases.iter().map(|(_, grant)| &grant.owner).filter(|owner| owner.id == whom.id);
+    /// A name belongs to one process at a time. If there is such an owner, `node` therefore started without knowing the highest
+    /// incarnation of its name (I2).
+    pub fn outranks(&self, node: &Identity) -> Option<&Identity> {
+        let owners = self.leases.iter().map(|(_, grant)| &grant.owner).filter(|owner| owner.id == node.id);
         let highest = owners.max_by_key(|owner| owner.incarnation)?;
-        (highest.incarnation >= whom.incarnation && highest != whom).then_some(highest)
+        (highest.incarnation >= node.incarnation && highest != node).then_some(highest)
     }
 
-    /// The fingerprint of everything that the view says. Each delta names the view before it by this fingerprint.
+    /// The hash of the whole view. A delta is sent with the hash of the view to which it applies.
     pub fn hash(&self) -> u64 {
         hash::bytes(&crate::wire::pack(self))
     }
 
-    /// The view that follows from this one by `delta`.
+    /// The view that results from applying `delta` to this one.
     ///
     /// # Errors
     ///
-    /// [`Inapplicable`] if the delta cannot follow this view.
+    /// [`Inapplicable`] if the delta is invalid for this view.
     pub fn after(&self, delta: &Delta) -> Result<Arc<Self>, Inapplicable> {
         let mut next = Self { epoch: self.epoch.next(), ..self.clone() };
         match delta {
@@ -178,10 +178,10 @@ impl View {
             Delta::Acquire { lease, owner, request } => next.grant(lease, owner, *request)?,
             Delta::Release { lease, owner, token } => next.release(lease, owner, *token)?,
             Delta::Leave(subject) => next.leave(subject)?,
-            Delta::Seal(voters) => next.seal(voters)?,
-            Delta::Unseal => next.unseal(false)?,
-            Delta::Change => next.unseal(true)?,
-            Delta::SetVouch(length) => next.set_vouch(*length)?,
+            Delta::Seal(voters) => next.enter_joint(voters)?,
+            Delta::Unseal => next.leave_joint(false)?,
+            Delta::Change => next.leave_joint(true)?,
+            Delta::SetVouch(length) => next.set_length_or_version(*length)?,
         }
         Ok(Arc::new(next))
     }
@@ -219,7 +219,7 @@ impl View {
             if self.suspended.get(id).is_none_or(|s| s.incarnation != incarnation) {
                 return Err(Inapplicable::Moot);
             }
-            self.bury(id, incarnation, Cause::Dead);
+            self.add_tombstone(id, incarnation, Cause::Dead);
         }
         Ok(())
     }
@@ -237,33 +237,33 @@ impl View {
         if self.leases.iter().any(|(_, grant)| earlier(grant)) {
             return Err(Inapplicable::EarlierLife);
         }
-        self.bury(id, *incarnation, Cause::Left);
+        self.add_tombstone(id, *incarnation, Cause::Left);
         Ok(())
     }
 
-    /// Ends all lives of a name up to this one, and with them their suspension and their leases.
-    fn bury(&mut self, id: &NodeId, incarnation: Incarnation, cause: Cause) {
+    /// Ends all incarnations of a node up to this one, which also lifts their suspension and frees their leases.
+    fn add_tombstone(&mut self, id: &NodeId, incarnation: Incarnation, cause: Cause) {
         if self.suspended.get(id).is_some_and(|s| s.incarnation <= incarnation) {
             self.suspended.remove(id);
         }
         self.leases.retain(|_, grant| grant.owner.id != *id || grant.owner.incarnation > incarnation);
         if self.gone.is_full() && !self.gone.contains(id) {
-            self.raise_floor();
+            self.drop_old_tombstone();
         }
         let gone = Gone { incarnation, cause, epoch: self.epoch };
         let fits = self.gone.insert(id.clone(), gone);
-        debug_assert!(fits, "the floor made room");
+        debug_assert!(fits, "a tombstone was dropped to make room");
     }
 
-    /// Makes room in the record of ended lives: drops the lowest life of the older half, and raises the floor.
+    /// Drops the tombstone with the lowest incarnation among the older half, and raises the low-water mark.
     ///
-    /// Newcomers must be above the floor. It rises each time, so a node that has seen it at some height knows of all
-    /// lives that were dropped by then. The newer half is kept, however low its lives are: if a recent end were
-    /// forgotten, members that missed it would list that life as alive again.
-    fn raise_floor(&mut self) {
+    /// An unknown node must join above the mark. The mark rises at every drop, so a node that has seen a given value knows of all
+    /// tombstones dropped up to then. The newer half is kept however low its incarnations are, because members that missed a
+    /// recent tombstone would otherwise list that node as alive again.
+    fn drop_old_tombstone(&mut self) {
         let mut by_age: Vec<_> =
             self.gone.iter().map(|(id, gone)| (gone.epoch, gone.incarnation, id)).collect();
-        // Only which half a life is in matters, so nothing is sorted: with many deaths this is done for each of them.
+        // Partition instead of sorting: only the half matters, and in a mass failure this runs for every eviction.
         let last = by_age.len().div_ceil(2).saturating_sub(1);
         if by_age.is_empty() {
             return;
@@ -297,7 +297,7 @@ impl View {
         Ok(())
     }
 
-    fn seal(&mut self, voters: &Voters) -> Result<(), Inapplicable> {
+    fn enter_joint(&mut self, voters: &Voters) -> Result<(), Inapplicable> {
         if self.electorate.next.is_some() || *voters == self.electorate.voters || voters.is_empty() {
             return Err(Inapplicable::Moot);
         }
@@ -306,22 +306,22 @@ impl View {
         Ok(())
     }
 
-    fn unseal(&mut self, change: bool) -> Result<(), Inapplicable> {
+    fn leave_joint(&mut self, commit: bool) -> Result<(), Inapplicable> {
         let next = self.electorate.next.take().ok_or(Inapplicable::Moot)?;
         self.electorate.since = self.epoch;
-        if change {
+        if commit {
             self.electorate.voters = next;
         }
         Ok(())
     }
 
-    /// Takes another length of vouchers, or a higher level. Never both, so that raising the level undoes no choice of a length.
-    fn set_vouch(&mut self, said: VouchFor) -> Result<(), Inapplicable> {
+    /// Sets the lease length or raises the cluster version. It never does both, so an upgrade cannot undo a change of the length.
+    fn set_length_or_version(&mut self, wanted: VouchFor) -> Result<(), Inapplicable> {
         let level = self.level();
-        self.vouch_for = match said.level() {
+        self.vouch_for = match wanted.level() {
             higher if higher > level && self.electorate.next.is_some() => return Err(Inapplicable::Sealed),
             higher if higher > level => self.vouch_for.at(higher),
-            Minor::FIRST if said != self.vouch_for => said.at(level),
+            Minor::FIRST if wanted != self.vouch_for => wanted.at(level),
             _ => return Err(Inapplicable::Moot),
         };
         Ok(())

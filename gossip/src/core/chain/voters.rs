@@ -1,4 +1,4 @@
-//! Who decides: the voters.
+//! The voter configuration, and majorities of it.
 
 use serde::{Deserialize, Serialize};
 
@@ -6,44 +6,45 @@ use super::epoch::Epoch;
 use super::table::Table;
 use crate::core::identity::{NodeId, StorageId};
 
-/// The most voters in one electorate, so that a list of them fits one datagram.
+/// The maximum number of voters, chosen so that a list of them fits in one datagram.
 pub const VOTERS_MAX: usize = 9;
-/// The voters: their disks, each with the name of the node that owns it.
+/// A set of voters: the storage id of each, with the name of its node.
 pub type Voters = Table<StorageId, NodeId, VOTERS_MAX>;
 
-/// A sorted set of names, at most as many as there may be voters.
+/// A sorted set of at most [`VOTERS_MAX`] names.
 pub type Names = Table<NodeId, (), VOTERS_MAX>;
 
-/// Who decides: the voters, the epoch since which they do, and the voters that are to replace them.
+/// The voter configuration: the current voters and, during a reconfiguration, the next ones.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[doc(alias = "VoterConfig")]
 pub struct Electorate {
-    /// The epoch of the last seal, unseal or change, to which vouchers are bound.
+    /// The epoch at which a joint configuration was last entered, aborted or completed. Vouchers are bound to it.
     pub since: Epoch,
     /// The voters, who decide the next view.
     pub voters: Voters,
-    /// The voters to come, once the electorate is sealed.
+    /// The next voters, while the configuration is joint.
     pub next: Option<Voters>,
 }
 
 impl Electorate {
-    /// Whether the node with this disk votes.
+    /// Whether the node with this storage id is a current voter.
     pub fn votes(&self, storage: &StorageId) -> bool {
         self.voters.contains(storage)
     }
 
-    /// Whether the node with this disk vouches, as a voter or as a voter to come.
+    /// Whether the node with this storage id gives vouchers, as a current or a next voter.
     pub fn vouches(&self, storage: &StorageId) -> bool {
         self.votes(storage) || self.next.as_ref().is_some_and(|next| next.contains(storage))
     }
 
-    /// Whether `says` is true for a majority of the voters and, once the electorate is sealed, for a majority of the
-    /// voters to come too.
-    pub fn majority(&self, says: impl Fn(&StorageId) -> bool) -> bool {
-        majority(&self.voters, &says) && self.next.as_ref().is_none_or(|next| majority(next, &says))
+    /// Whether `agrees` is true for a majority of the current voters and, in a joint configuration, also for a majority of the
+    /// next voters.
+    pub fn majority(&self, agrees: impl Fn(&StorageId) -> bool) -> bool {
+        majority(&self.voters, &agrees) && self.next.as_ref().is_none_or(|next| majority(next, &agrees))
     }
 }
 
-/// Whether `says` is true for more than half of the voters.
-pub fn majority(voters: &Voters, says: impl Fn(&StorageId) -> bool) -> bool {
-    2 * voters.keys().filter(|&voter| says(voter)).count() > voters.len()
+/// Whether `agrees` is true for more than half of the voters.
+pub fn majority(voters: &Voters, agrees: impl Fn(&StorageId) -> bool) -> bool {
+    2 * voters.keys().filter(|&voter| agrees(voter)).count() > voters.len()
 }

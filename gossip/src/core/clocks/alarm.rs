@@ -1,64 +1,64 @@
-//! When a clock counts as wrong, and when as good again.
+//! Decides when to report a clock as wrong, and as good again, with debouncing and hysteresis.
 
 use std::time::Duration;
 
 use super::offset::Ahead;
 
-/// Something that is reported when it has been so in a few surveys in a row.
+/// Reports a condition once it has held in several consecutive surveys.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(super) struct Lasting {
+pub(super) struct Debounce {
     seen: u8,
     pub(super) reported: bool,
 }
 
-impl Lasting {
+impl Debounce {
     const SURVEYS: u8 = 3;
 
-    /// Returns whether it is to be reported now.
-    pub(super) fn see(&mut self) -> bool {
+    /// Counts a survey in which the condition holds. Returns whether to report it now.
+    pub(super) fn observe(&mut self) -> bool {
         self.seen = (self.seen + 1).min(Self::SURVEYS);
         self.seen == Self::SURVEYS && !std::mem::replace(&mut self.reported, true)
     }
 
-    /// Begins to count anew. What was reported stays so until it is over.
-    pub(super) fn miss(&mut self) {
+    /// Restarts the count. A condition that was reported stays reported until [`clear`](Self::clear).
+    pub(super) fn restart(&mut self) {
         self.seen = 0;
     }
 
-    /// Returns whether it had been reported.
-    pub(super) fn is_over(&mut self) -> bool {
+    /// Ends the condition. Returns whether it had been reported.
+    pub(super) fn clear(&mut self) -> bool {
         std::mem::take(self).reported
     }
 }
 
 /// Whether one clock is known to be wrong.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(super) struct Judged {
-    off: Lasting,
+pub(super) struct OffsetAlarm {
+    off: Debounce,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Turned {
-    /// It is certainly too far from the cluster's time.
+pub(super) enum AlarmChange {
+    /// The clock is certainly too far from the cluster time.
     Off,
-    /// It is certainly near again.
+    /// The clock is certainly within the limit again.
     Good,
 }
 
-impl Judged {
-    /// Judges a clock that is ahead of the cluster's time by this much. A clock is good again only well within the limit, so that it
-    /// does not turn good and bad with each survey.
-    pub(super) fn judge(&mut self, ahead: Ahead, limit: Duration) -> Option<Turned> {
+impl OffsetAlarm {
+    /// Checks a clock with this offset from the cluster time. A wrong clock becomes good again only within four fifths of the
+    /// limit, so that it does not flap.
+    pub(super) fn check(&mut self, ahead: Ahead, limit: Duration) -> Option<AlarmChange> {
         if ahead.is_beyond(limit) {
-            return self.off.see().then_some(Turned::Off);
+            return self.off.observe().then_some(AlarmChange::Off);
         }
-        self.off.miss();
-        (self.off.reported && ahead.is_within(limit * 4 / 5) && self.off.is_over()).then_some(Turned::Good)
+        self.off.restart();
+        (self.off.reported && ahead.is_within(limit * 4 / 5) && self.off.clear()).then_some(AlarmChange::Good)
     }
 
-    /// Nobody can say whether the clock is wrong.
-    pub(super) fn wait(&mut self) {
-        self.off.miss();
+    /// Records a survey in which the clock could not be checked.
+    pub(super) fn skip(&mut self) {
+        self.off.restart();
     }
 
     pub(super) fn is_off(&self) -> bool {
@@ -71,17 +71,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_clock_is_off_after_three_surveys_and_good_when_it_is_near() {
+    fn a_clock_is_off_after_three_surveys_and_good_well_within_the_limit() {
         let limit = Duration::from_micros(100);
         let near = |micros: i64| Ahead { at_least: micros - 5, at_most: micros + 5 };
-        let mut judged = Judged::default();
-        let said: Vec<_> = [0, 120, 120, 104, 120, 120, 120, -120, 90, 79, 70, -120, 70]
+        let mut alarm = OffsetAlarm::default();
+        let changes: Vec<_> = [0, 120, 120, 104, 120, 120, 120, -120, 90, 79, 70, -120, 70]
             .into_iter()
-            .map(|micros| judged.judge(near(micros), limit))
+            .map(|micros| alarm.check(near(micros), limit))
             .collect();
         let mut expected = [None; 13];
-        (expected[6], expected[10]) = (Some(Turned::Off), Some(Turned::Good));
-        assert_eq!(said, expected);
-        assert!(!judged.is_off());
+        (expected[6], expected[10]) = (Some(AlarmChange::Off), Some(AlarmChange::Good));
+        assert_eq!(changes, expected);
+        assert!(!alarm.is_off());
     }
 }

@@ -1,12 +1,12 @@
-//! Moments of the cluster's time, and their order.
+//! Timestamps in cluster time, and their order.
 
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-/// A moment of the cluster's time: certainly not before `earliest` and not after `latest`, both since the Unix epoch.
+/// A timestamp in cluster time: guaranteed to lie between `earliest` and `latest`, both since the Unix epoch.
 ///
-/// Two of them may come from different nodes. If one is over before the other begins, that was the order in which they were taken.
+/// Timestamps from different nodes are comparable. If two do not overlap, they were taken in that order.
 ///
 /// ```
 /// use std::time::Duration;
@@ -18,25 +18,25 @@ use serde::{Deserialize, Serialize};
 /// ```
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Bounds {
-    /// It is this late, or later.
+    /// The lower bound.
     pub earliest: Duration,
-    /// It is this late, or earlier.
+    /// The upper bound.
     pub latest: Duration,
 }
 
-/// Which of two moments came first.
+/// Which of two timestamps was taken first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Order {
-    /// The first one, for certain.
+    /// Certainly the first.
     Before,
-    /// The second one, for certain.
+    /// Certainly the second.
     After,
-    /// Nobody can say.
+    /// Their bounds overlap, so the order is unknown.
     Unknown,
 }
 
 impl Bounds {
-    /// Whether this moment came before the other one, or after it.
+    /// Whether this timestamp was taken before or after `other`.
     #[must_use]
     pub fn order(self, other: Self) -> Order {
         match () {
@@ -46,7 +46,7 @@ impl Bounds {
         }
     }
 
-    /// How much is left open.
+    /// The uncertainty: the distance between the bounds.
     pub fn width(self) -> Duration {
         self.latest.saturating_sub(self.earliest)
     }

@@ -1,95 +1,96 @@
-//! This node's own clocks: whether they run as clocks should, and when the wall clock was set.
+//! Monitors this host's clocks for slewing, steps of the wall clock, and suspends.
 
 use std::time::Duration;
 
-use super::offset::{Ahead, drifted, micros};
+use super::offset::{Ahead, max_drift, micros};
 use crate::core::clock::{Moment, Now};
 
-/// What the latest readings say about this node's own clocks.
+/// The state of this host's clocks, from their latest readings.
 #[derive(Debug, Clone)]
-pub(super) struct Own {
+pub(super) struct LocalClocks {
     latest: Option<Now>,
-    /// When the wall clock was last found to have been set, on the `boot` clock.
-    set: Option<Duration>,
-    /// Earlier moments, against which the rate is measured: ten to twenty ticks ago, and up to ten.
+    /// When a step of the wall clock was last detected, on the `boot` clock.
+    stepped_at: Option<Duration>,
+    /// Two earlier readings against which the rate is measured: one from ten to twenty ticks ago, and one from up to ten.
     since: [Option<Moment>; 2],
     ticks: u32,
-    /// How many ticks the clocks still have to run well before others may rely on them.
+    /// How many more ticks the rate must stay within the limit before the clocks count as steady.
     unsteady: u32,
 }
 
-/// A life may begin while the clocks are being slewed, so at first nobody may rely on them.
-impl Default for Own {
+/// A node may start while its clocks are being slewed, so they start as unsteady.
+impl Default for LocalClocks {
     fn default() -> Self {
-        Self { latest: None, set: None, since: [None; 2], ticks: 0, unsteady: Self::TICKS }
+        Self { latest: None, stepped_at: None, since: [None; 2], ticks: 0, unsteady: Self::RATE_WINDOW_TICKS }
     }
 }
 
-/// What a new reading shows.
+/// What a new reading reveals.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Found {
+pub(super) enum ClockEvent {
     Nothing,
-    /// The wall clock was set, by so many microseconds.
-    Set(i64),
-    /// The host has slept. The `raw` clock stood still, so nothing that was measured by it holds.
-    Slept,
+    /// The wall clock was stepped by this many microseconds.
+    Stepped(i64),
+    /// The host was suspended. The `raw` clock stood still, so all measurements against it are invalid.
+    Suspended,
 }
 
-impl Own {
-    const TICKS: u32 = 10;
+impl LocalClocks {
+    const RATE_WINDOW_TICKS: u32 = 10;
 
-    /// Takes a reading of the clocks.
-    pub(super) fn read(&mut self, now: Now, drift: f64) -> Found {
-        let Some(before) = self.latest.replace(now) else { return Found::Nothing };
+    /// Records a reading of the clocks.
+    pub(super) fn read(&mut self, now: Now, drift: f64) -> ClockEvent {
+        let Some(before) = self.latest.replace(now) else { return ClockEvent::Nothing };
         let (boot, raw) = (now.boot.saturating_sub(before.boot), now.raw.saturating_sub(before.raw));
         let (boot, raw) = (micros(boot), micros(raw));
         // Time daemons slew clocks by up to a twelfth.
-        let slept = boot - raw > raw / 8 + super::STEP;
+        let slept = boot - raw > raw / 8 + super::STEP_MIN_US;
         let by = match (before.wall, now.wall) {
             (Some(before), Some(now)) => micros(now) - micros(before) - boot,
             _ => 0,
         };
-        if by.abs() > 2 * super::READING + drifted(drift, boot) {
-            self.set = Some(now.boot);
+        if by.abs() > 2 * super::READING + max_drift(drift, boot) {
+            self.stepped_at = Some(now.boot);
         }
         match () {
-            () if slept => Found::Slept,
-            () if by.abs() > super::STEP.max(drifted(drift, boot)) => Found::Set(by),
-            () => Found::Nothing,
+            () if slept => ClockEvent::Suspended,
+            () if by.abs() > super::STEP_MIN_US.max(max_drift(drift, boot)) => ClockEvent::Stepped(by),
+            () => ClockEvent::Nothing,
         }
     }
 
-    /// Compares the rates of the clock that others see and the one that nobody slews. Called once an interval.
+    /// Compares the rate of the `boot` clock, which neighbours see, with that of the unslewed `raw` clock. Call it once per
+    /// interval.
     pub(super) fn tick(&mut self, now: Moment, drift: f64) {
         self.unsteady = self.unsteady.saturating_sub(1);
-        let runs_off = |since: &Moment| {
+        let exceeds_drift = |since: &Moment| {
             let raw = micros(now.raw.saturating_sub(since.raw));
             let apart = micros(now.boot.saturating_sub(since.boot)) - raw;
-            // The rest of what is allowed is for the error of the clock that is not slewed.
-            apart.abs() > 2 * super::READING + drifted(0.8 * drift, raw)
+            // The remaining fifth of the drift limit covers the error of the `raw` clock itself.
+            apart.abs() > 2 * super::READING + max_drift(0.8 * drift, raw)
         };
-        if self.since.iter().flatten().any(runs_off) {
-            (self.unsteady, self.since, self.ticks) = (Self::TICKS, [None, Some(now)], 0);
+        if self.since.iter().flatten().any(exceeds_drift) {
+            (self.unsteady, self.since, self.ticks) = (Self::RATE_WINDOW_TICKS, [None, Some(now)], 0);
         }
-        if self.ticks.is_multiple_of(Self::TICKS) {
+        if self.ticks.is_multiple_of(Self::RATE_WINDOW_TICKS) {
             self.since = [self.since[1], Some(now)];
         }
-        self.ticks = (self.ticks + 1) % Self::TICKS;
+        self.ticks = (self.ticks + 1) % Self::RATE_WINDOW_TICKS;
     }
 
-    /// Whether others may rely on these clocks: they run at the rate at which clocks should.
+    /// Whether the clocks run within the drift limit, so that neighbours may rely on them.
     pub(super) fn is_steady(&self) -> bool {
         self.unsteady == 0
     }
 
-    /// Whether the wall clock was set within this time, so that stamps made by it mean nothing.
-    pub(super) fn was_set_within(&self, length: Duration, now: Duration) -> bool {
-        self.set.is_some_and(|at| now <= at + length)
+    /// Whether the wall clock was stepped within the last `length`, which invalidates receive timestamps.
+    pub(super) fn was_stepped_within(&self, length: Duration, now: Duration) -> bool {
+        self.stepped_at.is_some_and(|at| now <= at + length)
     }
 }
 
-/// How far the wall clock was ahead of the `raw` one when they were read.
-pub(super) fn wall_over_raw(now: Now) -> Option<Ahead> {
+/// How far the wall clock was ahead of the `raw` clock in this reading.
+pub(super) fn wall_raw_offset(now: Now) -> Option<Ahead> {
     let ahead = micros(now.wall?) - micros(now.raw);
     Some(Ahead { at_least: ahead - 1, at_most: ahead + 1 + super::READING })
 }
@@ -107,33 +108,36 @@ mod tests {
     }
 
     #[test]
-    fn a_clock_that_is_set_is_noticed_with_the_next_reading() {
-        let mut own = Own::default();
-        assert_eq!(own.read(reading(TICK, TICK, 0), DRIFT), Found::Nothing);
-        assert_eq!(own.read(reading(2 * TICK, 2 * TICK, 50), DRIFT), Found::Nothing);
-        assert!(!own.was_set_within(TICK, 2 * TICK));
-        assert_eq!(own.read(reading(3 * TICK, 3 * TICK, -2_000), DRIFT), Found::Set(-2_050));
-        assert!(own.was_set_within(TICK, 4 * TICK) && !own.was_set_within(TICK, 5 * TICK));
-        assert_eq!(own.read(reading(4 * TICK, 4 * TICK, -2_000), DRIFT), Found::Nothing);
-        assert_eq!(own.read(reading(9 * TICK, 5 * TICK, -2_000), DRIFT), Found::Slept);
+    fn a_step_is_detected_at_the_next_reading() {
+        let mut own = LocalClocks::default();
+        assert_eq!(own.read(reading(TICK, TICK, 0), DRIFT), ClockEvent::Nothing);
+        assert_eq!(own.read(reading(2 * TICK, 2 * TICK, 50), DRIFT), ClockEvent::Nothing);
+        assert!(!own.was_stepped_within(TICK, 2 * TICK));
+        assert_eq!(own.read(reading(3 * TICK, 3 * TICK, -2_000), DRIFT), ClockEvent::Stepped(-2_050));
+        assert!(own.was_stepped_within(TICK, 4 * TICK) && !own.was_stepped_within(TICK, 5 * TICK));
+        assert_eq!(own.read(reading(4 * TICK, 4 * TICK, -2_000), DRIFT), ClockEvent::Nothing);
+        assert_eq!(own.read(reading(9 * TICK, 5 * TICK, -2_000), DRIFT), ClockEvent::Suspended);
     }
 
-    /// Ticks until a clock of this rate counts as unsteady, and then until it is steady again, with the right rate.
+    /// The ticks until a clock slewed at this rate counts as unsteady, and until it is steady again once the slew has ended.
     fn slewed(rate: f64) -> (Option<u32>, u32) {
-        let (mut own, mut boot) = (Own::default(), Duration::ZERO);
+        let (mut own, mut boot) = (LocalClocks::default(), Duration::ZERO);
         let mut tick = |number: u32, rate: f64| {
             boot += TICK.mul_f64(1.0 + rate);
             own.tick(Moment { boot, raw: TICK * number }, DRIFT);
             own.is_steady()
         };
-        assert!((1..50).all(|number| tick(number, 1e-4) == (number >= Own::TICKS)), "it begins unsteady");
+        assert!(
+            (1..50).all(|number| tick(number, 1e-4) == (number >= LocalClocks::RATE_WINDOW_TICKS)),
+            "it begins unsteady"
+        );
         let found = (50..150).find(|&number| !tick(number, rate));
         let again = (150..).find(|&number| tick(number, 0.0)).unwrap_or_default();
         (found.map(|number| number - 49), again - 149)
     }
 
     #[test]
-    fn a_clock_that_is_slewed_by_more_than_the_limit_is_not_to_be_relied_on() {
+    fn a_clock_slewed_beyond_the_limit_is_unsteady() {
         assert_eq!(slewed(5e-4).0, None, "what the kernel does by default");
         assert_eq!(slewed(0.08).0, Some(1));
         assert_eq!(slewed(-0.08).0, Some(1));

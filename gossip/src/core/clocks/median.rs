@@ -1,16 +1,17 @@
-//! The median of the voters' clocks, of which some are known within bounds, one may be this node's own, and others are not known.
+//! Bounds on the median of the voters' clocks, of which some are bounded, some unknown, and one may be this node's own.
 
 use super::offset::Ahead;
 use crate::core::chain::VOTERS_MAX;
 
-/// Below and above every clock.
-const NEVER: i64 = i64::MIN;
-const FOREVER: i64 = i64::MAX;
+/// The bounds of an unknown clock: negative and positive infinity.
+const NEG_INFINITY: i64 = i64::MIN;
+const INFINITY: i64 = i64::MAX;
 
-/// Bounds on the median, for any reading of this node's own clock: the reading, moved into the lower range, is the lower bound, and
-/// moved into the upper range the upper one.
+/// Bounds on the median as a function of this node's own clock. The reading clamped to `least` is the lower bound, and clamped to
+/// `most` the upper bound.
 ///
-/// So a clock that is set a moment before it is read spoils nothing. If this node does not vote, both ends of a range are the same.
+/// The own clock is supplied at the time of use, so a step just before then is accounted for. If this node is not a voter, both
+/// ends of each range are equal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Middle {
     least: (i64, i64),
@@ -19,11 +20,11 @@ pub(super) struct Middle {
 
 impl Middle {
     /// Nothing is known.
-    pub(super) const UNKNOWN: Self = Self { least: (NEVER, NEVER), most: (FOREVER, FOREVER) };
+    pub(super) const UNKNOWN: Self = Self { least: (NEG_INFINITY, NEG_INFINITY), most: (INFINITY, INFINITY) };
 
-    /// Of the other voters' clocks, and this node's own if it votes. Of an even number, the lower one of both in the middle counts.
+    /// The median of the other voters' clocks, and of this node's own if it `votes`. For an even count, it is the lower median.
     pub(super) fn of(others: impl Iterator<Item = Option<Ahead>>, votes: bool) -> Self {
-        let (mut least, mut most, mut count) = ([NEVER; VOTERS_MAX], [FOREVER; VOTERS_MAX], 0);
+        let (mut least, mut most, mut count) = ([NEG_INFINITY; VOTERS_MAX], [INFINITY; VOTERS_MAX], 0);
         for (at, ahead) in others.take(VOTERS_MAX).enumerate() {
             if let Some(ahead) = ahead {
                 (least[at], most[at]) = (ahead.at_least, ahead.at_most);
@@ -36,36 +37,36 @@ impl Middle {
         Self { least: range(&mut least[..count], votes), most: range(&mut most[..count], votes) }
     }
 
-    /// Bounds that others have found out.
-    pub(super) fn told(ahead: Ahead) -> Self {
+    /// Bounds that a neighbour has relayed.
+    pub(super) fn relayed(ahead: Ahead) -> Self {
         Self { least: (ahead.at_least, ahead.at_least), most: (ahead.at_most, ahead.at_most) }
     }
 
-    /// The bounds, with this node's own clock as it is, after the others may have moved by `by`. `None` if most are not known.
+    /// The bounds, given this node's `own` clock and a drift of the others of up to `by`. `None` unless a majority is known.
     pub(super) fn with(self, own: Option<Ahead>, by: i64) -> Option<Ahead> {
-        let own = own.unwrap_or(Ahead { at_least: NEVER, at_most: FOREVER });
-        // What is not known stays so.
+        let own = own.unwrap_or(Ahead { at_least: NEG_INFINITY, at_most: INFINITY });
+        // An infinite bound stays infinite.
         let moved = |value: i64, by: i64| match value {
-            NEVER | FOREVER => value,
+            NEG_INFINITY | INFINITY => value,
             _ => value.saturating_add(by),
         };
         let (least, most) = (self.least, self.most);
         let at_least = own.at_least.clamp(moved(least.0, -by), moved(least.1, -by));
         let at_most = own.at_most.clamp(moved(most.0, by), moved(most.1, by));
-        (at_least != NEVER && at_most != FOREVER).then_some(Ahead { at_least, at_most })
+        (at_least != NEG_INFINITY && at_most != INFINITY).then_some(Ahead { at_least, at_most })
     }
 }
 
-/// Between which of the others the median is, whatever one more clock shows, if there is one. There is at least one clock.
+/// The range in which the median lies, for any value of one more clock if `one_more` is set. There must be at least one clock.
 fn range(others: &mut [i64], one_more: bool) -> (i64, i64) {
     others.sort_unstable();
     let count = others.len() + usize::from(one_more);
     let middle = (count - 1) / 2;
-    let at = |at: usize| others.get(at).copied().unwrap_or(FOREVER);
+    let at = |at: usize| others.get(at).copied().unwrap_or(INFINITY);
     if !one_more {
         return (at(middle), at(middle));
     }
-    (middle.checked_sub(1).map_or(NEVER, at), at(middle))
+    (middle.checked_sub(1).map_or(NEG_INFINITY, at), at(middle))
 }
 
 #[cfg(test)]
@@ -79,7 +80,7 @@ mod tests {
         clocks[(clocks.len() - 1) / 2]
     }
 
-    /// What one observer knows: bounds that hold the truth, or nothing.
+    /// What one observer knows of each clock: bounds that contain the true value, or nothing.
     fn observed(rng: &mut Rng, clocks: &[i64], own: Option<usize>, heard: f64) -> (Middle, Option<Ahead>) {
         let mut bounds = |clock: i64| Ahead {
             at_least: clock - (rng.unit() * 50.0) as i64,
@@ -92,7 +93,7 @@ mod tests {
         (Middle::of(others.into_iter(), own.is_some()), known)
     }
 
-    /// Some clocks are wrong by any amount, and some are not heard. Every bound holds the median, so no two are apart.
+    /// Some clocks are arbitrarily wrong, and some unknown. All observers' bounds contain the median, so any two overlap.
     #[test]
     fn the_median_is_always_inside() {
         let (mut rng, mut known, mut unknown) = (Rng::new(1), 0, 0);
@@ -118,7 +119,7 @@ mod tests {
         assert!(known > 20_000 && unknown > 5_000, "{known} {unknown}");
     }
 
-    /// Bounds without a majority would be bounds on somebody's clock.
+    /// Without a majority, the bounds could be those of a single wrong clock.
     #[test]
     fn there_is_a_median_exactly_if_a_majority_is_known() {
         let known = |clock| Some(Ahead { at_least: clock, at_most: clock });
@@ -131,11 +132,11 @@ mod tests {
                 assert_eq!(with_own.is_some(), heard.max(1) > voters / 2, "{heard} of {voters}");
             }
         }
-        assert_eq!(Middle::of(std::iter::empty(), false).with(known(7), 0), None, "nobody votes");
+        assert_eq!(Middle::of(std::iter::empty(), false).with(known(7), 0), None, "there are no voters");
         assert_eq!(Middle::UNKNOWN.with(known(7), 0), None);
     }
 
-    /// One of five that is wrong by a year moves the median by less than the others are apart.
+    /// If one of five clocks is wrong by a year, the median moves by less than the spread of the others.
     #[test]
     fn one_wrong_clock_moves_the_median_no_further_than_the_next() {
         let at = |clocks: [i64; 5]| {

@@ -1,11 +1,10 @@
-//! How far the wall clocks of the cluster are apart, and what time it is.
+//! Bounds on the offsets between the nodes' wall clocks, and on the cluster time.
 //!
-//! Lives here: bounds on the neighbours' wall clocks ([`Heard`], which each peer of the watch carries), the median of the voters'
-//! clocks ([`Clock`]), and whose clock is wrong. Flows in: heartbeats, and readings of this host's clocks. Flows out: bounds, and
-//! events. Never here: an estimate. Everything rests on causes that come before effects, and on rates within `clock_drift_max`; a
-//! round trip is never halved, and nothing is averaged.
+//! From heartbeats and readings of this host's clocks, this module derives bounds on each neighbour's wall clock ([`Heard`], one
+//! per peer), the median of the voters' clocks ([`Clock`]), and events for clocks that are wrong. It computes only bounds, never
+//! estimates: it relies on causality and on clock rates within `clock_drift_max`, and neither halves a round trip nor averages.
 //!
-//! All differences are in microseconds, and against this node's `raw` clock, which is never slewed or set.
+//! All offsets are in microseconds, relative to this node's `raw` clock, which is never slewed or set.
 
 mod alarm;
 mod bounds;
@@ -18,14 +17,14 @@ mod send_time;
 
 use std::time::Duration;
 
-use self::alarm::{Judged, Lasting, Turned};
+use self::alarm::{AlarmChange, Debounce, OffsetAlarm};
 pub use self::bounds::{Bounds, Order};
 pub use self::cluster_clock::Clock;
-use self::local::{Found, Own, wall_over_raw};
+use self::local::{ClockEvent, LocalClocks, wall_raw_offset};
 use self::median::Middle;
 pub use self::offset::Ahead;
 pub(super) use self::peer_clock::Heard;
-use self::send_time::Written;
+use self::send_time::SendTime;
 use super::chain::View;
 use super::clock::{Moment, Now};
 use super::context::Context;
@@ -36,14 +35,14 @@ use super::watch::Watch;
 use super::watch::peer::Peer;
 use crate::wire::{Age, Heartbeat, Time};
 
-/// The longest that reading all clocks may take, in microseconds. A reading that took longer is none.
+/// The longest that reading all clocks may take, in microseconds. A slower reading is discarded.
 pub(crate) const READING: i64 = 20;
-/// A wall clock that has moved by more than this, in microseconds, was set.
-const STEP: i64 = 1_000;
-/// In intervals: a neighbour that has not told its time for so long has none, and neither has a node that has heard nobody.
-const GOOD_FOR: u32 = 20;
-/// The same for what neighbours tell about voters that this node does not hear. It comes a long way, a few intervals at each node.
-const TOLD_FOR: u32 = 60;
+/// A wall clock that has jumped by more than this many microseconds counts as stepped.
+const STEP_MIN_US: i64 = 1_000;
+/// How many intervals a neighbour's clock sample, or this node's cluster time, stays valid without an update.
+const VALID_INTERVALS: u32 = 20;
+/// The same for a cluster time that neighbours relay from the voters. It is longer, since each hop takes a few intervals.
+const RELAYED_VALID_INTERVALS: u32 = 60;
 
 /// A neighbour's wall clock.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -52,42 +51,42 @@ pub struct MemberClock {
     pub id: NodeId,
     /// How far its clock is ahead of this host's.
     pub ahead: Ahead,
-    /// How far its clock is ahead of the cluster's time, if that is known.
+    /// How far its clock is ahead of the cluster time, if that is known.
     pub off: Option<Ahead>,
-    /// How long ago, at most, the neighbour last told its time. What was done to its clock since is not known here.
+    /// The maximum age of the neighbour's last sample. A later change to its clock is not reflected here.
     pub age: Duration,
 }
 
 #[derive(Debug, Clone)]
 pub(super) struct Clocks {
-    own: Own,
-    judged: Judged,
-    /// As of the last tick.
+    local: LocalClocks,
+    alarm: OffsetAlarm,
+    /// The cluster time as of the last tick.
     clock: Clock,
-    /// What a neighbour last told, where this node does not hear most of the voters itself.
-    told: Option<Told>,
-    disagreement: Lasting,
-    /// Whether a majority of the voters may be right, so that it can be said who is wrong.
+    /// The cluster time that a neighbour last relayed, for use when this node does not hear a majority of the voters.
+    relayed: Option<RelayedTime>,
+    disagreement: Debounce,
+    /// Whether a majority of the voters' clocks may be within the limit. Otherwise no single clock is reported as wrong.
     agree: bool,
 }
 
-/// How far the cluster's time is ahead of this node's `raw` clock, says a neighbour.
+/// How far the cluster time is ahead of this node's `raw` clock, according to a neighbour.
 #[derive(Debug, Clone, Copy)]
-struct Told {
+struct RelayedTime {
     ahead: Ahead,
     at: i64,
-    /// Since when nothing newer was known of the voters' clocks.
+    /// When the voters' clocks were sampled for this value.
     as_of: i64,
 }
 
 impl Default for Clocks {
     fn default() -> Self {
         Self {
-            own: Own::default(),
-            judged: Judged::default(),
+            local: LocalClocks::default(),
+            alarm: OffsetAlarm::default(),
             clock: Clock::UNKNOWN,
-            told: None,
-            disagreement: Lasting::default(),
+            relayed: None,
+            disagreement: Debounce::default(),
             agree: true,
         }
     }
@@ -95,100 +94,104 @@ impl Default for Clocks {
 
 /// This host's own clocks.
 impl Clocks {
-    /// Takes each reading of the clocks, and notices if they were set or stood still.
+    /// Processes each reading of the clocks, and detects a step of the wall clock or a suspend of the host.
     pub(super) fn read(&mut self, cx: &mut Context, watch: &mut Watch) {
-        match self.own.read(cx.now, cx.config.clock_drift_max) {
-            Found::Nothing => {}
-            Found::Set(by) => cx.events.push(Event::ClockStepped { id: cx.identity.id.clone(), by }),
-            Found::Slept => {
-                (self.clock, self.told) = (Clock::UNKNOWN, None);
+        match self.local.read(cx.now, cx.config.clock_drift_max) {
+            ClockEvent::Nothing => {}
+            ClockEvent::Stepped(by) => cx.events.push(Event::ClockStepped { id: cx.identity.id.clone(), by }),
+            ClockEvent::Suspended => {
+                (self.clock, self.relayed) = (Clock::UNKNOWN, None);
                 watch.peers.iter_mut().for_each(|peer| peer.clock.forget());
             }
         }
     }
 
-    /// When something arrived that is said to have `arrived` then. Stamps are made by the wall clock: if that was set between the
-    /// arrival and now, only the latest possible moment is certain.
+    /// The arrival time to use for a datagram with the receive timestamp `arrived`. Timestamps come from the wall clock, so if
+    /// that was stepped since, only the current time is a safe upper bound.
     pub(super) fn arrived(&self, cx: &Context, arrived: Duration) -> Duration {
         // Datagrams are never left unread for longer than an interval.
-        if self.own.was_set_within(cx.config.interval, cx.now.boot) { cx.now.boot } else { arrived }
+        if self.local.was_stepped_within(cx.config.interval, cx.now.boot) { cx.now.boot } else { arrived }
     }
 
-    /// This host's wall clock for others to compare with theirs, if it runs as a clock should.
+    /// The wall clock reading to send to neighbours, or `None` while this host's clocks are not steady.
     pub(super) fn shown(&self, now: Now) -> Option<u64> {
-        let wall = now.wall.filter(|_| self.own.is_steady())?;
+        let wall = now.wall.filter(|_| self.local.is_steady())?;
         u64::try_from(wall.as_micros()).ok()
     }
 }
 
 /// Heartbeats. This path must not allocate.
 impl Clocks {
-    /// Takes what a heartbeat says about a neighbour's clocks. It acknowledges one that was sent when this node `asked`.
+    /// Processes the clock readings in a neighbour's heartbeat, which acknowledges one that this node sent at `acked_sent`.
     pub(super) fn hear(
         &mut self,
         cx: &mut Context,
         peer: &mut Peer,
         beat: &Heartbeat,
-        asked: Moment,
+        acked_sent: Moment,
         time: Option<&Time>,
         name: impl Fn() -> Option<NodeId>,
     ) {
         let drift = cx.config.clock_drift_max;
         let held = Duration::from_micros(beat.ack.map_or(0, |ack| u64::from(ack.held)));
-        let Some(written) = Written::between(asked.raw, held, self.arrived_raw(cx), drift) else {
+        let Some(send_time) = SendTime::between(acked_sent.raw, held, self.arrived_raw(cx), drift) else {
             peer.clock.forget();
             return;
         };
-        peer.clock.expire(written, beat.interval.get());
-        peer.clock.beat(beat.sent.get(), written, drift);
+        peer.clock.expire(send_time, beat.interval.get());
+        peer.clock.record_heartbeat(beat.sent.get(), send_time, drift);
         if let Some(time) = time {
-            self.hear_time(cx, written, time, beat.interval.get());
+            self.adopt_relayed_time(cx, send_time, time, beat.interval.get());
         }
         let Some(survey) = &beat.survey else { return };
-        let set = peer.clock.survey(survey.wall.map(Duration::from_micros), written, drift);
+        let set = peer.clock.record_wall(survey.wall.map(Duration::from_micros), send_time, drift);
         let stepped = set.and_then(|by| Some(Event::ClockStepped { id: name()?, by }));
         cx.events.extend(stepped);
-        let turned = match (peer.clock.wall(written.latest, drift), self.clock.over_raw(cx.now)) {
+        let change = match (peer.clock.wall(send_time.latest, drift), self.clock.raw_offset(cx.now)) {
             (Some((wall, _)), Some(time)) if self.agree => {
                 let ahead = wall.minus(time);
-                peer.clock.judged.judge(ahead, cx.config.clock_offset_max).map(|turned| (turned, ahead))
+                peer.clock.alarm.check(ahead, cx.config.clock_offset_max).map(|change| (change, ahead))
             }
             _ => {
-                peer.clock.judged.wait();
+                peer.clock.alarm.skip();
                 None
             }
         };
-        cx.events.extend(turned.and_then(|turned| Some(told(turned, name()?))));
+        cx.events.extend(change.and_then(|change| Some(alarm_event(change, name()?))));
     }
 
-    /// When the datagram that is being handled arrived, on the `raw` clock: not before that, for certain.
+    /// An upper bound on when the current datagram arrived, on the `raw` clock.
     fn arrived_raw(&self, cx: &Context) -> Duration {
         let ago = offset::micros(cx.now.boot.saturating_sub(cx.arrived));
-        // How long ago is known by a clock that may be slewed.
+        // The elapsed time comes from the `boot` clock, which may be slewed.
         let ago =
-            if self.own.is_steady() { ago - offset::drifted(cx.config.clock_drift_max, ago) } else { 0 };
+            if self.local.is_steady() { ago - offset::max_drift(cx.config.clock_drift_max, ago) } else { 0 };
         cx.now.raw.saturating_sub(Duration::from_micros(ago.unsigned_abs()))
     }
 
-    /// Takes the cluster's time from a neighbour, if that is nearer to the voters than what was told before. News of a clock that was
-    /// set thus replaces what nodes go on telling each other.
-    fn hear_time(&mut self, cx: &Context, written: Written, time: &Time, interval: Duration) {
-        let Some(age) = time.age.get(interval).filter(|_| time.earliest.abs() <= offset::FAR) else { return };
-        let as_of = written.earliest - offset::micros(age);
-        let known = self.told.filter(|told| told.as_of >= as_of);
-        if known.is_none() && written.latest - as_of <= offset::micros(TOLD_FOR * cx.config.interval) {
+    /// Adopts the cluster time that a neighbour relays, if it rests on newer samples than the current one. After a voter's clock
+    /// is stepped, the new value thus replaces the old one that nodes keep relaying to each other.
+    fn adopt_relayed_time(&mut self, cx: &Context, send_time: SendTime, time: &Time, interval: Duration) {
+        let Some(age) = time.age.get(interval).filter(|_| time.earliest.abs() <= offset::TIME_MAX_US) else {
+            return;
+        };
+        let as_of = send_time.earliest - offset::micros(age);
+        let known = self.relayed.filter(|relayed| relayed.as_of >= as_of);
+        if known.is_none()
+            && send_time.latest - as_of <= offset::micros(RELAYED_VALID_INTERVALS * cx.config.interval)
+        {
             let ahead = Ahead {
-                at_least: time.earliest - written.latest,
-                at_most: time.earliest + i64::from(time.width) - written.earliest,
+                at_least: time.earliest - send_time.latest,
+                at_most: time.earliest + i64::from(time.width) - send_time.earliest,
             };
-            self.told = Some(Told { ahead, at: written.earliest, as_of });
+            self.relayed = Some(RelayedTime { ahead, at: send_time.earliest, as_of });
         }
     }
 
-    /// The cluster's time as a neighbour is to hear it that does not hear the voters.
+    /// The cluster time to relay to a neighbour that does not hear the voters.
     pub(super) fn tell(&self, cx: &Context) -> Option<Time> {
         let now = cx.now;
-        let ahead = self.clock.over_raw(now).filter(|_| self.own.is_steady())?;
+        let ahead = self.clock.raw_offset(now).filter(|_| self.local.is_steady())?;
         let raw = offset::micros(now.raw);
         let age = Duration::from_micros(u64::try_from(raw - self.clock.as_of).unwrap_or(0));
         Some(Time {
@@ -199,74 +202,81 @@ impl Clocks {
     }
 }
 
-/// What follows from them.
+/// The cluster time, and the detection of wrong clocks.
 impl Clocks {
-    /// What the cluster's clock shows now.
-    pub(super) fn clock(&self, cx: &Context, rooms: (&Directory, &Watch), view: Option<&View>) -> Clock {
+    /// The current cluster clock.
+    pub(super) fn clock(&self, cx: &Context, sources: (&Directory, &Watch), view: Option<&View>) -> Clock {
         let (drift, now) = (cx.config.clock_drift_max, offset::micros(cx.now.raw));
         let clock = Clock {
             middle: Middle::UNKNOWN,
             at: cx.now.into(),
             as_of: now,
             drift,
-            good_for: GOOD_FOR * cx.config.interval,
+            good_for: VALID_INTERVALS * cx.config.interval,
         };
         if let Some(view) = view {
             let votes = view.electorate.votes(&cx.identity.storage);
-            let others = voters(cx, rooms, view).map(|peer| wall_of(cx, peer?));
+            let others = voters(cx, sources, view).map(|peer| wall_offset(cx, peer?));
             let middle = Middle::of(others, votes);
-            if middle.with(wall_over_raw(cx.now), 0).is_some() {
+            if middle.with(wall_raw_offset(cx.now), 0).is_some() {
                 return Clock { middle, ..clock };
             }
-            // What others tell may rest on what this voter's own clock showed before it was set.
-            if votes && self.own.was_set_within((TOLD_FOR + GOOD_FOR) * cx.config.interval, cx.now.boot) {
+            // A relayed time may still be based on this voter's own clock from before the step.
+            if votes
+                && self.local.was_stepped_within(
+                    (RELAYED_VALID_INTERVALS + VALID_INTERVALS) * cx.config.interval,
+                    cx.now.boot,
+                )
+            {
                 return clock;
             }
         }
-        let told = self.told.filter(|told| now - told.as_of <= offset::micros(TOLD_FOR * cx.config.interval));
-        told.map_or(clock, |told| {
-            let ahead = told.ahead.widened(offset::drifted(drift, now - told.at));
-            Clock { middle: Middle::told(ahead), as_of: told.as_of, ..clock }
+        let relayed = self.relayed.filter(|relayed| {
+            now - relayed.as_of <= offset::micros(RELAYED_VALID_INTERVALS * cx.config.interval)
+        });
+        relayed.map_or(clock, |relayed| {
+            let ahead = relayed.ahead.widened(offset::max_drift(drift, now - relayed.at));
+            Clock { middle: Middle::relayed(ahead), as_of: relayed.as_of, ..clock }
         })
     }
 
-    /// Once an interval: brings the clock up to date. With every fourth heartbeat, looks whose clock is wrong.
+    /// Updates the cluster clock, once per interval. With `surveys`, at every fourth heartbeat, it also checks for wrong clocks.
     pub(super) fn look(
         &mut self,
         cx: &mut Context,
-        rooms: (&Directory, &Watch),
+        sources: (&Directory, &Watch),
         view: Option<&View>,
         surveys: bool,
     ) {
         let drift = cx.config.clock_drift_max;
-        self.own.tick(cx.now.into(), drift);
-        self.clock = self.clock(cx, rooms, view);
+        self.local.tick(cx.now.into(), drift);
+        self.clock = self.clock(cx, sources, view);
         if !surveys {
             return;
         }
         let limit = cx.config.clock_offset_max;
-        let (time, own) = (self.clock.over_raw(cx.now), self.clock.ahead(cx.now));
+        let (time, own) = (self.clock.raw_offset(cx.now), self.clock.ahead(cx.now));
         let (Some(time), Some(own)) = (time, own) else {
-            self.judged.wait();
-            self.disagreement.miss();
+            self.alarm.skip();
+            self.disagreement.restart();
             return;
         };
         if let Some(view) = view {
-            let others = voters(cx, rooms, view).flatten().filter_map(|peer| wall_of(cx, peer));
+            let others = voters(cx, sources, view).flatten().filter_map(|peer| wall_offset(cx, peer));
             let wrong = others.filter(|wall| wall.minus(time).is_beyond(limit)).count();
             let own = view.electorate.votes(&cx.identity.storage) && own.is_beyond(limit);
             let voters = view.electorate.voters.iter().len();
             self.agree = voters - (wrong + usize::from(own)).min(voters) > voters / 2;
         }
         if self.agree {
-            if self.disagreement.is_over() {
+            if self.disagreement.clear() {
                 cx.events.push(Event::ClocksAgree);
             }
-            let turned = self.judged.judge(own, limit).map(|turned| (turned, own));
-            cx.events.extend(turned.map(|turned| told(turned, cx.identity.id.clone())));
+            let change = self.alarm.check(own, limit).map(|change| (change, own));
+            cx.events.extend(change.map(|change| alarm_event(change, cx.identity.id.clone())));
         } else {
-            self.judged.wait();
-            if self.disagreement.see() {
+            self.alarm.skip();
+            if self.disagreement.observe() {
                 cx.events.push(Event::ClocksDisagree);
             }
         }
@@ -274,32 +284,32 @@ impl Clocks {
 
     /// Whether this host's wall clock is known to be wrong.
     pub(super) fn is_off(&self) -> bool {
-        self.judged.is_off() && self.agree
+        self.alarm.is_off() && self.agree
     }
 
-    /// The clocks of all neighbours that are known.
+    /// The clocks of all neighbours that have a recent sample.
     pub(super) fn neighbours(
         &self,
         cx: &Context,
-        rooms: (&Directory, &Watch),
+        sources: (&Directory, &Watch),
         view: Option<&View>,
         now: Now,
     ) -> Vec<MemberClock> {
-        let (directory, watch) = rooms;
-        let time = self.clock(cx, rooms, view).over_raw(now);
-        let Some(own) = wall_over_raw(now) else { return Vec::new() };
+        let (directory, watch) = sources;
+        let time = self.clock(cx, sources, view).raw_offset(now);
+        let Some(own) = wall_raw_offset(now) else { return Vec::new() };
         let known = watch.peers.iter().filter(|peer| peer.neighbour).filter_map(|peer| {
             let (wall, age) = peer.clock.wall(offset::micros(now.raw), cx.config.clock_drift_max)?;
             let id = directory.members.record(peer.key)?.identity.id.clone();
             let off = time.map(|time| wall.minus(time));
-            let told_lately = age <= GOOD_FOR * peer.detector.interval();
-            told_lately.then_some(MemberClock { id, ahead: wall.minus(own), off, age })
+            let is_recent = age <= VALID_INTERVALS * peer.detector.interval();
+            is_recent.then_some(MemberClock { id, ahead: wall.minus(own), off, age })
         });
         known.collect()
     }
 }
 
-/// The other voters, as far as this node exchanges heartbeats with them. Each counts by its disk, so that no clock counts twice.
+/// The other voters, `None` for each that is not a peer. They are matched by storage id, so that no clock counts twice.
 fn voters<'a>(
     cx: &'a Context,
     (directory, watch): (&'a Directory, &'a Watch),
@@ -313,15 +323,15 @@ fn voters<'a>(
     })
 }
 
-/// How far a peer's wall clock is ahead of this node's `raw` one, if the peer has told its time lately.
-fn wall_of(cx: &Context, peer: &Peer) -> Option<Ahead> {
+/// How far a peer's wall clock is ahead of this node's `raw` clock, if the peer has sent a recent sample.
+fn wall_offset(cx: &Context, peer: &Peer) -> Option<Ahead> {
     let (wall, age) = peer.clock.wall(offset::micros(cx.now.raw), cx.config.clock_drift_max)?;
-    (age <= GOOD_FOR * peer.detector.interval()).then_some(wall)
+    (age <= VALID_INTERVALS * peer.detector.interval()).then_some(wall)
 }
 
-fn told((turned, ahead): (Turned, Ahead), id: NodeId) -> Event {
-    match turned {
-        Turned::Off => Event::ClockOff { id, ahead },
-        Turned::Good => Event::ClockGood { id },
+fn alarm_event((change, ahead): (AlarmChange, Ahead), id: NodeId) -> Event {
+    match change {
+        AlarmChange::Off => Event::ClockOff { id, ahead },
+        AlarmChange::Good => Event::ClockGood { id },
     }
 }

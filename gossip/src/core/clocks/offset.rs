@@ -1,22 +1,23 @@
-//! A difference between two clocks, as far as it is known.
+//! The offset between two clocks, as a lower and an upper bound.
 
 use std::fmt;
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-/// How far one clock is ahead of another: certainly no less and no more than this, in microseconds. Negative numbers say that it is
+/// A clock offset: guaranteed bounds, in microseconds, on how far one clock is ahead of another. Negative values mean that it is
 /// behind.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[doc(alias = "ClockOffset")]
 pub struct Ahead {
-    /// It is ahead by this much, or more.
+    /// The lower bound.
     pub at_least: i64,
-    /// It is ahead by this much, or less.
+    /// The upper bound.
     pub at_most: i64,
 }
 
 impl Ahead {
-    /// How much is left open.
+    /// The uncertainty: the distance between the bounds.
     pub fn width(self) -> Duration {
         Duration::from_micros(u64::try_from(self.at_most.saturating_sub(self.at_least)).unwrap_or(0))
     }
@@ -33,7 +34,7 @@ impl Ahead {
         self.at_least >= -limit && self.at_most <= limit
     }
 
-    /// How far the first clock is ahead of a third one, if the second is ahead of that by `other`.
+    /// The offset of the first clock from a third one, given the offset `other` of the second from the third.
     pub(super) fn plus(self, other: Self) -> Self {
         Self {
             at_least: self.at_least.saturating_add(other.at_least),
@@ -41,7 +42,7 @@ impl Ahead {
         }
     }
 
-    /// How far the first clock is ahead of a third one, if that is ahead of the second by `other`.
+    /// The offset of the first clock from a third one, given the offset `other` of the third from the second.
     pub(super) fn minus(self, other: Self) -> Self {
         Self {
             at_least: self.at_least.saturating_sub(other.at_most),
@@ -49,16 +50,16 @@ impl Ahead {
         }
     }
 
-    /// The same when both clocks may have moved against each other by this much.
+    /// These bounds after the clocks may have drifted apart by `by`.
     pub(super) fn widened(self, by: i64) -> Self {
         Self { at_least: self.at_least.saturating_sub(by), at_most: self.at_most.saturating_add(by) }
     }
 
-    /// What both say. `None` if they contradict each other.
-    pub(super) fn common(self, other: Self) -> Option<Self> {
-        let common =
+    /// The intersection of both bounds, or `None` if they contradict each other.
+    pub(super) fn intersect(self, other: Self) -> Option<Self> {
+        let intersect =
             Self { at_least: self.at_least.max(other.at_least), at_most: self.at_most.min(other.at_most) };
-        (common.at_least <= common.at_most).then_some(common)
+        (intersect.at_least <= intersect.at_most).then_some(intersect)
     }
 }
 
@@ -76,20 +77,20 @@ impl fmt::Display for Ahead {
     }
 }
 
-/// The longest time that counts, in microseconds. A sum of a few does not overflow.
-pub(super) const FAR: i64 = 1 << 60;
+/// The limit to which times are clamped, in microseconds, so that a sum of a few cannot overflow.
+pub(super) const TIME_MAX_US: i64 = 1 << 60;
 
 /// Whole microseconds, rounded down.
 pub(super) fn micros(time: Duration) -> i64 {
-    i64::try_from(time.as_micros()).unwrap_or(FAR).min(FAR)
+    i64::try_from(time.as_micros()).unwrap_or(TIME_MAX_US).min(TIME_MAX_US)
 }
 
-/// By how much two clocks may have moved against each other in so many microseconds, if their rates differ by at most `drift`.
-pub(super) fn drifted(drift: f64, elapsed: i64) -> i64 {
+/// How far two clocks may drift apart in `elapsed` microseconds, if their rates differ by at most `drift`.
+pub(super) fn max_drift(drift: f64, elapsed: i64) -> i64 {
     let exact = elapsed.unsigned_abs() as f64 * drift;
-    let cut = exact as i64;
-    // Rounded up. `ceil` is a call on common processors, and this runs several times for each heartbeat.
-    cut + i64::from((cut as f64) < exact)
+    let truncated = exact as i64;
+    // Round up by hand: `ceil` is a function call on common CPUs, and this runs several times per heartbeat.
+    truncated + i64::from((truncated as f64) < exact)
 }
 
 #[cfg(test)]
@@ -98,29 +99,31 @@ mod tests {
 
     #[test]
     fn a_drift_is_rounded_up() {
-        for (elapsed, expected) in [(0, 0), (1, 1), (1_000, 1), (1_001, 2), (-2_000, 2), (FAR, FAR / 1_000)] {
-            let drift = drifted(1e-3, elapsed);
+        for (elapsed, expected) in
+            [(0, 0), (1, 1), (1_000, 1), (1_001, 2), (-2_000, 2), (TIME_MAX_US, TIME_MAX_US / 1_000)]
+        {
+            let drift = max_drift(1e-3, elapsed);
             assert!((drift - expected).abs() <= expected / 1_000_000, "{elapsed}: {drift}");
         }
     }
 
     #[test]
-    fn bounds_are_added_and_compared_so_that_they_stay_certain() {
+    fn arithmetic_and_comparisons_are_conservative() {
         let (a, b) = (Ahead { at_least: 10, at_most: 30 }, Ahead { at_least: -5, at_most: 5 });
         assert_eq!(a.plus(b), Ahead { at_least: 5, at_most: 35 });
         assert_eq!(a.minus(b), Ahead { at_least: 5, at_most: 35 });
-        assert_eq!(a.common(b), None);
-        assert_eq!(a.common(b.widened(10)), Some(Ahead { at_least: 10, at_most: 15 }));
+        assert_eq!(a.intersect(b), None);
+        assert_eq!(a.intersect(b.widened(10)), Some(Ahead { at_least: 10, at_most: 15 }));
         let limit = Duration::from_micros(9);
         assert!(a.is_beyond(limit) && !a.is_within(limit));
         assert!(b.is_within(limit) && !b.is_beyond(limit));
         let open = a.minus(a);
-        assert!(!open.is_within(limit) && !open.is_beyond(limit), "nobody can say");
+        assert!(!open.is_within(limit) && !open.is_beyond(limit), "the bounds straddle the limit");
         assert_eq!(open.width(), Duration::from_micros(40));
     }
 
     #[test]
-    fn a_difference_is_told_in_seconds() {
+    fn an_offset_is_displayed_in_seconds() {
         let say = |at_least, at_most| Ahead { at_least, at_most }.to_string();
         assert_eq!(say(998_000, 1_002_000), "0.9980 to 1.0020 s ahead");
         assert_eq!(say(-1_002_000, -998_000), "0.9980 to 1.0020 s behind");

@@ -1,108 +1,113 @@
-//! What heartbeats say about one neighbour's clocks.
+//! Measures one neighbour's clocks from its heartbeats.
 
 use std::time::Duration;
 
-use super::alarm::Judged;
-use super::offset::{Ahead, drifted, micros};
-use super::send_time::Written;
+use super::alarm::OffsetAlarm;
+use super::offset::{Ahead, max_drift, micros};
+use super::send_time::SendTime;
 
-/// What this node knows of the clocks of one life of a neighbour. It goes with the neighbour: the dead have no clock.
+/// The measurements of the clocks of one incarnation of a neighbour. They are dropped with the neighbour.
 #[derive(Debug, Clone, Default)]
 pub(in crate::core) struct Heard {
-    /// The neighbour's running clock against this node's `raw` one, by its latest heartbeats.
-    running: [Option<Measured>; Self::KEPT],
+    /// Offsets of the neighbour's `boot` clock from this node's `raw` clock, from its latest heartbeats.
+    boot_offset: [Option<Sample>; Self::SAMPLES],
     next: usize,
-    /// What its running clock showed in the newest heartbeat, in microseconds.
+    /// The neighbour's `boot` clock in its newest heartbeat, in microseconds.
     sent: Option<i64>,
-    /// Its wall clock against its running one, by its latest survey.
-    wall: Option<Measured>,
-    /// Whether it is known to be wrong.
-    pub(super) judged: Judged,
+    /// The offset of its wall clock from its `boot` clock, from its latest survey.
+    wall: Option<Sample>,
+    /// Whether its wall clock is known to be wrong.
+    pub(super) alarm: OffsetAlarm,
 }
 
-/// How far one clock was ahead of another, and when that was so, on this node's `raw` clock.
+/// An offset between two clocks, and the time of the measurement on this node's `raw` clock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Measured {
+pub(super) struct Sample {
     pub(super) ahead: Ahead,
     pub(super) at: i64,
 }
 
-impl Measured {
-    pub(super) fn by(self, now: i64, drift: f64) -> Ahead {
-        self.ahead.widened(drifted(drift, now - self.at))
+impl Sample {
+    pub(super) fn offset_at(self, now: i64, drift: f64) -> Ahead {
+        self.ahead.widened(max_drift(drift, now - self.at))
     }
 }
 
 impl Heard {
-    /// So many heartbeats count together. The delay of one may have been shorter than that of the next.
-    const KEPT: usize = 4;
-    /// In intervals: how far apart they may be.
-    const KEPT_FOR: i64 = 8;
-    /// Running clocks are sent in six bytes, and begin anew after nine years.
-    const WRAPS: i64 = 1 << 48;
+    /// How many samples are intersected. An older one may have had a shorter delay, and so tighter bounds.
+    const SAMPLES: usize = 4;
+    /// The maximum age of a sample, in intervals.
+    const SAMPLE_INTERVALS_MAX: i64 = 8;
+    /// The `boot` clock is sent in six bytes, so it wraps after nine years.
+    const WRAP_US: i64 = 1 << 48;
 
-    /// Forgets what was measured too long before a heartbeat that was `written` by a neighbour with this interval. If that one tells the
-    /// time, its clocks have run well for ten intervals. Before, they may have been slewed.
-    pub(super) fn expire(&mut self, written: Written, interval: Duration) {
-        let oldest = written.latest - Self::KEPT_FOR * micros(interval);
-        for measured in &mut self.running {
-            measured.take_if(|measured| measured.at < oldest);
+    /// Drops samples that are too old for a heartbeat with this `send_time` and `interval`. A neighbour that sends its wall clock
+    /// guarantees a steady rate only for its last ten intervals, and its clocks may have been slewed before that.
+    pub(super) fn expire(&mut self, send_time: SendTime, interval: Duration) {
+        let oldest = send_time.latest - Self::SAMPLE_INTERVALS_MAX * micros(interval);
+        for sample in &mut self.boot_offset {
+            sample.take_if(|sample| sample.at < oldest);
         }
     }
 
-    /// Takes a heartbeat: what the neighbour's running clock showed when it was `written`.
-    pub(super) fn beat(&mut self, sent: Duration, written: Written, drift: f64) {
+    /// Records a heartbeat that was sent within `send_time`, when the neighbour's `boot` clock showed `sent`.
+    pub(super) fn record_heartbeat(&mut self, sent: Duration, send_time: SendTime, drift: f64) {
         let mut sent = micros(sent);
         if let Some(before) = self.sent {
-            let turns = (before - sent + Self::WRAPS / 2).div_euclid(Self::WRAPS);
-            sent += turns * Self::WRAPS;
+            let wraps = (before - sent + Self::WRAP_US / 2).div_euclid(Self::WRAP_US);
+            sent += wraps * Self::WRAP_US;
         }
         self.sent = Some(sent);
         // The clock is sent in whole microseconds, rounded down.
-        let ahead = Ahead { at_least: sent - written.latest, at_most: sent + 1 - written.earliest };
-        let new = Measured { ahead, at: written.earliest };
-        if self.running(written.latest, drift).is_some_and(|known| known.common(ahead).is_none()) {
-            // One of the two clocks was stopped, or ran faster than any should.
-            self.running = [None; Self::KEPT];
+        let ahead = Ahead { at_least: sent - send_time.latest, at_most: sent + 1 - send_time.earliest };
+        let new = Sample { ahead, at: send_time.earliest };
+        if self.boot_offset(send_time.latest, drift).is_some_and(|known| known.intersect(ahead).is_none()) {
+            // One of the two clocks was stopped, or exceeded the drift limit.
+            self.boot_offset = [None; Self::SAMPLES];
         }
-        self.running[self.next % Self::KEPT] = Some(new);
-        self.next = (self.next + 1) % Self::KEPT;
+        self.boot_offset[self.next % Self::SAMPLES] = Some(new);
+        self.next = (self.next + 1) % Self::SAMPLES;
     }
 
-    /// Takes what the newest heartbeat says about the neighbour's wall clock, if it has one to be relied on. Returns by how much
-    /// that was set since the survey before, if it was.
-    pub(super) fn survey(&mut self, wall: Option<Duration>, written: Written, drift: f64) -> Option<i64> {
+    /// Records the wall clock in the newest heartbeat, which is `None` if the neighbour's clocks are not steady. Returns the size
+    /// of the step if that clock was stepped since the previous survey.
+    pub(super) fn record_wall(
+        &mut self,
+        wall: Option<Duration>,
+        send_time: SendTime,
+        drift: f64,
+    ) -> Option<i64> {
         let before = self.wall;
         let Some((wall, sent)) = wall.zip(self.sent) else {
             self.wall = None;
             return None;
         };
         let ahead = micros(wall) - sent;
-        // Both are cut to microseconds, and are read one after the other.
+        // Both are truncated to microseconds, and are not read at the same instant.
         let ahead = Ahead { at_least: ahead - 1, at_most: ahead + 1 + super::READING };
-        self.wall = Some(Measured { ahead, at: written.earliest });
+        self.wall = Some(Sample { ahead, at: send_time.earliest });
         let before = before?;
         let by = ahead.at_least - before.ahead.at_least;
-        let still = super::STEP.max(2 * drifted(drift, written.latest - before.at));
-        (by.abs() > still).then_some(by)
+        let step_min = super::STEP_MIN_US.max(2 * max_drift(drift, send_time.latest - before.at));
+        (by.abs() > step_min).then_some(by)
     }
 
-    /// How far the neighbour's running clock is ahead of this node's `raw` one, which shows `now`.
-    fn running(&self, now: i64, drift: f64) -> Option<Ahead> {
-        let known = self.running.iter().flatten().map(|measured| measured.by(now, drift));
-        known.reduce(|a, b| a.common(b).unwrap_or(b))
+    /// How far the neighbour's `boot` clock is ahead of this node's `raw` clock, which shows `now`.
+    fn boot_offset(&self, now: i64, drift: f64) -> Option<Ahead> {
+        let known = self.boot_offset.iter().flatten().map(|sample| sample.offset_at(now, drift));
+        known.reduce(|a, b| a.intersect(b).unwrap_or(b))
     }
 
-    /// How far the neighbour's wall clock is ahead of this node's `raw` one, and how long ago it may last have said so.
+    /// How far the neighbour's wall clock is ahead of this node's `raw` clock, and the maximum age of that sample.
     pub(super) fn wall(&self, now: i64, drift: f64) -> Option<(Ahead, Duration)> {
         let wall = self.wall?;
         let age = u64::try_from(now - wall.at).unwrap_or(0);
-        Some((self.running(now, drift)?.plus(wall.ahead), Duration::from_micros(age)))
+        Some((self.boot_offset(now, drift)?.plus(wall.ahead), Duration::from_micros(age)))
     }
 
-    /// Forgets what was measured: this node's own clock has stood still.
+    /// Drops all samples, because this node's own clock has stood still.
     pub(super) fn forget(&mut self) {
-        (self.running, self.wall) = ([None; Self::KEPT], None);
+        (self.boot_offset, self.wall) = ([None; Self::SAMPLES], None);
     }
 }
 
@@ -116,78 +121,84 @@ mod tests {
         Duration::from_millis(ms)
     }
 
-    /// The neighbour got a heartbeat 1 ms after it was sent, held it for 50 ms, and its answer took 3 ms. Its running clock is 2 s ahead,
-    /// its wall clock 1,000 s.
-    fn exchange(heard: &mut Heard, asked: u64, wall: i64) -> Option<i64> {
-        let written = Written::between(at(asked), at(50), at(asked + 54), DRIFT).expect("it is possible");
-        heard.beat(at(asked + 51 + 2_000), written, DRIFT);
-        let wall = (asked + 51 + 1_000_000).saturating_add_signed(wall);
-        heard.survey(Some(at(wall)), written, DRIFT)
+    /// The neighbour receives a heartbeat after 1 ms and holds it for 50 ms, and its reply takes 3 ms. Its `boot` clock is 2 s
+    /// ahead, and its wall clock 1,000 s.
+    fn exchange(heard: &mut Heard, acked_sent: u64, wall: i64) -> Option<i64> {
+        let send_time =
+            SendTime::between(at(acked_sent), at(50), at(acked_sent + 54), DRIFT).expect("consistent times");
+        heard.record_heartbeat(at(acked_sent + 51 + 2_000), send_time, DRIFT);
+        let wall = (acked_sent + 51 + 1_000_000).saturating_add_signed(wall);
+        heard.record_wall(Some(at(wall)), send_time, DRIFT)
     }
 
     #[test]
-    fn what_was_measured_before_a_clock_was_slewed_is_forgotten() {
+    fn samples_from_before_a_slew_expire() {
         let mut heard = Heard::default();
         exchange(&mut heard, 0, 0);
-        // The clock has gained 20 ms since. The answer is so slow that this contradicts nothing.
-        let written = Written::between(at(2_000), at(0), at(2_100), DRIFT).expect("it is possible");
-        heard.expire(written, at(100));
-        heard.beat(at(2_001 + 2_020), written, DRIFT);
-        let ahead = heard.running(2_100_000, DRIFT).expect("it was heard");
+        // The clock has gained 20 ms since. The reply is so slow that its bounds still overlap the old ones.
+        let send_time = SendTime::between(at(2_000), at(0), at(2_100), DRIFT).expect("consistent times");
+        heard.expire(send_time, at(100));
+        heard.record_heartbeat(at(2_001 + 2_020), send_time, DRIFT);
+        let ahead = heard.boot_offset(2_100_000, DRIFT).expect("there is a sample");
         assert!((ahead.at_least..=ahead.at_most).contains(&2_020_000), "{ahead:?}");
     }
 
     #[test]
-    fn the_truth_is_inside_whatever_the_two_ways_take() {
+    fn the_bounds_contain_the_true_offset_despite_asymmetric_delays() {
         let mut heard = Heard::default();
         assert_eq!(heard.wall(0, DRIFT), None);
         assert_eq!(exchange(&mut heard, 100, 0), None);
-        let (ahead, age) = heard.wall(micros(at(154)), DRIFT).expect("it was heard");
+        let (ahead, age) = heard.wall(micros(at(154)), DRIFT).expect("there is a sample");
         assert!(ahead.at_least <= 1_000_000_000 && ahead.at_most >= 1_000_000_000, "{ahead:?}");
-        // Both ways together, the rates, and reading two clocks.
+        // The width is the round trip, plus drift, plus the time to read two clocks.
         assert!(ahead.width() >= at(4) && ahead.width() < at(4) + Duration::from_micros(150), "{ahead:?}");
         assert!(age >= at(3) && age < at(5), "{age:?}");
-        let later = heard.wall(micros(at(10_154)), DRIFT).expect("it is old").0;
+        let later = heard.wall(micros(at(10_154)), DRIFT).expect("an old sample still counts").0;
         assert!(later.width() >= ahead.width() + at(20));
     }
 
     #[test]
-    fn a_clock_that_was_set_is_believed_at_once_and_reported() {
+    fn a_stepped_clock_takes_effect_at_once_and_is_reported() {
         let mut heard = Heard::default();
         exchange(&mut heard, 100, 0);
         assert_eq!(exchange(&mut heard, 200, 0), None);
         assert_eq!(exchange(&mut heard, 300, -1_000), Some(-1_000_000));
-        let (ahead, _) = heard.wall(micros(at(354)), DRIFT).expect("it was heard");
+        let (ahead, _) = heard.wall(micros(at(354)), DRIFT).expect("there is a sample");
         assert!(ahead.at_least <= 999_000_000 && ahead.at_most >= 999_000_000);
         assert_eq!(exchange(&mut heard, 400, -1_000), None);
-        let written = Written::between(at(500), at(0), at(500), DRIFT).expect("it is possible");
-        heard.survey(None, written, DRIFT);
-        assert_eq!(heard.wall(micros(at(500)), DRIFT), None, "it has none to be relied on");
+        let send_time = SendTime::between(at(500), at(0), at(500), DRIFT).expect("consistent times");
+        heard.record_wall(None, send_time, DRIFT);
+        assert_eq!(heard.wall(micros(at(500)), DRIFT), None, "the neighbour sent no wall clock");
     }
 
-    /// After nine years the running clock begins anew. Neither its place nor the wall clock's seems to change.
+    /// The `boot` clock wraps after nine years, which must not change either offset.
     #[test]
-    fn a_running_clock_that_begins_anew_is_followed() {
+    fn a_wrap_of_the_boot_clock_changes_no_offset() {
         let mut heard = Heard::default();
-        let wraps = Duration::from_micros(Heard::WRAPS as u64);
-        for (asked, sent) in [(0, wraps - at(50)), (100, at(50)), (200, at(150))] {
-            let written = Written::between(at(asked), at(0), at(asked + 1), DRIFT).expect("it is possible");
-            heard.beat(sent, written, DRIFT);
-            assert_eq!(heard.survey(Some(at(9_000_000 + asked)), written, DRIFT), None);
-            let (ahead, _) = heard.wall(micros(at(asked + 1)), DRIFT).expect("it was heard");
+        let wraps = Duration::from_micros(Heard::WRAP_US as u64);
+        for (acked_sent, sent) in [(0, wraps - at(50)), (100, at(50)), (200, at(150))] {
+            let send_time = SendTime::between(at(acked_sent), at(0), at(acked_sent + 1), DRIFT)
+                .expect("consistent times");
+            heard.record_heartbeat(sent, send_time, DRIFT);
+            assert_eq!(heard.record_wall(Some(at(9_000_000 + acked_sent)), send_time, DRIFT), None);
+            let (ahead, _) = heard.wall(micros(at(acked_sent + 1)), DRIFT).expect("there is a sample");
             assert!(ahead.at_least <= 9_000_000_000 && ahead.at_most >= 9_000_000_000 - 1_000, "{ahead:?}");
         }
     }
 
-    /// A machine that was frozen: what was known of its clocks contradicts what is heard now.
+    /// After a machine was frozen, new samples contradict the old ones.
     #[test]
-    fn what_is_contradicted_is_forgotten() {
+    fn contradicted_samples_are_dropped() {
         let mut heard = Heard::default();
         exchange(&mut heard, 100, 0);
-        let written = Written::between(at(9_000), at(0), at(9_001), DRIFT).expect("it is possible");
-        heard.beat(at(2_300), written, DRIFT);
-        let running = heard.running(written.latest, DRIFT).expect("it was heard");
-        assert!(running.at_most <= -6_700_000 + 2_000, "{running:?}");
-        assert_eq!(Written::between(at(9_000), at(5), at(9_001), DRIFT), None, "held before it came");
+        let send_time = SendTime::between(at(9_000), at(0), at(9_001), DRIFT).expect("consistent times");
+        heard.record_heartbeat(at(2_300), send_time, DRIFT);
+        let boot_offset = heard.boot_offset(send_time.latest, DRIFT).expect("there is a sample");
+        assert!(boot_offset.at_most <= -6_700_000 + 2_000, "{boot_offset:?}");
+        assert_eq!(
+            SendTime::between(at(9_000), at(5), at(9_001), DRIFT),
+            None,
+            "held for longer than the round trip"
+        );
     }
 }

@@ -1,32 +1,34 @@
-//! When a neighbour wrote something, by this node's own clock.
+//! Bounds on when a neighbour sent a heartbeat, on this node's clock.
 
 use std::time::Duration;
 
-use super::offset::{drifted, micros};
+use super::offset::{max_drift, micros};
 
-/// Between which two moments a neighbour wrote a heartbeat, in microseconds on this node's `raw` clock.
+/// The earliest and latest time at which a neighbour can have sent a heartbeat, in microseconds on this node's `raw` clock.
 ///
-/// It wrote it after it had received the heartbeat that it acknowledges, and before this node received it. Nothing else is assumed
-/// about the network: causes come before effects.
+/// It sent it after receiving the heartbeat that it acknowledges, and before this node received it. These bounds need no other
+/// assumption about the network.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(in crate::core) struct Written {
+pub(in crate::core) struct SendTime {
     pub(super) earliest: i64,
     pub(super) latest: i64,
 }
 
-impl Written {
-    /// `asked` is when this node sent the heartbeat that is acknowledged, `held` for how long the neighbour had had it when it
-    /// answered, and `arrived` when the answer came. `None` if these times contradict each other: a clock was stopped or set.
+impl SendTime {
+    /// This node sent the acknowledged heartbeat at `acked_sent`, the neighbour held it for `held`, and the acknowledgement
+    /// `arrived`. `None` if these times are inconsistent, which means that a clock was stopped or stepped.
     pub(in crate::core) fn between(
-        asked: Duration,
+        acked_sent: Duration,
         held: Duration,
         arrived: Duration,
         drift: f64,
     ) -> Option<Self> {
         let held = micros(held);
-        // Times are cut to microseconds, so the last moment is one later.
-        let written =
-            Self { earliest: micros(asked) + held - drifted(drift, held), latest: micros(arrived) + 1 };
-        (written.earliest <= written.latest).then_some(written)
+        // Times are truncated to microseconds, so add one to the upper bound.
+        let send_time = Self {
+            earliest: micros(acked_sent) + held - max_drift(drift, held),
+            latest: micros(arrived) + 1,
+        };
+        (send_time.earliest <= send_time.latest).then_some(send_time)
     }
 }

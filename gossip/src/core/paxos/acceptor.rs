@@ -1,24 +1,24 @@
-//! The acceptor's half of single-decree Paxos (Lamport, *Paxos Made Simple*, 2001, §2.2).
+//! The acceptor of single-decree Paxos (Lamport, *Paxos Made Simple*, 2001, §2.2).
 
 use serde::{Deserialize, Serialize};
 
 use super::ballot::{Ballot, RegisterMessage};
 use crate::core::chain::Delta;
 
-/// What a voter has promised and accepted about the view after the one it has stored.
+/// The acceptor's state: what a voter has promised and accepted for the view after its stored one.
 ///
-/// This is one record. It is on the disk as a whole before an answer leaves (P1), and dropped only by the write that
-/// stores the next view (P2).
+/// It is written atomically before any reply is sent (P1), and cleared only by the write that stores the next view (P2).
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default, Serialize, Deserialize)]
+#[doc(alias = "Acceptor")]
 pub struct Ballots {
-    /// The highest ballot promised. A lower one is refused.
+    /// The highest ballot promised. Lower ballots are rejected.
     pub promised: Option<Ballot>,
     /// The highest ballot accepted so far, and its value.
     pub accepted: Option<(Ballot, Delta)>,
 }
 
 impl Ballots {
-    /// Phase 1. The same promise may be given again, since the first answer may have been lost.
+    /// Handles `Prepare` (phase 1). It repeats a promise for the same ballot, since the first reply may have been lost.
     pub fn prepare(&mut self, ballot: Ballot) -> RegisterMessage {
         if let Some(promised) = self.promised.filter(|&promised| promised > ballot) {
             return RegisterMessage::Beaten { ballot, promised };
@@ -27,13 +27,14 @@ impl Ballots {
         RegisterMessage::Promise { ballot, accepted: self.accepted.clone() }
     }
 
-    /// Phase 2.
+    /// Handles `Accept` (phase 2).
     pub fn accept(&mut self, ballot: Ballot, delta: &Delta) -> RegisterMessage {
         if let Some(promised) = self.promised.filter(|&promised| promised > ballot) {
             return RegisterMessage::Beaten { ballot, promised };
         }
-        if self.accepted.as_ref().is_some_and(|(of, other)| *of == ballot && other != delta) {
-            // One value per ballot (P1): the proposer has broken that rule.
+        if self.accepted.as_ref().is_some_and(|(accepted_in, other)| *accepted_in == ballot && other != delta)
+        {
+            // The proposer has violated the rule of one value per ballot (P1).
             return RegisterMessage::Beaten { ballot, promised: ballot };
         }
         self.promised = Some(ballot);

@@ -1,19 +1,19 @@
-//! Ballots, and what voters say to each other about them.
+//! Ballots, and the Paxos messages that voters exchange.
 
 use serde::{Deserialize, Serialize};
 
 use crate::core::chain::Delta;
 use crate::core::identity::{Incarnation, StorageId};
 
-/// One attempt to decide a view. Ballots are ordered, and none is used twice, since each names the life that made it
-/// (P1).
+/// One attempt to decide a view. Ballots are totally ordered, and unique because each contains the storage id and the incarnation
+/// of its proposer (P1).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Ballot {
     /// The round, which is higher than any that the proposer has seen.
     pub round: Round,
-    /// The disk of the proposer.
+    /// The storage id of the proposer.
     pub proposer: StorageId,
-    /// The incarnation of the proposer's life.
+    /// The incarnation of the proposer.
     pub incarnation: Incarnation,
 }
 
@@ -31,21 +31,21 @@ impl Round {
         (self.0 < Self::MAX).then(|| Self(self.0 + 1))
     }
 
-    /// The largest step up that is believed at once, so that one absurd number cannot use up the range.
-    const LEAP_MAX: u64 = 1 << 16;
+    /// The largest increase of the round that is accepted in one step, so that one corrupt number cannot exhaust the range.
+    const JUMP_MAX: u64 = 1 << 16;
 
     /// Whether this round is so far above `known` that it is probably an error.
     pub fn is_absurd_after(self, known: Self) -> bool {
-        self.0 > known.0 + Self::LEAP_MAX
+        self.0 > known.0 + Self::JUMP_MAX
     }
 
-    /// This round or, if a higher one has been heard of, a round closer to that.
+    /// This round, moved towards a higher round `heard` by at most 2¹⁶.
     ///
-    /// A voter that was down while others competed for days catches up in a few steps, and a single absurd number uses
-    /// up next to nothing.
+    /// A voter that was down while others competed for days catches up in a few steps, while a single corrupt number uses only a
+    /// small part of the range.
     #[must_use]
     pub fn towards(self, heard: Self) -> Self {
-        self.max(Self(heard.0.min(self.0 + Self::LEAP_MAX)))
+        self.max(Self(heard.0.min(self.0 + Self::JUMP_MAX)))
     }
 }
 
@@ -63,36 +63,37 @@ impl From<Round> for u64 {
     }
 }
 
-/// What voters say to each other to decide one view.
+/// The Paxos messages that decide one view.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum RegisterMessage {
-    /// Phase 1: "promise to take part in no lower ballot, and say what you accepted."
+    /// Phase 1: asks an acceptor to promise to accept no lower ballot, and to report what it has accepted.
     Prepare {
         /// The ballot.
         ballot: Ballot,
     },
-    /// The answer to `Prepare`.
+    /// The positive reply to `Prepare`.
     Promise {
         /// The ballot that is promised.
         ballot: Ballot,
         /// The value that was accepted in the highest ballot so far, and that ballot.
         accepted: Option<(Ballot, Delta)>,
     },
-    /// Phase 2: "accept this."
+    /// Phase 2: asks an acceptor to accept this value.
     Accept {
         /// The ballot.
         ballot: Ballot,
         /// The value of the ballot.
         delta: Delta,
     },
-    /// The answer to `Accept`.
+    /// The positive reply to `Accept`.
     Accepted {
         /// The ballot whose value was accepted.
         ballot: Ballot,
     },
-    /// The other answer to `Prepare` and `Accept`: a higher ballot has been promised.
+    /// The negative reply (nack) to `Prepare` or `Accept`: the acceptor has promised a higher ballot.
+    #[doc(alias = "Nack")]
     Beaten {
-        /// The ballot that was refused.
+        /// The ballot that was rejected.
         ballot: Ballot,
         /// The ballot that was promised.
         promised: Ballot,

@@ -1,9 +1,8 @@
-//! The embedded engine: single-decree Paxos (Lamport, *Paxos Made Simple*, 2001, §2.2) among the voters of one view.
+//! The built-in consensus engine: single-decree Paxos (Lamport, *Paxos Made Simple*, 2001, §2.2) among the voters of one view.
 //!
-//! Lives here: ballots, the acceptor's half of a voter, and the proposer's half with its timing. Flows in: a delta that
-//! this voter proposes, messages of other voters, time. Flows out: ballots to put on the disk, messages that wait for
-//! that, and the delta that is decided, which may be another voter's. Never here: disks, leases, suspicion, vouchers, or
-//! what a delta means.
+//! [`Ballots`] is a voter's acceptor, and [`Paxos`] its proposer with the timers. The inputs are a proposed delta, messages from
+//! other voters, and the time. The outputs are acceptor state to persist, messages to send once it is durable, and the decided
+//! delta, which may be another voter's. This module does no I/O, and does not interpret leases, suspicions or vouchers.
 
 mod acceptor;
 mod ballot;

@@ -1,4 +1,4 @@
-//! The proposer's half of single-decree Paxos, and its timing.
+//! The proposer of single-decree Paxos, with its retries and backoff.
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -10,22 +10,22 @@ use crate::core::chain::{Delta, View, majority};
 use crate::core::identity::{Incarnation, StorageId};
 use crate::core::rng::Rng;
 
-/// What the engine may use during a call.
+/// The context of one call into the engine.
 #[derive(Debug)]
 pub(crate) struct Turn<'a> {
     /// The time, on the clock that timers use.
     pub(crate) now: Duration,
-    /// The view that this voter has stored. The next one is to follow it.
+    /// This voter's stored view, whose successor is being decided.
     pub(crate) view: &'a View,
-    /// The disk of this voter.
+    /// The storage id of this voter.
     pub(crate) own: StorageId,
-    /// The incarnation of this voter's present life.
+    /// The current incarnation of this voter.
     pub(crate) incarnation: Incarnation,
     /// What this voter has promised and accepted. Owned if the engine has changed it.
     pub(crate) ballots: Cow<'a, Ballots>,
-    /// The messages to send, once changed ballots are on the disk (P1).
+    /// The messages to send once any change to `ballots` is durable (P1).
     pub(crate) messages: Vec<(StorageId, RegisterMessage)>,
-    /// Randomness for the back-off.
+    /// Randomness for the backoff.
     pub(crate) rng: &'a mut Rng,
 }
 
@@ -36,22 +36,22 @@ impl Turn<'_> {
     }
 }
 
-/// The engine of one voter.
+/// The Paxos engine of one voter.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Paxos {
     timeout: Duration,
     phase: Phase,
     /// The highest round seen.
     pub(in crate::core) round: Round,
-    /// How many ballots were lost in a row. Each doubles the back-off.
-    lost: u32,
-    /// How many of them were not answered in time. Each doubles the time that a phase gets.
-    slow: u32,
-    /// How often this phase's question may still be repeated.
-    repeats: u32,
-    /// This voter begins no ballot of its own before this time.
+    /// The number of consecutive failed ballots. Each doubles the backoff.
+    failed_ballots: u32,
+    /// How many of those timed out. Each doubles the length of a phase.
+    timed_out_ballots: u32,
+    /// The retransmissions left for this phase's request.
+    retransmits_left: u32,
+    /// The end of the backoff. This voter starts no ballot before then.
     not_before: Duration,
-    /// When to act next: a question has to be repeated, or an accepted value was never seen decided.
+    /// When to retransmit a request, or to recover an accepted value whose decision never arrived.
     due: Option<Duration>,
 }
 
@@ -61,7 +61,7 @@ enum Phase {
     Preparing {
         ballot: Ballot,
         /// What to propose if no promise reports an accepted value.
-        wish: Option<Delta>,
+        proposal: Option<Delta>,
         promises: BTreeMap<StorageId, Option<(Ballot, Delta)>>,
     },
     Accepting {
@@ -72,163 +72,167 @@ enum Phase {
 }
 
 impl Paxos {
-    /// Creates an engine that gives each phase of a ballot this long, and up to eight times as long if that is too short.
+    /// Creates an engine with this timeout per phase. After ballots have timed out, it allows up to eight times as long.
     pub fn new(timeout: Duration) -> Self {
         Self {
             timeout,
             phase: Phase::Idle,
             round: Round::default(),
-            lost: 0,
-            slow: 0,
-            repeats: 0,
+            failed_ballots: 0,
+            timed_out_ballots: 0,
+            retransmits_left: 0,
             not_before: Duration::ZERO,
             due: None,
         }
     }
 
-    /// How often a question is asked within the first timeout. So a lost datagram costs only a part of it.
-    const TRIES: u32 = 3;
-    /// The most that the length of a phase is doubled. Voters answer after a write, and slow disks take long for that.
-    const SLOW_MAX: u32 = 3;
+    /// How often a request is sent within the first timeout, so that a lost datagram costs only a fraction of it.
+    const SENDS_PER_TIMEOUT: u32 = 3;
+    /// How often the length of a phase may be doubled. Voters reply only after an fsync, which takes long on a slow disk.
+    const PHASE_DOUBLINGS_MAX: u32 = 3;
 
-    fn begin(&mut self, turn: &mut Turn<'_>, wish: Option<Delta>) {
-        let Some(round) = self.highest(turn).next() else { return };
+    fn start_ballot(&mut self, turn: &mut Turn<'_>, proposal: Option<Delta>) {
+        let Some(round) = self.highest_round(turn).next() else { return };
         self.round = round;
         let ballot = Ballot { round: self.round, proposer: turn.own, incarnation: turn.incarnation };
-        self.enter(turn, Phase::Preparing { ballot, wish, promises: BTreeMap::new() });
+        self.enter_phase(turn, Phase::Preparing { ballot, proposal, promises: BTreeMap::new() });
     }
 
-    fn enter(&mut self, turn: &mut Turn<'_>, phase: Phase) {
+    fn enter_phase(&mut self, turn: &mut Turn<'_>, phase: Phase) {
         self.phase = phase;
-        self.repeats = Self::TRIES - 1 + self.overtime();
-        self.ask(turn);
+        self.retransmits_left = Self::SENDS_PER_TIMEOUT - 1 + self.extra_timeouts();
+        self.send_request(turn);
     }
 
-    /// How many timeouts a phase lasts beyond the first. The question is asked once in each.
-    fn overtime(&self) -> u32 {
-        (1 << self.slow) - 1
+    /// How many timeouts a phase lasts beyond the first. The request is sent once in each.
+    fn extra_timeouts(&self) -> u32 {
+        (1 << self.timed_out_ballots) - 1
     }
 
-    /// Asks this phase's question of the voters that have not answered it.
-    fn ask(&mut self, turn: &mut Turn<'_>) {
-        let pause = if self.repeats < self.overtime() { self.timeout } else { self.timeout / Self::TRIES };
-        self.due = Some(turn.now + pause);
+    /// Sends this phase's request to the voters that have not replied to it.
+    fn send_request(&mut self, turn: &mut Turn<'_>) {
+        let retry_after = if self.retransmits_left < self.extra_timeouts() {
+            self.timeout
+        } else {
+            self.timeout / Self::SENDS_PER_TIMEOUT
+        };
+        self.due = Some(turn.now + retry_after);
         match &self.phase {
             Phase::Idle => {}
             Phase::Preparing { ballot, promises, .. } => {
-                let question = RegisterMessage::Prepare { ballot: *ballot };
-                turn.send_all(&question, |voter| !promises.contains_key(voter));
+                let request = RegisterMessage::Prepare { ballot: *ballot };
+                turn.send_all(&request, |voter| !promises.contains_key(voter));
             }
             Phase::Accepting { ballot, value, accepted } => {
-                let question = RegisterMessage::Accept { ballot: *ballot, delta: value.clone() };
-                turn.send_all(&question, |voter| !accepted.contains(voter));
+                let request = RegisterMessage::Accept { ballot: *ballot, delta: value.clone() };
+                turn.send_all(&request, |voter| !accepted.contains(voter));
             }
         }
     }
 
-    /// Counts a promise. Once a majority has promised, proposes a value: one that may have been chosen before, or this
-    /// voter's own wish (P3).
+    /// Counts a promise. Once a majority has promised, proposes the accepted value with the highest ballot, or this voter's own
+    /// if there is none (P3).
     fn on_promise(
         &mut self,
         turn: &mut Turn<'_>,
         from: StorageId,
-        of: Ballot,
-        before: Option<&(Ballot, Delta)>,
+        replied_to: Ballot,
+        previously_accepted: Option<&(Ballot, Delta)>,
     ) {
-        let Phase::Preparing { ballot, wish, promises } = &mut self.phase else { return };
-        if of != *ballot {
+        let Phase::Preparing { ballot, proposal, promises } = &mut self.phase else { return };
+        if replied_to != *ballot {
             return;
         }
-        promises.insert(from, before.cloned());
+        promises.insert(from, previously_accepted.cloned());
         if !majority(&turn.view.electorate.voters, |voter| promises.contains_key(voter)) {
             return;
         }
         let ballot = *ballot;
         // A value accepted before may have been chosen, so it is proposed unchanged (P3).
         let forced = promises.values().flatten().max_by_key(|(accepted_in, _)| *accepted_in);
-        let Some(value) = forced.map(|(_, value)| value.clone()).or_else(|| wish.take()) else {
-            self.give_up();
+        let Some(value) = forced.map(|(_, value)| value.clone()).or_else(|| proposal.take()) else {
+            self.abandon_ballot();
             return;
         };
-        self.enter(turn, Phase::Accepting { ballot, value, accepted: BTreeSet::new() });
+        self.enter_phase(turn, Phase::Accepting { ballot, value, accepted: BTreeSet::new() });
     }
 
-    fn on_accepted(&mut self, turn: &Turn<'_>, from: StorageId, of: Ballot) -> Option<Delta> {
+    fn on_accepted(&mut self, turn: &Turn<'_>, from: StorageId, replied_to: Ballot) -> Option<Delta> {
         let Phase::Accepting { ballot, value, accepted } = &mut self.phase else { return None };
-        if of != *ballot {
+        if replied_to != *ballot {
             return None;
         }
         accepted.insert(from);
         majority(&turn.view.electorate.voters, |voter| accepted.contains(voter)).then(|| value.clone())
     }
 
-    fn on_beaten(&mut self, turn: &mut Turn<'_>, of: Ballot) {
+    fn on_nack(&mut self, turn: &mut Turn<'_>, replied_to: Ballot) {
         let own = match &self.phase {
             Phase::Preparing { ballot, .. } | Phase::Accepting { ballot, .. } => *ballot,
             Phase::Idle => return,
         };
-        if of == own {
+        if replied_to == own {
             self.back_off(turn);
         }
     }
 
-    /// Gives up a failed ballot and waits before the next. The wait is random and grows with each failure, so that two
-    /// voters do not compete for ever.
+    /// Abandons a failed ballot and waits before the next. The wait is random and grows with each failure, so that two proposers
+    /// do not preempt each other forever.
     fn back_off(&mut self, turn: &mut Turn<'_>) {
-        self.lost = (self.lost + 1).min(6);
-        let longest = self.timeout * (1 << self.lost);
+        self.failed_ballots = (self.failed_ballots + 1).min(6);
+        let longest = self.timeout * (1 << self.failed_ballots);
         self.not_before = turn.now + longest.mul_f64(0.1 + 0.4 * turn.rng.unit());
-        self.give_up();
-        self.watch_accepted(turn);
+        self.abandon_ballot();
+        self.schedule_recovery(turn);
     }
 
-    fn give_up(&mut self) {
+    fn abandon_ballot(&mut self) {
         self.phase = Phase::Idle;
         self.due = None;
     }
 
-    /// If this voter has accepted a value, sets a time at which it runs a ballot itself, unless the decision is known
-    /// by then (P4).
-    fn watch_accepted(&mut self, turn: &mut Turn<'_>) {
+    /// If this voter has accepted a value, schedules a ballot of its own to finish it, in case the decision has not arrived by
+    /// then (P4).
+    fn schedule_recovery(&mut self, turn: &mut Turn<'_>) {
         if turn.ballots.accepted.is_some() && self.due.is_none() {
-            let patience = self.timeout.mul_f64(1.0 + turn.rng.unit());
-            self.due = Some((turn.now + patience).max(self.not_before));
+            let delay = self.timeout.mul_f64(1.0 + turn.rng.unit());
+            self.due = Some((turn.now + delay).max(self.not_before));
         }
     }
 
     /// The highest round that this voter has seen or promised.
-    fn highest(&self, turn: &Turn<'_>) -> Round {
+    fn highest_round(&self, turn: &Turn<'_>) -> Round {
         let promised = turn.ballots.promised.map(|promised| promised.round);
         self.round.max(promised.unwrap_or_default())
     }
 
-    fn answer(
+    fn reply(
         &mut self,
         turn: &mut Turn<'_>,
         to: StorageId,
         act: impl FnOnce(&mut Ballots) -> RegisterMessage,
     ) {
-        let answer = act(turn.ballots.to_mut());
-        turn.messages.push((to, answer));
-        self.watch_accepted(turn);
+        let message = act(turn.ballots.to_mut());
+        turn.messages.push((to, message));
+        self.schedule_recovery(turn);
     }
 }
 
-/// What the rest of a voter uses.
+/// The interface to the rest of a voter.
 impl Paxos {
-    /// Starts anew, because another view has been stored.
+    /// Resets the engine after a new view has been stored.
     pub(crate) fn start_over(&mut self, now: Duration) {
         *self = Self { not_before: now, ..Self::new(self.timeout) };
     }
 
-    /// Begins a ballot to make `delta` follow the stored view, unless another ballot is under way.
+    /// Starts a ballot for `delta`, unless a ballot or a backoff is in progress.
     pub(crate) fn try_for(&mut self, turn: &mut Turn<'_>, delta: Delta) {
         if !self.is_trying(turn.now) {
-            self.begin(turn, Some(delta));
+            self.start_ballot(turn, Some(delta));
         }
     }
 
-    /// Takes a message of another voter or of this one. Returns the delta that follows the view, if that is known now.
+    /// Handles a message from any voter, including this one. Returns the decided delta, if the message completes a majority.
     pub(crate) fn hear(
         &mut self,
         turn: &mut Turn<'_>,
@@ -240,21 +244,21 @@ impl Paxos {
         }
         match message {
             RegisterMessage::Prepare { ballot } | RegisterMessage::Accept { ballot, .. }
-                if ballot.round.is_absurd_after(self.highest(turn)) =>
+                if ballot.round.is_absurd_after(self.highest_round(turn)) =>
             {
-                // Nothing is promised. But this voter's own round moves closer, so if others really are that far, it
-                // will answer a later ballot.
-                self.round = self.highest(turn).towards(ballot.round);
+                // Promise nothing, but move this voter's round closer. If the others really are that far ahead, it will then
+                // reply to a later ballot.
+                self.round = self.highest_round(turn).towards(ballot.round);
             }
-            // A delta that cannot follow the view is never accepted. All voters judge it by the same view.
+            // Never accept a delta that is invalid for the view. All voters check it against the same view.
             RegisterMessage::Accept { delta, .. } if turn.view.after(delta).is_err() => {}
             RegisterMessage::Prepare { ballot } => {
                 self.round = self.round.max(ballot.round);
-                self.answer(turn, from, |ballots| ballots.prepare(*ballot));
+                self.reply(turn, from, |ballots| ballots.prepare(*ballot));
             }
             RegisterMessage::Accept { ballot, delta } => {
                 self.round = self.round.max(ballot.round);
-                self.answer(turn, from, |ballots| ballots.accept(*ballot, delta));
+                self.reply(turn, from, |ballots| ballots.accept(*ballot, delta));
             }
             RegisterMessage::Promise { ballot, accepted } => {
                 self.on_promise(turn, from, *ballot, accepted.as_ref());
@@ -262,17 +266,17 @@ impl Paxos {
             RegisterMessage::Accepted { ballot } => return self.on_accepted(turn, from, *ballot),
             RegisterMessage::Beaten { ballot, promised } => {
                 self.round = self.round.towards(promised.round);
-                self.on_beaten(turn, *ballot);
+                self.on_nack(turn, *ballot);
             }
         }
         None
     }
 
-    /// Does what is due: repeats a question, gives up a ballot, or finishes what was accepted (P4).
+    /// Handles the timer: retransmits a request, abandons a ballot, or finishes an accepted value (P4).
     pub(crate) fn wake(&mut self, turn: &mut Turn<'_>) {
         if self.phase == Phase::Idle {
-            // A former life may have accepted a value, too.
-            self.watch_accepted(turn);
+            // The value may also have been accepted before a restart.
+            self.schedule_recovery(turn);
         }
         if self.due.is_none_or(|due| due > turn.now) {
             return;
@@ -281,26 +285,26 @@ impl Paxos {
         match self.phase {
             // This voter has accepted a value, and never saw it decided.
             Phase::Idle => {
-                let wish = turn.ballots.accepted.clone().map(|(_, delta)| delta);
-                self.begin(turn, wish);
+                let proposal = turn.ballots.accepted.clone().map(|(_, delta)| delta);
+                self.start_ballot(turn, proposal);
             }
-            _ if self.repeats > 0 => {
-                self.repeats -= 1;
-                self.ask(turn);
+            _ if self.retransmits_left > 0 => {
+                self.retransmits_left -= 1;
+                self.send_request(turn);
             }
             _ => {
-                self.slow = (self.slow + 1).min(Self::SLOW_MAX);
+                self.timed_out_ballots = (self.timed_out_ballots + 1).min(Self::PHASE_DOUBLINGS_MAX);
                 self.back_off(turn);
             }
         }
     }
 
-    /// When there is something to do next.
+    /// When the timer fires next.
     pub(crate) fn due(&self) -> Option<Duration> {
         self.due
     }
 
-    /// Whether a ballot is under way, or has to wait.
+    /// Whether a ballot or a backoff is in progress.
     pub(crate) fn is_trying(&self, now: Duration) -> bool {
         self.phase != Phase::Idle || now < self.not_before
     }
