@@ -1,4 +1,4 @@
-//! What a node has told so far.
+//! Collects the events and the status that a node reports.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -6,29 +6,29 @@ use std::time::Duration;
 use gossip::report::{Counters, Member, MemberClock, Report, Standing, Storage, Suspicion, View, Voter};
 use gossip::{HeldOpinion, Node, NodeId, Opinion, Stopped, Verdict};
 
-use crate::event_log::Newspaper;
+use crate::event_log::EventLog;
 use crate::overview::MATRIX_MAX;
-use crate::timeline::Lanes;
+use crate::timeline::Timeline;
 
-/// Of a larger cluster, only so many members are listed, those in trouble first.
+/// The maximum number of members that are listed. Unhealthy ones take precedence.
 const LISTED_MAX: usize = 256;
 
-/// All that a node has told: the events of the last ten minutes, and what it answered last.
+/// Collects what a node reports: the events of the last ten minutes, and its latest status.
 ///
 /// ```
 /// use std::time::Duration;
-/// use gossip_page::Story;
+/// use gossip_page::Collector;
 /// use gossip::{Node, report::Report};
 ///
 /// # #[tokio::main(flavor = "current_thread")]
 /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
 /// let node = Node::builder("demo", "n1").start_apart().await?;
-/// let mut story = Story::new("demo", node.id().clone());
+/// let mut collector = Collector::new("demo", node.id().clone());
 /// let event = r#"{"event":"joined","node":"n2","incarnation":1,"addr":"10.0.0.2:7001"}"#;
-/// story.hear(Duration::from_secs(1), &serde_json::from_str::<Report>(event)?);
-/// story.ask(Duration::from_secs(2), &node).await?;
-/// let picture = serde_json::to_string(&story.picture(Duration::from_secs(2)))?;
-/// # assert!(picture.contains("joins, incarnation 1"), "{picture}");
+/// collector.hear(Duration::from_secs(1), &serde_json::from_str::<Report>(event)?);
+/// collector.ask(Duration::from_secs(2), &node).await?;
+/// let overview = serde_json::to_string(&collector.picture(Duration::from_secs(2)))?;
+/// # assert!(overview.contains("joins, incarnation 1"), "{overview}");
 /// # Ok(())
 /// # }
 /// ```
@@ -36,31 +36,31 @@ const LISTED_MAX: usize = 256;
 pub struct Story {
     pub(crate) cluster: String,
     pub(crate) own: NodeId,
-    /// Those who are always listed, in this order.
-    pub(crate) cast: Vec<NodeId>,
-    /// Whether the node has stopped, so that all this is old.
+    /// The names that are always listed, in this order.
+    pub(crate) pinned: Vec<NodeId>,
+    /// Whether the node has stopped, so that the other fields are stale.
     pub(crate) stopped: bool,
     pub(crate) members: Vec<Member>,
-    /// How many members are not listed. They are well.
+    /// The number of members, all healthy, that are not listed.
     pub(crate) others: usize,
     pub(crate) suspicions: Vec<Suspicion>,
     pub(crate) view: Option<View>,
-    pub(crate) votes: Option<Votes>,
+    pub(crate) votes: Option<VoterHealth>,
     pub(crate) founders_missing: Vec<NodeId>,
     pub(crate) standing: Option<Standing>,
     pub(crate) storage: Option<Storage>,
     pub(crate) counters: Counters,
-    /// How far this host's clock is ahead of the cluster's time.
+    /// How far this host's clock is ahead of the cluster time.
     pub(crate) ahead: Option<[f64; 2]>,
     pub(crate) clocks: Vec<MemberClock>,
     pub(crate) wrong_clocks: BTreeSet<NodeId>,
-    pub(crate) lanes: Lanes,
-    pub(crate) news: Newspaper,
+    pub(crate) timeline: Timeline,
+    pub(crate) news: EventLog,
 }
 
-/// How the voters are.
+/// The health of the voters.
 #[derive(Debug, Clone)]
-pub(crate) struct Votes {
+pub(crate) struct VoterHealth {
     pub(crate) voters: Vec<Voter>,
     pub(crate) may_fail: Option<usize>,
     pub(crate) lost: bool,
@@ -68,12 +68,12 @@ pub(crate) struct Votes {
 }
 
 impl Story {
-    /// The story of the node `own`, which has told nothing yet.
+    /// Creates an empty collector for the node `own`.
     pub fn new(cluster: impl Into<String>, own: NodeId) -> Self {
         Self {
             cluster: cluster.into(),
             own,
-            cast: Vec::new(),
+            pinned: Vec::new(),
             stopped: false,
             members: Vec::new(),
             others: 0,
@@ -87,26 +87,27 @@ impl Story {
             ahead: None,
             clocks: Vec::new(),
             wrong_clocks: BTreeSet::new(),
-            lanes: Lanes::default(),
-            news: Newspaper::default(),
+            timeline: Timeline::default(),
+            news: EventLog::default(),
         }
     }
 
-    /// Lists these members always, first and in this order, whatever happens to them: so a button for one of them stays where it is.
+    /// Pins these members to the top of the list in this order, whatever their state, so that their buttons do not move.
     #[must_use]
     pub fn with_cast(mut self, names: impl IntoIterator<Item = NodeId>) -> Self {
-        self.cast = names.into_iter().collect();
+        self.pinned = names.into_iter().collect();
         self
     }
 
-    /// Takes in a line of the node: an event, or an answer. `at` is the time since some moment, the same for all calls.
+    /// Records an event or a status report of the node. `at` is the time since an origin that is the same for all calls.
+    #[doc(alias = "record")]
     pub fn hear(&mut self, at: Duration, report: &Report) {
         match report {
             Report::Members { members, .. } => {
                 self.members.clone_from(members);
                 self.others = 0;
-                self.lanes.settle(at, members);
-                // A node that is gone has no clock.
+                self.timeline.reconcile(at, members);
+                // Drop the clock warnings of nodes that are no longer members.
                 self.wrong_clocks.retain(|node| members.iter().any(|member| member.node == *node));
             }
             Report::Suspicions { suspicions, .. } => self.suspicions.clone_from(suspicions),
@@ -117,9 +118,9 @@ impl Story {
             }
             Report::Votes { voters, may_fail, lost, message, .. } => {
                 let (voters, message) = (voters.clone(), message.clone());
-                self.votes = Some(Votes { voters, may_fail: *may_fail, lost: *lost, message });
+                self.votes = Some(VoterHealth { voters, may_fail: *may_fail, lost: *lost, message });
             }
-            // After a start, older views may still arrive.
+            // Ignore older views, which may still arrive after a start.
             Report::View(view)
                 if self
                     .view
@@ -127,13 +128,13 @@ impl Story {
                     .is_none_or(|old| view.epoch >= old.epoch || view.genesis != old.genesis) =>
             {
                 if let Some(before) = self.view.replace(view.clone()) {
-                    self.news.decided(at, &before, view);
+                    self.news.record_view_change(at, &before, view);
                 }
                 self.founders_missing.clear();
             }
             Report::Standing { standing, storage, .. } => {
                 if self.standing.replace(*standing).is_some_and(|before| before != *standing) {
-                    self.news.hear(at, &self.own, report);
+                    self.news.record(at, &self.own, report);
                 }
                 self.storage = storage.or(self.storage);
             }
@@ -151,37 +152,37 @@ impl Story {
             Report::ClockGood { node, .. } => _ = self.wrong_clocks.remove(node),
             _ => {}
         }
-        self.lanes.hear(at, event);
-        self.news.hear(at, &self.own, event);
+        self.timeline.record(at, event);
+        self.news.record(at, &self.own, event);
     }
 
-    /// Asks the node for what events do not tell, and takes in the answers.
+    /// Polls the node for the status that events do not carry, and records it.
     ///
-    /// In a large cluster, only those members are asked for that are in trouble, and some others: that takes the node a few
-    /// milliseconds.
+    /// In a large cluster, this records only the unhealthy members and some others, which costs the node a few milliseconds.
     ///
     /// # Errors
     ///
     /// [`Stopped`] if the node no longer runs.
+    #[doc(alias = "poll")]
     pub async fn ask(&mut self, at: Duration, node: &Node) -> Result<(), Stopped> {
         let mut members = node.members().await?;
         let all = members.len();
         if all > LISTED_MAX {
-            members.sort_by_key(|member| (!is_doubted(member), member.record.identity.id != self.own));
+            members.sort_by_key(|member| (!is_unhealthy(member), member.record.identity.id != self.own));
             members.truncate(LISTED_MAX);
         }
         let opinions = if all <= MATRIX_MAX {
             node.matrix().await?
         } else {
             let mut opinions = Vec::new();
-            for member in members.iter().filter(|member| is_doubted(member)).take(MATRIX_MAX) {
+            for member in members.iter().filter(|member| is_unhealthy(member)).take(MATRIX_MAX) {
                 let target = &member.record.identity.id;
-                let said = node.suspicion(target).await?.into_iter();
-                opinions.extend(said.filter(|said| said.opinion != Opinion::Trust).map(|said| HeldOpinion {
-                    observer: said.observer,
+                let held = node.suspicion(target).await?.into_iter();
+                opinions.extend(held.filter(|held| held.opinion != Opinion::Trust).map(|held| HeldOpinion {
+                    observer: held.observer,
                     target: target.clone(),
-                    opinion: said.opinion,
-                    phi: said.phi,
+                    opinion: held.opinion,
+                    phi: held.phi,
                 }));
             }
             opinions
@@ -189,7 +190,7 @@ impl Story {
         let clock = node.clock();
         let clocks = clock.members().await?;
         let view = node.view().await?;
-        let answers = [
+        let reports = [
             Some(Report::members(&members)),
             Some(Report::suspicions(&opinions)),
             view.as_deref().map(Report::view),
@@ -203,13 +204,13 @@ impl Story {
                 node.storage(),
             )),
         ];
-        answers.iter().flatten().for_each(|answer| self.hear(at, answer));
+        reports.iter().flatten().for_each(|report| self.hear(at, report));
         self.others = all - members.len();
         Ok(())
     }
 }
 
-fn is_doubted(member: &gossip::Member) -> bool {
+fn is_unhealthy(member: &gossip::Member) -> bool {
     member.accusers > 0
         || matches!(member.opinion, Some(Opinion::Suspect | Opinion::Unsure))
         || !matches!(member.verdict, Verdict::Alive | Verdict::Undecided)

@@ -1,4 +1,4 @@
-//! What has happened, in words. What several nodes say of the same member together is one piece of news.
+//! The event log, as sentences. Simultaneous opinions of several observers about one member are merged into one entry.
 
 use std::collections::{BTreeSet, VecDeque};
 use std::time::Duration;
@@ -6,49 +6,49 @@ use std::time::Duration;
 use gossip::NodeId;
 use gossip::report::{LeaseState, Opinion, Report, Standing, Verdict, View};
 
-use crate::overview::{self, News};
+use crate::overview::News;
 use crate::phrase::Phrase;
-use crate::timeline::WINDOW;
+use crate::timeline::{WINDOW, seconds};
 
 const ENTRIES_MAX: usize = 200;
-/// Opinions of one member that come within this time belong together.
-const TOGETHER: Duration = Duration::from_secs(3);
-/// So many suspicions are remembered, to tell who trusts a member *again*.
+/// Opinions about one member that arrive within this time are merged.
+const MERGE_WINDOW: Duration = Duration::from_secs(3);
+/// The maximum number of suspicions that are tracked in order to report when they end.
 const SUSPICIONS_MAX: usize = 1_024;
 
 #[derive(Debug)]
 struct Entry {
     at: Duration,
-    what: What,
+    content: Content,
 }
 
 #[derive(Debug)]
-enum What {
+enum Content {
     /// These observers have begun to suspect a member, or have stopped.
     Opinion {
         by: Vec<NodeId>,
         node: NodeId,
         suspects: bool,
     },
-    Said(Phrase),
+    Text(Phrase),
 }
 
 #[derive(Debug, Default)]
-pub(crate) struct Newspaper {
+pub(crate) struct EventLog {
     entries: VecDeque<Entry>,
-    /// Who suspects whom.
+    /// The current suspicions, as (observer, target).
     suspicions: BTreeSet<(NodeId, NodeId)>,
 }
 
-impl Newspaper {
-    /// The newest first.
+impl EventLog {
+    /// The entries of the last ten minutes, newest first.
     pub(crate) fn read(&self, now: Duration) -> Vec<News> {
         let recent = self.entries.iter().rev().filter(|entry| now.saturating_sub(entry.at) < WINDOW);
-        recent.map(|entry| News { at: overview::seconds(entry.at), text: entry.what.text() }).collect()
+        recent.map(|entry| News { at: seconds(entry.at), text: entry.content.text() }).collect()
     }
 
-    /// Takes in an event of the node `own`.
-    pub(crate) fn hear(&mut self, at: Duration, own: &NodeId, report: &Report) {
+    /// Records an event of the node `own`.
+    pub(crate) fn record(&mut self, at: Duration, own: &NodeId, report: &Report) {
         match report {
             Report::Suspected { node, .. } => self.opinion(at, own, node, true),
             Report::Trusted { node, .. } | Report::Unsure { node, .. } => self.opinion(at, own, node, false),
@@ -56,41 +56,41 @@ impl Newspaper {
                 self.opinion(at, observer, node, *opinion == Opinion::Suspect);
             }
             Report::Joined { node, .. } => {
-                // Nobody has an opinion of the new life yet.
+                // No observer has an opinion of the new incarnation yet.
                 self.suspicions.retain(|(_, suspected)| suspected != node);
-                self.say(at, tell(own, report));
+                self.add_text(at, describe(own, report));
             }
             Report::Verdict { node, verdict: Verdict::Dead | Verdict::Left, .. } => {
-                // Those who have heard of it before do not suspect it any more. That is no good news.
+                // Observers that learnt the verdict earlier have dropped their suspicion. Do not show that as a recovery.
                 self.suspicions.retain(|(_, suspected)| suspected != node);
                 self.entries.retain(|entry| {
-                    let of = |what: &What| matches!(what, What::Opinion { node: of, suspects: false, .. } if of == node);
-                    at.saturating_sub(entry.at) >= TOGETHER || !of(&entry.what)
+                    let of = |content: &Content| matches!(content, Content::Opinion { node: of, suspects: false, .. } if of == node);
+                    at.saturating_sub(entry.at) >= MERGE_WINDOW || !of(&entry.content)
                 });
-                self.say(at, tell(own, report));
+                self.add_text(at, describe(own, report));
             }
-            _ => self.say(at, tell(own, report)),
+            _ => self.add_text(at, describe(own, report)),
         }
     }
 
-    /// Takes in a view that has followed another.
-    pub(crate) fn decided(&mut self, at: Duration, before: &View, now: &View) {
+    /// Records what changed between two views.
+    pub(crate) fn record_view_change(&mut self, at: Duration, before: &View, now: &View) {
         for grant in &now.leases {
             if !before.leases.iter().any(|old| old.name == grant.name && old.token == grant.token) {
                 let phrase = Phrase::default().name(&grant.owner).say(" holds lease ").name(&grant.name);
-                self.say(at, Some(phrase.say(&format!(", with token {}", grant.token))));
+                self.add_text(at, Some(phrase.say(&format!(", with token {}", grant.token))));
             }
         }
         for old in &before.leases {
             if !now.leases.iter().any(|grant| grant.name == old.name) {
-                self.say(at, Some(Phrase::default().say("lease ").name(&old.name).say(" is free")));
+                self.add_text(at, Some(Phrase::default().say("lease ").name(&old.name).say(" is free")));
             }
         }
         if before.voters != now.voters {
-            self.say(at, Some(Phrase::default().say("the voters are now ").names(&now.voters)));
+            self.add_text(at, Some(Phrase::default().say("the voters are now ").names(&now.voters)));
         }
         if before.lease != now.lease {
-            self.say(at, Some(Phrase::default().say(&format!("leases now last {} s", now.lease))));
+            self.add_text(at, Some(Phrase::default().say(&format!("leases now last {} s", now.lease))));
         }
     }
 
@@ -103,9 +103,10 @@ impl Newspaper {
         if !changed {
             return;
         }
-        let recent = self.entries.iter_mut().rev().take_while(|entry| at.saturating_sub(entry.at) < TOGETHER);
+        let recent =
+            self.entries.iter_mut().rev().take_while(|entry| at.saturating_sub(entry.at) < MERGE_WINDOW);
         for entry in recent {
-            if let What::Opinion { by, node: of, suspects: how } = &mut entry.what
+            if let Content::Opinion { by, node: of, suspects: how } = &mut entry.content
                 && of == node
                 && *how == suspects
             {
@@ -115,27 +116,27 @@ impl Newspaper {
                 return;
             }
         }
-        self.add(at, What::Opinion { by: vec![observer.clone()], node: node.clone(), suspects });
+        self.add(at, Content::Opinion { by: vec![observer.clone()], node: node.clone(), suspects });
     }
 
-    fn say(&mut self, at: Duration, phrase: Option<Phrase>) {
+    fn add_text(&mut self, at: Duration, phrase: Option<Phrase>) {
         if let Some(phrase) = phrase {
-            self.add(at, What::Said(phrase));
+            self.add(at, Content::Text(phrase));
         }
     }
 
-    fn add(&mut self, at: Duration, what: What) {
-        self.entries.push_back(Entry { at, what });
+    fn add(&mut self, at: Duration, content: Content) {
+        self.entries.push_back(Entry { at, content });
         if self.entries.len() > ENTRIES_MAX {
             self.entries.pop_front();
         }
     }
 }
 
-impl What {
+impl Content {
     fn text(&self) -> Phrase {
         match self {
-            Self::Said(phrase) => phrase.clone(),
+            Self::Text(phrase) => phrase.clone(),
             Self::Opinion { by, node, suspects } => {
                 let verb = match (suspects, by.len()) {
                     (true, 1) => " suspects ",
@@ -149,8 +150,8 @@ impl What {
     }
 }
 
-/// An event in words. `None` if it is no news to people, or is told in another way.
-fn tell(own: &NodeId, report: &Report) -> Option<Phrase> {
+/// Describes an event. `None` if it does not interest an operator, or another entry covers it.
+fn describe(own: &NodeId, report: &Report) -> Option<Phrase> {
     let about = |node: &NodeId, text: &str| Some(Phrase::default().name(node).say(text));
     let note = |text: &str| Some(Phrase::default().say(text));
     match report {
@@ -158,56 +159,56 @@ fn tell(own: &NodeId, report: &Report) -> Option<Phrase> {
         Report::Joined { node, incarnation, .. } => {
             about(node, &format!(" joins, incarnation {incarnation}"))
         }
-        Report::Left { node, .. } => about(node, " says farewell"),
+        Report::Left { node, .. } => about(node, " leaves gracefully"),
         Report::Moved { node, addr, .. } => about(node, &format!(" is now at {addr}")),
         Report::Verdict { node, incarnation, verdict, epoch: Some(epoch), .. } => {
-            let what = match verdict {
+            let content = match verdict {
                 Verdict::Suspended => "is suspended",
                 Verdict::Dead => "is dead",
                 Verdict::Left => "has left",
                 _ => return None,
             };
-            about(node, &format!(", incarnation {incarnation}, {what}: decided in view {epoch}"))
+            about(node, &format!(", incarnation {incarnation}, {content}: decided in view {epoch}"))
         }
         Report::Standing { standing, .. } => match standing {
-            Standing::InQuorum => about(own, " has the word of a majority"),
+            Standing::InQuorum => about(own, " is in quorum"),
             Standing::Isolated => about(own, " has lost the majority, and holds no lease"),
             Standing::Evicted => about(own, " was declared dead"),
             _ => None,
         },
         Report::Lease { name, state, .. } => {
-            let what = match state {
-                LeaseState::Endangered => " runs out soon, unless a majority is heard",
+            let content = match state {
+                LeaseState::Endangered => " expires soon, unless a majority of the voters responds",
                 LeaseState::Safe => " is safe again",
-                LeaseState::Expired => " has run out here",
-                LeaseState::Lost => " is lost here",
-                LeaseState::Denied => " is denied: there are too many",
+                LeaseState::Expired => " has expired on this node",
+                LeaseState::Lost => " is lost by this node",
+                LeaseState::Denied => " is denied: there are too many leases",
                 _ => return None,
             };
-            Some(Phrase::default().say("lease ").name(name).say(what))
+            Some(Phrase::default().say("lease ").name(name).say(content))
         }
         Report::Paused { seconds, .. } => about(own, &format!(" did not run for {seconds:.1} s")),
-        Report::StorageFailed { .. } => about(own, " has a disk that fails, and votes no more"),
+        Report::StorageFailed { .. } => about(own, " has a failing disk, and no longer votes"),
         Report::Superseded { incarnation, .. } => {
             about(own, &format!(" was started again elsewhere, incarnation {incarnation}"))
         }
         Report::Conflict { node, .. } => about(node, " is the name of two processes: rename or stop one"),
         Report::Outdated { node, .. } => about(node, " runs too old a release: upgrade it"),
         Report::Refused { by, reason, .. } => {
-            note(&format!("{by} does not take this node in: {}", reason.to_string().replace('_', " ")))
+            note(&format!("{by} refuses to let this node join: {}", reason.to_string().replace('_', " ")))
         }
         Report::ClockOff { node, ahead: [least, most], .. } => {
             about(node, &format!(" has a wrong clock, {least:.3} to {most:.3} s ahead"))
         }
-        Report::ClockGood { node, .. } => about(node, " has a right clock again"),
+        Report::ClockGood { node, .. } => about(node, " has a correct clock again"),
         Report::ClockStepped { node, by, .. } => about(node, &format!(" has set its clock by {by:+.3} s")),
         Report::SeedsSilent { rounds, .. } => {
-            note(&format!("no seed answers (called {rounds} times): see that one runs and is in reach"))
+            note(&format!("no seed answers (tried {rounds} times): check that one is running and reachable"))
         }
         Report::SeedOfOtherCluster { addr, .. } => {
-            note(&format!("the seed at {addr} belongs to a cluster of another name"))
+            note(&format!("the seed at {addr} belongs to a cluster with another name"))
         }
-        Report::KeyUnknown { from, key, .. } => note(&format!("{from} speaks with another key, {key}")),
+        Report::KeyUnknown { from, key, .. } => note(&format!("{from} uses an unknown key, {key}")),
         Report::FoundersMissing { message, .. }
         | Report::FoundersDiffer { message, .. }
         | Report::HistoryAwaited { message, .. }
@@ -217,7 +218,7 @@ fn tell(own: &NodeId, report: &Report) -> Option<Phrase> {
         Report::RequestDenied { reason, .. } => {
             note(&format!("a request is denied: {}", reason.to_string().replace('_', " ")))
         }
-        Report::Lagged { lost, .. } => note(&format!("{lost} events were lost here")),
+        Report::Lagged { lost, .. } => note(&format!("{lost} events were lost on this node")),
         _ => None,
     }
 }

@@ -1,42 +1,43 @@
-//! A page that shows a cluster in a browser: who is alive, who suspects whom, and what has happened in the last ten minutes.
+//! A browser dashboard for a cluster: which members are alive, who suspects whom, and the events of the last ten minutes.
 //!
-//! The crate has the files of the page ([`FILES`]) and what they draw ([`Picture`]), but no server. Whoever serves the page
+//! The crate has the static files ([`FILES`]) and the data that they render ([`Overview`]), but no HTTP server. The server
 //!
 //! 1. answers `GET` requests for the files, each with the [`HEADERS`];
-//! 2. tells a [`Story`] all that a node reports: its events, and about once a second what it [answers](Story::ask);
-//! 3. sends [pictures](Story::picture) as JSON in a stream of server-sent events, at [`STREAM`].
+//! 2. passes the node's events to a [`Collector`], and has it [poll](Collector::ask) the node about once a second;
+//! 3. sends [overviews](Collector::picture) as JSON in a stream of server-sent events, at [`STREAM`].
 //!
-//! Names and metadata come from other nodes and may be anything. They are passed on as they are; the page shows them as text, with
-//! escapes for what cannot be seen.
+//! Names and metadata come from other nodes and are untrusted. The crate passes them on unchanged, and the page renders them as
+//! text, with invisible characters escaped.
 
 mod collector;
 mod event_log;
 mod natural_order;
 mod overview;
 mod phrase;
+mod render;
 mod summary;
 #[cfg(test)]
 mod tests;
 mod timeline;
 
-pub use collector::Story;
-pub use overview::{ClockRow, Matrix, MemberRow, News, Own, Picture, State, Views};
+pub use collector::{Story, Story as Collector};
+pub use overview::Picture as Overview;
+pub use overview::{ClockRow, Matrix, MemberRow, Mood, News, Own, Picture, Sentence, State, Summary, Views};
 pub use phrase::Phrase;
-pub use summary::{Mood, Sentence, Summary};
 pub use timeline::{Span, WINDOW};
 
-/// A file of the page.
+/// A static file of the dashboard.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct File {
-    /// Its path below that of the page, which itself is the empty one.
+    /// Its path relative to the dashboard's root. The HTML page has the empty path.
     pub path: &'static str,
-    /// What `Content-Type` says.
+    /// The value of `Content-Type`.
     pub media_type: &'static str,
-    /// What it contains.
+    /// The contents.
     pub text: &'static str,
 }
 
-/// The files of the page. They refer to each other, and to the [`STREAM`], by relative paths.
+/// The static files. They refer to each other, and to the [`STREAM`], by relative paths.
 pub const FILES: [File; 3] = [
     File { path: "", media_type: "text/html; charset=utf-8", text: include_str!("../web/page.html") },
     File { path: "page.css", media_type: "text/css; charset=utf-8", text: include_str!("../web/page.css") },
@@ -47,10 +48,10 @@ pub const FILES: [File; 3] = [
     },
 ];
 
-/// Where the page expects pictures, below its own path.
+/// The path of the event stream of overviews, relative to the dashboard's root.
 pub const STREAM: &str = "v1/overview";
 
-/// What goes with each file. The page loads nothing from elsewhere, is framed by nobody, and runs no script but its own.
+/// The response headers for each file. They forbid loading from other origins, framing, and any script but the page's own.
 pub const HEADERS: [(&str, &str); 4] = [
     (
         "Content-Security-Policy",
@@ -59,6 +60,6 @@ pub const HEADERS: [(&str, &str); 4] = [
     ),
     ("X-Content-Type-Options", "nosniff"),
     ("Referrer-Policy", "no-referrer"),
-    // A newer release may draw other pictures.
+    // The files must match the server's release, which may send different overviews.
     ("Cache-Control", "no-store"),
 ];

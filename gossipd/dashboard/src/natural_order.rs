@@ -1,8 +1,8 @@
-//! The order in which people expect names: `n2` before `n10`.
+//! Natural ordering of names: `n2` before `n10`.
 
 use std::cmp::Ordering;
 
-/// Compares two names, taking each row of digits for a number.
+/// Compares two names, treating each run of digits as a number.
 pub(crate) fn by_name(a: &str, b: &str) -> Ordering {
     let (mut rest_a, mut rest_b) = (a, b);
     loop {
@@ -17,7 +17,7 @@ pub(crate) fn by_name(a: &str, b: &str) -> Ordering {
     }
 }
 
-/// What stands before the first digit, the digits, and the rest.
+/// Splits `text` into the part before the first digit, the run of digits, and the rest.
 fn split(text: &str) -> (&str, &str, &str) {
     let start = text.find(|c: char| c.is_ascii_digit()).unwrap_or(text.len());
     let (word, rest) = text.split_at(start);

@@ -1,21 +1,21 @@
-//! Sentences in which names can be told from the words around them: a node may be called `all members are well`.
+//! Sentences that keep node names separate from the surrounding text, since a node may be named `all members are well`.
 
 use std::fmt;
 
 use serde::Serialize;
 
-/// How many names are said before the others are only counted.
+/// How many names a list shows before it only counts the rest.
 const NAMES_MAX: usize = 3;
 
-/// Words and names in turn. The first piece is words, the second a name, and so on.
+/// A sentence as alternating pieces: the first is text, the second a name, and so on.
 ///
-/// Its text (`Display`) has characters that would garble a terminal escaped.
+/// `Display` escapes characters that would garble a terminal.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[serde(transparent)]
 pub struct Phrase(Vec<String>);
 
 impl Phrase {
-    /// The pieces, words first.
+    /// The pieces, starting with text.
     pub fn pieces(&self) -> &[String] {
         &self.0
     }
@@ -34,7 +34,7 @@ impl Phrase {
         phrase
     }
 
-    /// As `a`, `a and b`, or `a, b, c and 4 others`.
+    /// Appends a list such as `a`, `a and b`, or `a, b, c and 4 others`.
     pub(crate) fn names(mut self, names: &[impl fmt::Display]) -> Self {
         let shown = if names.len() > NAMES_MAX + 1 { NAMES_MAX } else { names.len() };
         for (at, name) in names[..shown].iter().enumerate() {

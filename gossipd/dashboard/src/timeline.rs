@@ -1,4 +1,4 @@
-//! The time line: which verdicts there were on each member in the last ten minutes.
+//! The timeline: one lane per member, with its verdicts of the last ten minutes.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
@@ -7,19 +7,19 @@ use gossip::report::{Member, Opinion, Report, Verdict};
 use gossip::{Incarnation, NodeId};
 use serde::Serialize;
 
-/// How far back the time line goes.
+/// How far back the timeline goes.
 pub const WINDOW: Duration = Duration::from_secs(600);
-/// So many members have a lane. In a larger cluster, those keep it on whom there was a new verdict last.
+/// The maximum number of lanes. In a larger cluster, the members with the most recent verdict changes keep theirs.
 const LANES_MAX: usize = 512;
-/// Of a member that comes and goes all the time, the latest turns are kept.
-const TURNS_MAX: usize = 64;
-/// Who is not among the members for so long, though no end of it was heard, is forgotten: events were lost.
+/// The maximum number of verdict changes, and of suspicion marks, per lane. The latest are kept.
+const CHANGES_MAX: usize = 64;
+/// A lane is dropped once its node has been missing from the member list for this long without a final verdict (lost events).
 const ABSENT_MAX: Duration = Duration::from_secs(10);
 
-/// From when on a verdict held, until the next one did.
+/// A period with one verdict. It lasts until the next span begins.
 #[derive(Debug, Clone, Copy, PartialEq, Serialize)]
 pub struct Span {
-    /// Seconds, on the clock of [`Picture::now`](crate::Picture::now).
+    /// Its start, in seconds on the clock of [`Picture::now`](crate::Picture::now).
     pub from: f64,
     /// The verdict.
     pub verdict: Verdict,
@@ -28,80 +28,77 @@ pub struct Span {
 #[derive(Debug)]
 pub(crate) struct Lane {
     incarnation: Incarnation,
-    turns: VecDeque<(Duration, Verdict)>,
-    /// When somebody began to suspect the member.
-    doubted: VecDeque<Duration>,
-    /// Since when it has been missing among the members.
+    changes: VecDeque<(Duration, Verdict)>,
+    /// The times at which an observer began to suspect the member.
+    suspected_at: VecDeque<Duration>,
+    /// Since when the node has been missing from the member list.
     absent: Option<Duration>,
 }
 
 impl Lane {
     fn new(incarnation: Incarnation) -> Self {
-        Self { incarnation, turns: VecDeque::new(), doubted: VecDeque::new(), absent: None }
+        Self { incarnation, changes: VecDeque::new(), suspected_at: VecDeque::new(), absent: None }
     }
 
     fn last(&self) -> Option<(Duration, Verdict)> {
-        self.turns.back().copied()
+        self.changes.back().copied()
     }
 
-    fn turn(&mut self, at: Duration, verdict: Verdict) {
+    fn set_verdict(&mut self, at: Duration, verdict: Verdict) {
         if self.last().is_some_and(|(_, last)| last == verdict) {
             return;
         }
-        self.turns.push_back((at, verdict));
-        if self.turns.len() > TURNS_MAX {
-            self.turns.pop_front();
+        self.changes.push_back((at, verdict));
+        if self.changes.len() > CHANGES_MAX {
+            self.changes.pop_front();
         }
     }
 
-    fn doubt(&mut self, at: Duration) {
-        // Those who begin to suspect it together are one mark.
-        if self.doubted.back().is_some_and(|last| at.saturating_sub(*last) < Duration::from_secs(1)) {
+    fn mark_suspicion(&mut self, at: Duration) {
+        // Suspicions that begin within a second share one mark.
+        if self.suspected_at.back().is_some_and(|last| at.saturating_sub(*last) < Duration::from_secs(1)) {
             return;
         }
-        self.doubted.push_back(at);
-        if self.doubted.len() > TURNS_MAX {
-            self.doubted.pop_front();
+        self.suspected_at.push_back(at);
+        if self.suspected_at.len() > CHANGES_MAX {
+            self.suspected_at.pop_front();
         }
     }
 
-    /// How the member ended, and when.
+    /// The member's final verdict and its time, if it is dead or has left.
     fn end(&self) -> Option<(Duration, Verdict)> {
         self.last().filter(|(_, verdict)| matches!(verdict, Verdict::Dead | Verdict::Left))
     }
 
-    /// Forgets what was before this moment.
-    fn forget(&mut self, before: Duration) {
-        // The verdict that held at that moment stays.
-        while self.turns.get(1).is_some_and(|(from, _)| *from <= before) {
-            self.turns.pop_front();
+    /// Drops everything before this time.
+    fn drop_before(&mut self, before: Duration) {
+        // Keep the verdict that was in effect at that time.
+        while self.changes.get(1).is_some_and(|(from, _)| *from <= before) {
+            self.changes.pop_front();
         }
-        while self.doubted.front().is_some_and(|at| *at < before) {
-            self.doubted.pop_front();
+        while self.suspected_at.front().is_some_and(|at| *at < before) {
+            self.suspected_at.pop_front();
         }
     }
 
     pub(crate) fn spans(&self) -> Vec<Span> {
-        self.turns
-            .iter()
-            .map(|&(from, verdict)| Span { from: super::overview::seconds(from), verdict })
-            .collect()
+        self.changes.iter().map(|&(from, verdict)| Span { from: seconds(from), verdict }).collect()
     }
 
-    pub(crate) fn doubted(&self) -> Vec<f64> {
-        self.doubted.iter().copied().map(super::overview::seconds).collect()
+    pub(crate) fn suspicion_times(&self) -> Vec<f64> {
+        self.suspected_at.iter().copied().map(seconds).collect()
     }
 }
 
 #[derive(Debug, Default)]
-pub(crate) struct Lanes(BTreeMap<NodeId, Lane>);
+pub(crate) struct Timeline(BTreeMap<NodeId, Lane>);
 
-impl Lanes {
-    pub(crate) fn of(&self, node: &NodeId) -> Option<&Lane> {
+impl Timeline {
+    pub(crate) fn get(&self, node: &NodeId) -> Option<&Lane> {
         self.0.get(node)
     }
 
-    /// Who is on record as gone, and since when.
+    /// The nodes that are dead or have left, and since when.
     pub(crate) fn ended(&self) -> impl Iterator<Item = (&NodeId, Incarnation, Verdict, Duration)> {
         self.0.iter().filter_map(|(node, lane)| {
             let (at, verdict) = lane.end()?;
@@ -109,51 +106,53 @@ impl Lanes {
         })
     }
 
-    /// Takes in an event.
-    pub(crate) fn hear(&mut self, at: Duration, report: &Report) {
+    /// Records an event.
+    pub(crate) fn record(&mut self, at: Duration, report: &Report) {
         match report {
             Report::Started { node, incarnation, .. } | Report::Joined { node, incarnation, .. } => {
                 let lane = self.lane(node, *incarnation);
                 if *incarnation > lane.incarnation || lane.last().is_none() {
                     lane.incarnation = *incarnation;
-                    lane.turn(at, Verdict::Undecided);
+                    lane.set_verdict(at, Verdict::Undecided);
                 }
             }
-            Report::Left { node, incarnation, .. } => self.decide(at, node, *incarnation, Verdict::Left),
+            Report::Left { node, incarnation, .. } => {
+                self.record_verdict(at, node, *incarnation, Verdict::Left);
+            }
             Report::Verdict { node, incarnation, verdict, .. } => {
-                self.decide(at, node, *incarnation, *verdict);
+                self.record_verdict(at, node, *incarnation, *verdict);
             }
             Report::Suspected { node, incarnation, .. }
             | Report::Opinion { node, incarnation, opinion: Opinion::Suspect, .. } => {
-                self.lane(node, *incarnation).doubt(at);
+                self.lane(node, *incarnation).mark_suspicion(at);
             }
             _ => {}
         }
     }
 
-    fn decide(&mut self, at: Duration, node: &NodeId, incarnation: Incarnation, verdict: Verdict) {
+    fn record_verdict(&mut self, at: Duration, node: &NodeId, incarnation: Incarnation, verdict: Verdict) {
         let lane = self.lane(node, incarnation);
-        // After a restart, the first verdicts may be about the life before.
+        // After a restart, the first verdicts may concern the previous incarnation.
         if incarnation >= lane.incarnation {
             lane.incarnation = incarnation;
-            lane.turn(at, verdict);
+            lane.set_verdict(at, verdict);
         }
     }
 
-    /// Takes in who is a member now, which counts more than events: some may have been lost.
-    pub(crate) fn settle(&mut self, at: Duration, members: &[Member]) {
+    /// Reconciles the lanes with the member list, which takes precedence over events because some may have been lost.
+    pub(crate) fn reconcile(&mut self, at: Duration, members: &[Member]) {
         self.0.values_mut().for_each(|lane| _ = lane.absent.get_or_insert(at));
         for member in members {
             let lane = self.lane(&member.node, member.incarnation);
             lane.absent = None;
             if member.incarnation >= lane.incarnation {
                 lane.incarnation = member.incarnation;
-                lane.turn(at, member.verdict);
+                lane.set_verdict(at, member.verdict);
             }
         }
         let oldest = at.saturating_sub(WINDOW);
         self.0.retain(|_, lane| {
-            lane.forget(oldest);
+            lane.drop_before(oldest);
             match lane.end() {
                 Some((ended, _)) => ended >= oldest || lane.absent.is_none(),
                 None => lane.absent.is_none_or(|since| at.saturating_sub(since) < ABSENT_MAX),
@@ -170,4 +169,9 @@ impl Lanes {
         }
         self.0.entry(node.clone()).or_insert_with(|| Lane::new(incarnation))
     }
+}
+
+/// Converts to seconds, rounded to the millisecond, which is more than the page shows.
+pub(crate) fn seconds(time: Duration) -> f64 {
+    (time.as_secs_f64() * 1e3).round() / 1e3
 }

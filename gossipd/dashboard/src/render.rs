@@ -1,0 +1,172 @@
+//! Builds an overview from what the collector holds.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use gossip::report::{Member, Opinion, Status, Suspicion, Verdict};
+use gossip::{Incarnation, NodeId};
+
+use crate::collector::Story;
+use crate::natural_order::by_name;
+use crate::overview::{ClockRow, MATRIX_MAX, Matrix, MemberRow, Own, Picture, State, Summary, Views};
+use crate::timeline::{WINDOW, seconds};
+
+/// The maximum number of clocks that are shown. Those with the largest offsets take precedence.
+const CLOCKS_MAX: usize = 24;
+
+impl Story {
+    /// The overview at `now`.
+    #[doc(alias = "overview")]
+    pub fn picture(&self, now: Duration) -> Picture {
+        let members = self.rows(now);
+        // Leave out pinned names that are neither members nor recently ended.
+        let known = members.iter().filter(|(row, end)| row.addr.is_some() || end.is_some());
+        let named: Vec<_> = known.map(|(row, end)| (&row.node, row.state, row.accusers, *end)).collect();
+        let summary = Summary::of(self, &named, self.others);
+        Picture {
+            cluster: self.cluster.clone(),
+            node: self.own.clone(),
+            now: seconds(now),
+            next_in: 1.0,
+            summary,
+            members: members.into_iter().map(|(row, _)| row).collect(),
+            others: self.others,
+            matrix: self.matrix(),
+            view: self.view.as_ref().map(|view| Views {
+                epoch: view.epoch,
+                voters: self.votes.as_ref().map_or_else(Vec::new, |votes| votes.voters.clone()),
+                advice: self.votes.as_ref().map_or_else(String::new, |votes| votes.message.clone()),
+                leases: view.leases.clone(),
+            }),
+            news: self.news.read(now),
+            own: Own { standing: self.standing, storage: self.storage, counters: self.counters },
+            clocks: self.clock_rows(),
+        }
+    }
+
+    /// The rows of all members and of recently ended nodes, the latter with the time of their end.
+    fn rows(&self, now: Duration) -> Vec<(MemberRow, Option<Duration>)> {
+        let lane = |node: &NodeId| self.timeline.get(node);
+        let has_quorum = self.votes.as_ref().is_some_and(|votes| votes.may_fail.is_some());
+        let present = self.members.iter().map(|member| {
+            let row = MemberRow {
+                node: member.node.clone(),
+                incarnation: member.incarnation,
+                state: State::of(member, &self.own, has_quorum),
+                accusers: member.accusers,
+                addr: Some(member.addr),
+                metadata: member.metadata.clone(),
+                spans: lane(&member.node).map_or_else(Vec::new, |lane| lane.spans()),
+                doubted: lane(&member.node).map_or_else(Vec::new, |lane| lane.suspicion_times()),
+            };
+            (row, None)
+        });
+        let is_present = |node: &NodeId| self.members.iter().any(|member| member.node == *node);
+        let recent = self.timeline.ended().filter(|(.., at)| now.saturating_sub(*at) < WINDOW);
+        let ended = recent.filter(|(node, ..)| !is_present(node)).map(|(node, incarnation, verdict, at)| {
+            let row = MemberRow {
+                node: node.clone(),
+                incarnation,
+                state: if verdict == Verdict::Left { State::Left } else { State::Dead },
+                accusers: 0,
+                addr: None,
+                metadata: BTreeMap::new(),
+                spans: lane(node).map_or_else(Vec::new, |lane| lane.spans()),
+                doubted: lane(node).map_or_else(Vec::new, |lane| lane.suspicion_times()),
+            };
+            (row, Some(at))
+        });
+        let mut rows: Vec<_> = present.chain(ended).collect();
+        if self.pinned.is_empty() {
+            rows.sort_by(|(a, _), (b, _)| {
+                a.state.cmp(&b.state).then_with(|| by_name(a.node.as_str(), b.node.as_str()))
+            });
+            return rows;
+        }
+        // A pinned name that ended longer ago gets an empty row.
+        let mut row_of = |node: &NodeId| {
+            let at = rows.iter().position(|(row, _)| row.node == *node);
+            at.map_or_else(|| (self.empty_row(node), None), |at| rows.swap_remove(at))
+        };
+        let mut pinned: Vec<_> = self.pinned.iter().map(&mut row_of).collect();
+        rows.sort_by(|(a, _), (b, _)| by_name(a.node.as_str(), b.node.as_str()));
+        pinned.extend(rows);
+        pinned
+    }
+
+    /// The row of a pinned name that is neither a member nor recently ended.
+    fn empty_row(&self, node: &NodeId) -> MemberRow {
+        let is_dead = self.view.as_ref().is_some_and(|view| view.dead.iter().any(|dead| dead.node == *node));
+        MemberRow {
+            node: node.clone(),
+            incarnation: Incarnation::FIRST,
+            state: if is_dead { State::Dead } else { State::Left },
+            accusers: 0,
+            addr: None,
+            metadata: BTreeMap::new(),
+            spans: Vec::new(),
+            doubted: Vec::new(),
+        }
+    }
+
+    fn matrix(&self) -> Matrix {
+        let only_doubts = (self.members.len() + self.others).max(self.pinned.len()) > MATRIX_MAX;
+        let listed = |name: fn(&Suspicion) -> &NodeId| {
+            let doubts = self.suspicions.iter().filter(|held| held.opinion != Opinion::Trust);
+            let mut names: Vec<NodeId> = match only_doubts {
+                true => doubts.map(name).cloned().collect(),
+                false if !self.pinned.is_empty() => self.pinned.clone(),
+                false => self.members.iter().map(|member| member.node.clone()).collect(),
+            };
+            names.sort_by(|a, b| by_name(a.as_str(), b.as_str()));
+            names.dedup();
+            names.truncate(MATRIX_MAX);
+            names
+        };
+        let (observers, targets) = (listed(|held| &held.observer), listed(|held| &held.node));
+        let held: BTreeMap<_, _> = self
+            .suspicions
+            .iter()
+            .map(|held| ((&held.observer, &held.node), (held.opinion, held.phi)))
+            .collect();
+        let row = |observer| targets.iter().map(|target| held.get(&(observer, target)).copied()).collect();
+        let cells = observers.iter().map(row).collect();
+        Matrix { observers, targets, cells, only_doubts }
+    }
+
+    fn clock_rows(&self) -> Vec<ClockRow> {
+        let row = |node: &NodeId, ahead| ClockRow {
+            node: node.clone(),
+            ahead,
+            wrong: self.wrong_clocks.contains(node),
+        };
+        let others = self.clocks.iter().filter_map(|clock| Some(row(&clock.node, clock.off?)));
+        let mut rows: Vec<_> =
+            self.ahead.map(|ahead| row(&self.own, ahead)).into_iter().chain(others).collect();
+        if rows.len() > CLOCKS_MAX {
+            // The smallest offset that the bounds guarantee.
+            let off = |row: &ClockRow| row.ahead[0].max(-row.ahead[1]);
+            rows.sort_by(|a, b| off(b).total_cmp(&off(a)));
+            rows.truncate(CLOCKS_MAX);
+        }
+        rows.sort_by(|a, b| b.wrong.cmp(&a.wrong).then_with(|| by_name(a.node.as_str(), b.node.as_str())));
+        rows
+    }
+}
+
+impl State {
+    /// `has_quorum` says whether enough voters are healthy to decide.
+    fn of(member: &Member, own: &NodeId, has_quorum: bool) -> Self {
+        let is_heard = member.opinion == Some(Opinion::Trust) || member.node == *own;
+        match member.verdict {
+            Verdict::Suspended => Self::Suspended,
+            Verdict::Dead => Self::Dead,
+            Verdict::Left => Self::Left,
+            _ if member.accusers > 0 || member.opinion == Some(Opinion::Suspect) => Self::Suspected,
+            _ if member.status == Status::Pausing => Self::Pausing,
+            Verdict::Alive => Self::Alive,
+            _ if !has_quorum && is_heard => Self::Heard,
+            _ => Self::Undecided,
+        }
+    }
+}
