@@ -33,9 +33,9 @@ fn scripts() -> Inputs {
     let heads: Vec<Head> = sample::heads().collect();
     let heartbeat = sample::datagram(1, &heads[0]);
     let about = |head: &Head| {
-        let heard = [script::beginning(Disk::Founded, true), script::step(1, 5, &heartbeat)].concat();
+        let heard = [script::header(Disk::Founded, true), script::step(1, 5, &heartbeat)].concat();
         let said = match head {
-            Head::Quorum(envelope) => script::say(1, 2, &envelope.message),
+            Head::Quorum(envelope) => script::message_step(1, 2, &envelope.message),
             _ => script::step(1, 2, &sample::datagram(1, head)),
         };
         let tick = script::step(2, 6, &[]);
@@ -46,7 +46,7 @@ fn scripts() -> Inputs {
     let members = (1..fixture::KNOWN).flat_map(|from| {
         heads[..about_views].iter().flat_map(move |head| script::step(from, 3, &sample::datagram(from, head)))
     });
-    let everything = [script::beginning(Disk::None, true), members.collect()].concat();
+    let everything = [script::header(Disk::None, true), members.collect()].concat();
     scripts.insert("everything".to_owned(), everything);
     for (name, disk, fast) in [
         ("new", Disk::New, true),
@@ -62,12 +62,12 @@ fn scripts() -> Inputs {
 
 /// More decisions than a node may keep, all of which would have to be written.
 fn hanging() -> Vec<u8> {
-    let mut script = script::beginning(Disk::Founded, false);
+    let mut script = script::header(Disk::Founded, false);
     for number in 0..200 {
         let length = VouchFor::clamped(Duration::from_millis(500 + number));
         let (epoch, before) = (Epoch::GENESIS, 0);
         let decided = Message::Decided { epoch, before, delta: Delta::SetVouch(length) };
-        script.extend(script::say(1, 2, &decided));
+        script.extend(script::message_step(1, 2, &decided));
         if number == 0 {
             script.extend(script::act(1, 0, script::BEGIN_WRITE, &[]));
         }
@@ -80,12 +80,12 @@ fn hanging() -> Vec<u8> {
 /// and asks for things.
 fn voting(disk: Disk, fast: bool) -> Vec<u8> {
     let heartbeat = sample::heads().next().expect("the first");
-    let mut script = script::beginning(disk, fast);
+    let mut script = script::header(disk, fast);
     script.extend(script::act(1, 0, script::ACQUIRE, &[]));
     for (number, message) in messages::messages().enumerate() {
         for from in 1..fixture::VOTERS {
             script.extend(script::step(from, 3, &sample::datagram(from, &heartbeat)));
-            script.extend(script::say(from, 1, &message));
+            script.extend(script::message_step(from, 1, &message));
         }
         script.extend(script::act(
             1,

@@ -12,8 +12,8 @@ use std::iter;
 use std::sync::Arc;
 use std::time::Duration;
 
+use fuzz::fixture::later_view as full_view;
 use fuzz::fixture::{self, Disk, config};
-use fuzz::messages::later_view as full_view;
 use fuzz::{messages, sample};
 use gossip::core::Node;
 use gossip::core::quorum::{
@@ -59,7 +59,7 @@ fn full_durable() -> Durable {
     Durable {
         founders: Some(fixture::founders()),
         view: Some(Arc::new(full_view())),
-        ballots: messages::ballots(),
+        ballots: fixture::ballots(),
         vouch_for_max: Some(VouchFor::clamped(Duration::from_secs(3))),
     }
 }
@@ -406,10 +406,11 @@ fn nothing_may_follow_a_message_and_nothing_be_missing() {
 
 /// A random number generator that gives the same numbers in every run.
 fn noise() -> impl FnMut() -> usize {
-    let mut word = 1_u64;
+    let mut variant_name = 1_u64;
     move || {
-        word = word.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        (word >> 33) as usize
+        variant_name =
+            variant_name.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        (variant_name >> 33) as usize
     }
 }
 

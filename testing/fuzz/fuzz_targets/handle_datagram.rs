@@ -1,4 +1,4 @@
-//! Tells a node anything, in any order: see `gossip_fuzz::script`.
+//! Feeds a node any sequence of inputs: see `gossip_fuzz::script`.
 #![no_main]
 
 libfuzzer_sys::fuzz_target!(|script: &[u8]| {

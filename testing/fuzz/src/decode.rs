@@ -1,4 +1,4 @@
-//! What must hold for any single datagram.
+//! The invariants of decoding any single datagram.
 
 use allocation_counter::measure;
 use gossip::DATAGRAM_MAX;
@@ -6,23 +6,23 @@ use gossip::wire::{Encoder, Frame, Item, Minor, decode, reseal};
 
 use super::fixture::config;
 
-/// How much memory decoding may hold at a time: bytes for each byte of the datagram, and bytes for an empty one. Short
-/// items need the most: each becomes an enum of some dozen bytes, in a vector that doubles.
+/// The peak memory of decoding: bytes per byte of the datagram, and a fixed part. Short items need the most, because each becomes
+/// an enum of a few dozen bytes in a vector that doubles.
 const ALLOCATED_MAX: (u64, u64) = (64, 4096);
 
-/// Checks a datagram as it is, which is nearly always refused, and again with its checksum corrected, so that the rest is
-/// looked at.
+/// Checks a datagram unchanged, which nearly always fails the checksum, and again with a corrected checksum, so that the decoder
+/// reaches the contents.
 pub fn check(bytes: &[u8]) {
-    decoded(bytes);
-    let mut sealed = bytes.to_vec();
-    reseal(&config(), &mut sealed);
-    if let Some((frame, items)) = decoded(&sealed) {
-        can_be_said_again(&frame, &items);
+    check_decode(bytes);
+    let mut corrected = bytes.to_vec();
+    reseal(&config(), &mut corrected);
+    if let Some((frame, items)) = check_decode(&corrected) {
+        check_round_trip(&frame, &items);
     }
 }
 
-/// Decodes a datagram. It must take little memory, and leave nothing behind if the datagram is refused.
-fn decoded(bytes: &[u8]) -> Option<(Frame, Vec<Item>)> {
+/// Decodes a datagram, and checks that this takes little memory and that a rejected datagram yields no items.
+fn check_decode(bytes: &[u8]) -> Option<(Frame, Vec<Item>)> {
     let config = config();
     let mut items = Vec::new();
     let mut frame = None;
@@ -31,13 +31,13 @@ fn decoded(bytes: &[u8]) -> Option<(Frame, Vec<Item>)> {
     assert!(allocated <= fixed + each * bytes.len() as u64, "{allocated} B for {} B", bytes.len());
     assert!(items.len() < bytes.len().max(1), "{} items in {} bytes", items.len(), bytes.len());
     if frame.is_none() {
-        assert!(items.is_empty(), "a refused datagram leaves nothing behind");
+        assert!(items.is_empty(), "a rejected datagram yields no items");
     }
     Some((frame?, items))
 }
 
-/// Checks that what was decoded fits into a datagram again, and is decoded in the same way.
-fn can_be_said_again(frame: &Frame, items: &[Item]) {
+/// Checks that the decoded contents fit into a datagram again, and decode to the same value.
+fn check_round_trip(frame: &Frame, items: &[Item]) {
     let config = config();
     let mut buf = [0; DATAGRAM_MAX];
     let mut encoder =

@@ -1,25 +1,27 @@
-//! The node under test, and others that it knows or may come to know.
+//! The fixed cluster that the fuzzer uses: the node under test, its peers, and its stored state.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use gossip::core::quorum::{Durable, Founders, View, VouchFor};
+use gossip::core::quorum::{
+    Cause, Delta, Durable, Epoch, Founders, Gone, Grant, Subjects, Suspension, View, Voters, VouchFor,
+};
 use gossip::core::register::Ballots;
 use gossip::core::{Node, Setup};
-use gossip::wire::Life;
+use gossip::wire::{Ballot, Life, Round};
 use gossip::{
     BootId, Config, Identity, Incarnation, Metadata, NodeId, Now, Record, Status, StorageId, Version,
 };
 
-/// The node under test is number 0. From the start, it knows all nodes below this number.
+/// The node under test is number 0. It starts with all nodes below this number as members.
 pub const KNOWN: u8 = 8;
-/// A small limit, so that it is reached.
+/// A small limit, so that inputs can reach it.
 pub const MEMBERS_MAX: usize = 12;
 /// See [`MEMBERS_MAX`].
 pub const EVENTS_MAX: usize = 16;
 
-/// A configuration with small limits, which puts even this small cluster on rings.
+/// A configuration with small limits, under which even this small cluster uses hash rings instead of a full mesh.
 pub fn config() -> Config {
     let config = Config::builder("fuzz").members_max(MEMBERS_MAX).events_max(EVENTS_MAX);
     config
@@ -64,31 +66,30 @@ pub fn life(number: u8) -> Life {
     record(number).identity.life()
 }
 
-/// The nodes below this number are the voters of the only history.
+/// The nodes below this number are the initial voters.
 pub const VOTERS: u8 = 3;
 
-/// The founders of that history.
+/// The initial voters.
 pub fn founders() -> Founders {
-    let voters = super::messages::voters(0..VOTERS);
+    let voters = voters(0..VOTERS);
     Founders { voters, vouch_for: VouchFor::clamped(Duration::from_secs(1)) }
 }
 
-/// The first view of that history.
+/// The first view of the cluster.
 pub fn view() -> View {
     founders().view()
 }
 
-/// What the node under test has on its disk when it starts.
+/// The stored state with which the node under test starts.
 #[derive(Debug, Clone, Copy)]
 pub enum Disk {
-    /// It has no disk, so it neither votes nor vouches.
+    /// No storage, so the node neither votes nor vouches.
     None,
-    /// An empty disk: the node may still become a founder.
+    /// Empty storage: the node may still take part in the bootstrap.
     New,
     /// The first view: the node is a voter.
     Founded,
-    /// A later view, in which a lease is granted, one node is suspended, others are gone, and other voters are to come;
-    /// and a vote.
+    /// A later view with a lease, a suspension, tombstones and a joint configuration, and an accepted Paxos value.
     Later,
 }
 
@@ -107,14 +108,12 @@ impl Disk {
         match self {
             Self::None | Self::New => Durable::default(),
             Self::Founded => founded(view()),
-            Self::Later => {
-                Durable { ballots: super::messages::ballots(), ..founded(super::messages::later_view()) }
-            }
+            Self::Later => Durable { ballots: ballots(), ..founded(later_view()) },
         }
     }
 }
 
-/// The node under test, which has been told of the members that it knows.
+/// The node under test, with its initial members.
 pub fn node(disk: Disk) -> Node {
     let own = record(0);
     let now = Now::from(Duration::ZERO);
@@ -130,4 +129,55 @@ pub fn node(disk: Disk) -> Node {
     let mut node = Node::new(now, setup);
     node.introduce(now, (1..KNOWN).map(record));
     node
+}
+
+/// A view in which every field is in use.
+pub fn later_view() -> View {
+    let mut view = view();
+    let incarnation = Incarnation::FIRST.next();
+    view.epoch = Epoch::try_from(300).expect("in range");
+    view.electorate.since = Epoch::try_from(290).expect("in range");
+    view.electorate.next = Some(voters(1..5));
+    for (number, cause) in [(5, Cause::Dead), (6, Cause::Left)] {
+        assert!(view.gone.insert(id(number), Gone { incarnation, cause, epoch: Epoch::GENESIS.next() }));
+    }
+    view.floor = Some(Incarnation::FIRST);
+    assert!(view.suspended.insert(id(7), Suspension { incarnation, since: view.electorate.since }));
+    let grant = Grant { owner: owner(), request: 3, token: Epoch::GENESIS.next() };
+    assert!(view.leases.insert(id(1), grant));
+    view
+}
+
+/// Acceptor state with a promise and an accepted value for the view after that one.
+pub fn ballots() -> Ballots {
+    Ballots { promised: Some(ballot(2)), accepted: Some((ballot(2), Delta::Suspend(subjects()))) }
+}
+
+pub fn voters(numbers: impl Iterator<Item = u8>) -> Voters {
+    let mut voters = Voters::default();
+    numbers.for_each(|number| assert!(voters.insert(storage(number), id(number))));
+    voters
+}
+
+pub fn ballot(proposer: u8) -> Ballot {
+    let round = Round::default().next().expect("far from the end");
+    Ballot { round, proposer: storage(proposer), incarnation: Incarnation::FIRST }
+}
+
+pub fn id(number: u8) -> NodeId {
+    owner_of(number).id
+}
+
+pub fn owner() -> Identity {
+    owner_of(1)
+}
+
+fn owner_of(number: u8) -> Identity {
+    record(number).identity.clone()
+}
+
+pub fn subjects() -> Subjects {
+    let mut subjects = Subjects::default();
+    (5..7).for_each(|number| assert!(subjects.insert(id(number), Incarnation::FIRST)));
+    subjects
 }

@@ -1,28 +1,24 @@
-//! One message of every kind about views.
+//! One sample of every kind of quorum message.
 //!
-//! Each kind leads to the next one. A new kind goes to the end of its chain: without a place there this does not compile,
-//! and `every_kind_is_sampled` in `tests/fuzz.rs` checks that the chain leads to it.
+//! Each kind maps to the next one. Add a new kind at the end of its sequence: this does not compile until it has a match arm, and
+//! `every_kind_is_sampled` in `tests/fuzz.rs` checks that the sequence reaches it.
 
 use std::fmt::Debug;
 use std::iter;
 use std::time::Duration;
 
-use gossip::core::quorum::{
-    Cause, Delta, Denial, Envelope, Epoch, Gone, Grant, Message, Names, Subject, Subjects, Suspension, View,
-    Voters, VouchFor, Wish,
-};
-use gossip::core::register::Ballots;
-use gossip::wire::{Ballot, Bytes, RegisterMessage, Round};
-use gossip::{Identity, Incarnation, NodeId, Opinion};
+use gossip::core::quorum::{Delta, Denial, Envelope, Epoch, Message, Names, Subject, VouchFor, Wish};
+use gossip::wire::{Bytes, RegisterMessage};
+use gossip::{Incarnation, Opinion};
 
-use super::fixture::{self, record, storage};
+use super::fixture::{self, ballot, id, owner, storage, subjects, voters};
 
-/// All kinds of messages, and of what they contain, in the order of the wire format.
+/// Every kind of message, and every kind of nested value, in the order of the wire format.
 pub fn messages() -> impl Iterator<Item = Message> {
     iter::successors(Some(first()), after)
 }
 
-/// The envelope in which this node sends the message, in the history that all nodes here share.
+/// The envelope in which the node `from` sends the message, with the fixture's cluster id.
 pub fn envelope(from: u8, message: Message) -> Envelope {
     Envelope { genesis: fixture::founders().id(), from: storage(from), message }
 }
@@ -31,42 +27,20 @@ pub fn envelope(from: u8, message: Message) -> Envelope {
 pub fn name(message: &Message) -> String {
     let inner = match message {
         Message::Register { message: RegisterMessage::Accept { delta, .. }, .. } => {
-            format!("_accept_{}", word(delta))
+            format!("_accept_{}", variant_name(delta))
         }
-        Message::Register { message, .. } => format!("_{}", word(message)),
-        Message::Request { wish, .. } => format!("_{}", word(wish)),
-        Message::Denied { reason, .. } => format!("_{}", word(reason)),
+        Message::Register { message, .. } => format!("_{}", variant_name(message)),
+        Message::Request { wish, .. } => format!("_{}", variant_name(wish)),
+        Message::Denied { reason, .. } => format!("_{}", variant_name(reason)),
         _ => String::new(),
     };
-    word(message) + &inner
+    variant_name(message) + &inner
 }
 
-/// The name of a variant.
-pub fn word(value: &impl Debug) -> String {
-    let said = format!("{value:?}");
-    said.split(|c: char| !c.is_alphanumeric()).next().unwrap_or_default().to_lowercase()
-}
-
-/// A view with something in every field.
-pub fn later_view() -> View {
-    let mut view = fixture::view();
-    let incarnation = Incarnation::FIRST.next();
-    view.epoch = Epoch::try_from(300).expect("in range");
-    view.electorate.since = Epoch::try_from(290).expect("in range");
-    view.electorate.next = Some(voters(1..5));
-    for (number, cause) in [(5, Cause::Dead), (6, Cause::Left)] {
-        assert!(view.gone.insert(id(number), Gone { incarnation, cause, epoch: Epoch::GENESIS.next() }));
-    }
-    view.floor = Some(Incarnation::FIRST);
-    assert!(view.suspended.insert(id(7), Suspension { incarnation, since: view.electorate.since }));
-    let grant = Grant { owner: owner(), request: 3, token: Epoch::GENESIS.next() };
-    assert!(view.leases.insert(id(1), grant));
-    view
-}
-
-/// A promise and an acceptance for the view after that one.
-pub fn ballots() -> Ballots {
-    Ballots { promised: Some(ballot(2)), accepted: Some((ballot(2), first_delta())) }
+/// The name of an enum variant, in lower case.
+pub fn variant_name(value: &impl Debug) -> String {
+    let debug = format!("{value:?}");
+    debug.split(|c: char| !c.is_alphanumeric()).next().unwrap_or_default().to_lowercase()
 }
 
 pub fn first() -> Message {
@@ -117,14 +91,14 @@ pub fn after_register(message: &RegisterMessage) -> Option<RegisterMessage> {
     let ballot = ballot(1);
     Some(match message {
         RegisterMessage::Prepare { .. } => {
-            RegisterMessage::Promise { ballot, accepted: Some((self::ballot(2), first_delta())) }
+            RegisterMessage::Promise { ballot, accepted: Some((fixture::ballot(2), first_delta())) }
         }
         RegisterMessage::Promise { .. } => RegisterMessage::Accept { ballot, delta: first_delta() },
         RegisterMessage::Accept { delta, .. } => match after_delta(delta) {
             Some(delta) => RegisterMessage::Accept { ballot, delta },
             None => RegisterMessage::Accepted { ballot },
         },
-        RegisterMessage::Accepted { .. } => RegisterMessage::Beaten { ballot, promised: self::ballot(2) },
+        RegisterMessage::Accepted { .. } => RegisterMessage::Beaten { ballot, promised: fixture::ballot(2) },
         RegisterMessage::Beaten { .. } => return None,
     })
 }
@@ -181,37 +155,8 @@ pub fn requested(wish: Wish) -> Message {
     Message::Request { owner: owner(), number: 3, wish }
 }
 
-pub fn voters(numbers: impl Iterator<Item = u8>) -> Voters {
-    let mut voters = Voters::default();
-    numbers.for_each(|number| assert!(voters.insert(storage(number), id(number))));
-    voters
-}
-
-fn ballot(proposer: u8) -> Ballot {
-    let round = Round::default().next().expect("far from the end");
-    Ballot { round, proposer: storage(proposer), incarnation: Incarnation::FIRST }
-}
-
-pub fn id(number: u8) -> NodeId {
-    owner_of(number).id
-}
-
-pub fn owner() -> Identity {
-    owner_of(1)
-}
-
-fn owner_of(number: u8) -> Identity {
-    record(number).identity.clone()
-}
-
 fn subject(number: u8) -> Subject {
     Subject { id: id(number), incarnation: Incarnation::FIRST }
-}
-
-fn subjects() -> Subjects {
-    let mut subjects = Subjects::default();
-    (5..7).for_each(|number| assert!(subjects.insert(id(number), Incarnation::FIRST)));
-    subjects
 }
 
 fn names() -> Names {

@@ -13,7 +13,7 @@ use gossip::{DATAGRAM_MAX, Epoch, Incarnation, Opinion, Record, Refusal, Status,
 use super::fixture::{self, addr, config, life, record};
 use super::messages;
 
-/// All kinds of heads, in the order of the wire format. The last one comes with all kinds of messages.
+/// Every kind of head, in the order of the wire format. The last kind appears once for each kind of quorum message.
 pub fn heads() -> impl Iterator<Item = Head> {
     iter::successors(Some(first()), |head| after(head).1)
 }
@@ -22,7 +22,7 @@ pub fn heads() -> impl Iterator<Item = Head> {
 pub fn name(head: &Head) -> String {
     match head {
         Head::Quorum(envelope) => format!("quorum_{}", messages::name(&envelope.message)),
-        _ => messages::word(head),
+        _ => messages::variant_name(head),
     }
 }
 
@@ -69,19 +69,19 @@ fn first() -> Head {
 
 /// The items that may follow a head in a datagram, and the next head in the wire format.
 ///
-/// A new head goes to the end: without a place here this does not compile, and `every_kind_is_sampled` in `tests/fuzz.rs`
-/// checks that the chain leads to it.
+/// Add a new head at the end. This does not compile until it has a match arm, and `every_kind_is_sampled` in `tests/fuzz.rs`
+/// checks that the sequence reaches it.
 fn after(head: &Head) -> (Vec<Item>, Option<Head>) {
     let key = |number| record(number).identity.id.key();
     let nonce = Tag(1);
     let (items, next) = match head {
-        Head::Heartbeat(_) => (vec![said_by(1), doubted_by(1)], Head::Hello { reply: true }),
+        Head::Heartbeat(_) => (vec![record_item(1), opinions_item(1)], Head::Hello { reply: true }),
         Head::Hello { .. } => {
-            (vec![said_by(1), Item::Padding(Padding::of(9))], Head::Welcome { observed: addr(0) })
+            (vec![record_item(1), Item::Padding(Padding::of(9))], Head::Welcome { observed: addr(0) })
         }
         Head::Welcome { .. } => {
             let highest = Incarnation::FIRST;
-            (vec![said_by(1), said_by(9)], Head::Refused(Refusal::Incarnation { highest }))
+            (vec![record_item(1), record_item(9)], Head::Refused(Refusal::Incarnation { highest }))
         }
         Head::Refused(_) => (Vec::new(), Head::Who),
         Head::Who => (Vec::new(), Head::Probe { nonce, target: key(2) }),
@@ -97,28 +97,28 @@ fn after(head: &Head) -> (Vec<Item>, Option<Head>) {
         }
         Head::Versions { .. } => (vec![Item::Stamp(stamp(2))], Head::Want),
         Head::Want => (vec![Item::Want(key(2)), Item::Want(key(3))], Head::Delta),
-        Head::Delta => (vec![said_by(9), doubted_by(2)], Head::Leave),
-        Head::Leave => (vec![farewell(1)], Head::LeaveAck { version: Version::FIRST }),
-        Head::LeaveAck { .. } => (Vec::new(), said_of_views(messages::first())),
-        Head::Quorum(envelope) => return (Vec::new(), messages::after(&envelope.message).map(said_of_views)),
+        Head::Delta => (vec![record_item(9), opinions_item(2)], Head::Leave),
+        Head::Leave => (vec![leave_record(1)], Head::LeaveAck { version: Version::FIRST }),
+        Head::LeaveAck { .. } => (Vec::new(), quorum_head(messages::first())),
+        Head::Quorum(envelope) => return (Vec::new(), messages::after(&envelope.message).map(quorum_head)),
     };
     (items, Some(next))
 }
 
-fn said_of_views(message: Message) -> Head {
+fn quorum_head(message: Message) -> Head {
     Head::Quorum(Box::new(messages::envelope(1, message)))
 }
 
-fn said_by(number: u8) -> Item {
+fn record_item(number: u8) -> Item {
     Item::Record(record(number))
 }
 
-fn farewell(number: u8) -> Item {
+fn leave_record(number: u8) -> Item {
     let record = Record::clone(&record(number));
     Item::Record(Arc::new(Record { status: Status::Left, version: record.version.next(), ..record }))
 }
 
-fn doubted_by(observer: u8) -> Item {
+fn opinions_item(observer: u8) -> Item {
     let doubt = |number, opinion| {
         let target = record(number).identity.id.key();
         Doubt { target, incarnation: Incarnation::FIRST, opinion, level: Level::of(5.25) }

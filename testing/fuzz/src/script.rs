@@ -1,8 +1,8 @@
-//! What must hold for a node, whatever it is told, and in whatever order.
+//! The invariants of a node under any sequence of inputs.
 //!
-//! An input begins with a byte that says what the node has on its disk, and whether the disk is fast. Then follows a
-//! script of steps. Each step has four bytes, two of which give the length of the datagram or message that follows. Every
-//! datagram gets a correct checksum, and every message an envelope of the history that all nodes share.
+//! The first byte of an input selects the node's stored state, and whether writes complete immediately. A script of steps
+//! follows. Each step has four bytes, two of which give the length of the datagram or message after them. Every datagram gets a
+//! correct checksum, and every message an envelope with the fixture's cluster id.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -16,10 +16,10 @@ use gossip::{Counters, DATAGRAM_MAX, NodeId, Now};
 use super::fixture::{self, Disk, EVENTS_MAX, MEMBERS_MAX, addr, config};
 use super::{messages, sample};
 
-/// How many bytes a node may hold at a time: a full outbox with 1,024 datagrams of 1,200 bytes, and what the node knows;
-/// and while its disk hangs, some thousand messages of about that size, and some views.
-const HELD_MAX: u64 = 8 << 20;
-/// How much work about views may be under way, and how many bytes two snapshots may take.
+/// The peak memory of a node: a full outbox of 1,024 datagrams of 1,200 bytes, its membership state and, while a write hangs, a
+/// few thousand messages of about that size and some views.
+const MEMORY_MAX: u64 = 8 << 20;
+/// The limits on pending work in the quorum, and on the bytes of two snapshots.
 const LOAD_MAX: Load = Load {
     outputs: 4096,
     adopted: 64,
@@ -35,15 +35,15 @@ const OUTBOX_MAX: usize = 1024;
 /// Runs a script on a node that knows a few others. Returns the node's counters.
 pub fn check(script: &[u8]) -> Counters {
     let mut counters = Counters::default();
-    let held = measure(|| counters = run(script)).bytes_max;
-    assert!(held <= HELD_MAX, "{held} bytes");
+    let peak = measure(|| counters = run(script)).bytes_max;
+    assert!(peak <= MEMORY_MAX, "{peak} bytes");
     counters
 }
 
 fn run(script: &[u8]) -> Counters {
     let Some((&setting, mut script)) = script.split_first() else { return Counters::default() };
     let disks = [Disk::None, Disk::New, Disk::Founded, Disk::Later];
-    let mut stage = Stage {
+    let mut driver = Driver {
         node: fixture::node(disks[usize::from(setting) % disks.len()]),
         now: Duration::ZERO,
         fast: setting & 4 == 0,
@@ -54,62 +54,62 @@ fn run(script: &[u8]) -> Counters {
         let len = usize::from(u16::from_le_bytes([len_low, len_high])).min(rest.len());
         let (datagram, rest) = rest.split_at(len);
         script = rest;
-        stage.pass(sender >> 4);
-        stage.act(sender & 0x0f, action >> 1, datagram);
+        driver.advance(sender >> 4);
+        driver.act(sender & 0x0f, action >> 1, datagram);
         // A driver may fail to drain the node. That must not cost more memory.
         if action & 1 == 0 {
-            stage.drain();
+            driver.drain();
         }
     }
-    stage.drain();
-    stage.node.counters()
+    driver.drain();
+    driver.node.counters()
 }
 
-/// The beginning of a script: a node with this disk, which may be slow.
-pub fn beginning(disk: Disk, fast: bool) -> Vec<u8> {
+/// The header of a script: the node's stored state, and whether writes complete immediately.
+pub fn header(disk: Disk, fast: bool) -> Vec<u8> {
     vec![disk as u8 | u8::from(!fast) << 2]
 }
 
-/// One step of a script: time passes (see [`Stage::pass`]), then a datagram arrives.
+/// One step of a script: time passes (see [`Driver::advance`]), then a datagram arrives.
 pub fn step(from: u8, wait: u8, datagram: &[u8]) -> Vec<u8> {
     act(from, wait, 0, datagram)
 }
 
-/// One step with a message that is fitted to the node's view (see [`Stage::fitted`]).
-pub fn say(from: u8, wait: u8, message: &Message) -> Vec<u8> {
-    act(from, wait, FITTED, &wire::pack(message))
+/// One step with a message that is adapted to the node's view (see [`Driver::adapt`]).
+pub fn message_step(from: u8, wait: u8, message: &Message) -> Vec<u8> {
+    act(from, wait, ADAPTED_MESSAGE, &wire::pack(message))
 }
 
-/// One step with any action (see [`Stage::act`]).
+/// One step with any action (see [`Driver::act`]).
 pub fn act(from: u8, wait: u8, action: u8, bytes: &[u8]) -> Vec<u8> {
     let len = u16::try_from(bytes.len()).expect("a datagram's length").to_le_bytes();
     [&[wait << 4 | from, action << 1, len[0], len[1]], bytes].concat()
 }
 
-/// The numbers of some actions.
+/// The codes of the actions that seeds use.
 pub const BEGIN_WRITE: u8 = 9;
 pub const WRITTEN: u8 = 10;
 pub const NOT_WRITTEN: u8 = 11;
 pub const ACQUIRE: u8 = 12;
 pub const RELEASE: u8 = 13;
 pub const CHANGE: u8 = 14;
-const SAID: u8 = 15;
-const FITTED: u8 = 16;
+const MESSAGE: u8 = 15;
+const ADAPTED_MESSAGE: u8 = 16;
 
-struct Stage {
+struct Driver {
     node: Node,
     now: Duration,
     /// Whether each write is completed at once.
     fast: bool,
     /// Whether a write has begun and not ended.
     writing: bool,
-    /// The newest view that the node was told of by fitted decisions.
+    /// The newest view that adapted `Decided` messages have led to.
     newest: Option<Arc<View>>,
 }
 
-impl Stage {
-    /// Lets time pass: nothing, a part of an interval, or up to a day.
-    fn pass(&mut self, wait: u8) {
+impl Driver {
+    /// Advances the time by anything from zero to about a day.
+    fn advance(&mut self, wait: u8) {
         let wait_ms = [
             0,
             1,
@@ -156,9 +156,9 @@ impl Stage {
                     (0..=sender).map(|number| fixture::record(number).identity.id.clone()).collect();
                 _ = node.change_voters(now, &names);
             }
-            SAID | FITTED => {
+            MESSAGE | ADAPTED_MESSAGE => {
                 let Ok(message) = wire::unpack::<Message>(datagram) else { return };
-                let message = if action == FITTED { self.fitted(message) } else { message };
+                let message = if action == ADAPTED_MESSAGE { self.adapt(message) } else { message };
                 let head = Head::Quorum(Box::new(messages::envelope(sender, message)));
                 self.deliver(now, sender, sample::datagram(sender, &head));
             }
@@ -166,7 +166,7 @@ impl Stage {
             _ => self.deliver(now, sender, datagram.to_vec()),
         }
         self.write_if_fast(now);
-        // Handles due timers as a driver would. A timer that is always due would keep the driver awake.
+        // Handle due timers as a driver would. A timer that is always due would make the driver spin.
         for _ in 0..64 {
             if self.node.poll_timeout().is_none_or(|due| due > now.boot) {
                 return;
@@ -177,7 +177,7 @@ impl Stage {
         panic!("{:?} and still due at {:?}", now.boot, self.node.poll_timeout());
     }
 
-    /// Corrects the checksum, and the receiver: without a disk, the node has another life than that in the samples.
+    /// Corrects the checksum and the receiver, since a node without storage has a different instance id than in the samples.
     fn deliver(&mut self, now: Now, sender: u8, mut datagram: Vec<u8>) {
         let tag = |life: Life| life.tag().0.to_le_bytes();
         if let Some(to) = datagram.get_mut(16..20).filter(|to| **to == tag(fixture::life(0))) {
@@ -194,11 +194,11 @@ impl Stage {
             }
             self.node.handle_written(now, true);
         }
-        panic!("there is always something to write");
+        panic!("the node never stops writing");
     }
 
-    /// Fits a message to the node's stored view, or a decision to the newest view.
-    fn fitted(&mut self, message: Message) -> Message {
+    /// Adapts a message to the node's stored view, or a `Decided` to the newest view, so that the node does not discard it.
+    fn adapt(&mut self, message: Message) -> Message {
         let Some(stored) = self.node.quorum().view().cloned() else { return message };
         match message {
             Message::Register { message, .. } => {
@@ -229,7 +229,7 @@ impl Stage {
             assert!(transmit.len <= DATAGRAM_MAX && sent <= OUTBOX_MAX, "{sent} datagrams, {transmit:?}");
         }
         let events = std::iter::from_fn(|| self.node.poll_event()).take(EVENTS_MAX + 2).count();
-        // One more event says how many were lost.
+        // One additional event reports how many were lost.
         assert!(events <= EVENTS_MAX + 1, "{events} events");
         let members = self.node.members().inspect(|m| assert!(m.accusers <= MEMBERS_MAX)).count();
         assert!(members <= MEMBERS_MAX, "{members} members");
