@@ -1,4 +1,4 @@
-//! The datagrams of a recording: 36 bytes, big-endian. Everything is checked before anything is used.
+//! The datagrams of a recording: 36 bytes, big-endian. A datagram is fully validated before any field is used.
 //!
 //! ```text
 //! 0   magic "hbtr"    4   version 1    5   kind    6   zero (2)
@@ -28,7 +28,7 @@ pub(crate) enum Kind {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Datagram {
     pub(crate) kind: Kind,
-    /// Chosen at random when the sender starts, so that a restarted sender is not taken for the previous one.
+    /// Chosen at random when the sender starts, so that a restarted sender is not mistaken for the previous one.
     pub(crate) session: u64,
     /// Counts up from 0.
     pub(crate) seq: u64,
@@ -102,7 +102,7 @@ mod tests {
         Datagram { kind: Kind::Heartbeat, session: 0x0123_4567_89AB_CDEF, seq: 258, sent_ns: 25_800_000_001 };
 
     #[test]
-    fn what_is_sent_is_what_is_read() {
+    fn encoding_round_trips() {
         for kind in [Kind::Heartbeat, Kind::End] {
             let datagram = Datagram { kind, ..HEARTBEAT };
             assert_eq!(Datagram::decode(&datagram.encode()), Ok(datagram));
@@ -110,7 +110,7 @@ mod tests {
     }
 
     #[test]
-    fn the_layout_stays_as_it_is() {
+    fn the_layout_is_stable() {
         let bytes = HEARTBEAT.encode();
         assert_eq!(bytes[..8], *b"hbtr\x01\0\0\0");
         assert_eq!(bytes[8..16], [0x01, 0x23, 0x45, 0x67, 0x89, 0xAB, 0xCD, 0xEF]);
@@ -118,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn no_changed_bit_is_believed() {
+    fn every_flipped_bit_is_detected() {
         let good = HEARTBEAT.encode();
         for bit in 0..LENGTH * 8 {
             let mut bad = good;
@@ -128,7 +128,7 @@ mod tests {
     }
 
     #[test]
-    fn other_lengths_programs_and_versions_are_told_apart() {
+    fn wrong_lengths_programs_and_versions_give_distinct_errors() {
         let good = HEARTBEAT.encode();
         for length in 0..LENGTH {
             let expected = if length < 4 { Unreadable::Foreign } else { Unreadable::Damaged };

@@ -1,8 +1,8 @@
 //! The listener. One thread only receives datagrams and reads the clock; another one interprets them.
 //!
 //! A heartbeat's arrival time is when this process receives it. The kernel can report when the network card delivered it
-//! (`SO_TIMESTAMPNS`), but by the wall clock, which is set and slewed, while everything here uses the monotonic clock. Besides, a
-//! failure detector also runs in a process: how long the host makes that process wait is part of what it has to judge.
+//! (`SO_TIMESTAMPNS`), but that uses the wall clock, which is stepped and slewed, while everything here uses the monotonic clock.
+//! A failure detector also runs in a process, so scheduling delay is part of the input that it has to handle.
 
 use crate::datagram::{Datagram, Kind, LENGTH, Unreadable};
 use crate::log::Log;
@@ -23,7 +23,7 @@ const WAITING_MAX: usize = 65_536;
 /// How often each thread checks whether to stop while nothing arrives.
 const TICK: Duration = Duration::from_millis(50);
 
-/// How often the log is handed to the operating system.
+/// How often the log is flushed to the operating system.
 const FLUSH_EVERY: Duration = Duration::from_secs(1);
 
 /// The size of the receive buffer to ask the kernel for, to hold datagrams while this process does not run. The kernel may give
@@ -31,9 +31,9 @@ const FLUSH_EVERY: Duration = Duration::from_secs(1);
 const RECEIVE_BUFFER_BYTES: usize = 1 << 20;
 
 /// How many other senders are reported, at most.
-const STRANGERS_MAX: usize = 16;
+const OTHER_SENDERS_MAX: usize = 16;
 
-/// When a recording ends by itself.
+/// When a recording stops automatically.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Limits {
     /// After this many heartbeats, lost ones included.
@@ -41,7 +41,7 @@ pub(crate) struct Limits {
     /// This long after the first heartbeat.
     pub(crate) duration: Option<Duration>,
     /// How long to wait for missing heartbeats after the last one was sent.
-    pub(crate) patience: Duration,
+    pub(crate) late_arrival_timeout: Duration,
 }
 
 /// The progress of a recording, for display.
@@ -51,7 +51,7 @@ pub(crate) struct Counts {
     pub(crate) missing: AtomicU64,
 }
 
-/// A datagram as received. Of a longer one, only enough is kept to show that it is too long.
+/// A datagram as received. An oversized one is truncated to one byte more than the valid length.
 struct Arrived {
     bytes: [u8; LENGTH + 1],
     len: usize,
@@ -66,7 +66,7 @@ pub(crate) fn listen(
     log: &mut Log,
     stop: &Stop,
     counts: &Counts,
-    tell: impl FnMut(&str),
+    notify: impl FnMut(&str),
 ) -> anyhow::Result<Recording> {
     let _ = SockRef::from(socket).set_recv_buffer_size(RECEIVE_BUFFER_BYTES);
     socket.set_read_timeout(Some(TICK)).context("cannot set a timeout on the socket")?;
@@ -74,20 +74,20 @@ pub(crate) fn listen(
     let over = Stop::default();
     std::thread::scope(|scope| {
         let receiver = scope.spawn(|| receive(socket, &over, &arrived));
-        let mut desk = Desk {
+        let mut recorder = Recorder {
             recording: Recording::with_limit(limits.count),
             session: None,
-            strangers: BTreeSet::new(),
+            other_senders: BTreeSet::new(),
             log,
-            tell,
+            notify,
         };
-        let recorded = desk.run(&arrivals, limits, stop, counts);
+        let recorded = recorder.run(&arrivals, limits, stop, counts);
         over.raise();
         // The thread does not panic. If it returned an error, that is why the channel was closed.
         let received = receiver.join().unwrap_or(Ok(()));
         recorded?;
         received.context("receiving failed")?;
-        Ok(desk.recording)
+        Ok(recorder.recording)
     })
 }
 
@@ -113,8 +113,8 @@ fn receive(socket: &UdpSocket, over: &Stop, arrived: &SyncSender<Arrived>) -> st
     Ok(())
 }
 
-/// The error by which Windows reports a datagram longer than the buffer (`WSAEMSGSIZE`), which anybody can send. Other systems cut
-/// it, and have no error with this number.
+/// The error with which Windows reports a datagram longer than the buffer (`WSAEMSGSIZE`), which any host can send. Other systems
+/// truncate it, and have no error with this number.
 const TOO_LONG: i32 = 10040;
 
 /// Whether the socket can go on receiving after this error.
@@ -129,18 +129,18 @@ fn is_harmless(error: &std::io::Error) -> bool {
     harmless.contains(&error.kind()) || error.raw_os_error() == Some(TOO_LONG)
 }
 
-/// Interprets datagrams: finds out which sender each comes from, and what is new in it.
-struct Desk<'a, T> {
+/// Decodes datagrams, and records those of the first sender.
+struct Recorder<'a, T> {
     recording: Recording,
     /// The session of the sender that is being recorded.
     session: Option<u64>,
     /// The sessions of other senders that have been reported.
-    strangers: BTreeSet<u64>,
+    other_senders: BTreeSet<u64>,
     log: &'a mut Log,
-    tell: T,
+    notify: T,
 }
 
-impl<T: FnMut(&str)> Desk<'_, T> {
+impl<T: FnMut(&str)> Recorder<'_, T> {
     fn run(
         &mut self,
         arrivals: &Receiver<Arrived>,
@@ -152,13 +152,13 @@ impl<T: FnMut(&str)> Desk<'_, T> {
         let mut flush_at = Instant::now() + FLUSH_EVERY;
         while !stop.is_raised() {
             match arrivals.recv_timeout(TICK) {
-                Ok(arrived) => self.take(&arrived).context("the arrivals cannot be written down")?,
+                Ok(arrived) => self.handle(&arrived).context("the arrivals cannot be written to the log")?,
                 Err(RecvTimeoutError::Timeout) => {}
                 Err(RecvTimeoutError::Disconnected) => break,
             }
             let now = Instant::now();
             if now >= flush_at {
-                self.log.flush().context("the arrivals cannot be written down")?;
+                self.log.flush().context("the arrivals cannot be written to the log")?;
                 flush_at = now + FLUSH_EVERY;
             }
             let (received, missing) = (self.recording.tally().received, self.recording.missing());
@@ -168,7 +168,7 @@ impl<T: FnMut(&str)> Desk<'_, T> {
                 break;
             }
             if self.recording.is_over()
-                && (missing == 0 || now - *over_at.get_or_insert(now) >= limits.patience)
+                && (missing == 0 || now - *over_at.get_or_insert(now) >= limits.late_arrival_timeout)
             {
                 break;
             }
@@ -176,12 +176,12 @@ impl<T: FnMut(&str)> Desk<'_, T> {
         Ok(())
     }
 
-    fn take(&mut self, arrived: &Arrived) -> std::io::Result<()> {
+    fn handle(&mut self, arrived: &Arrived) -> std::io::Result<()> {
         let from = arrived.from;
         let datagram = match Datagram::decode(&arrived.bytes[..arrived.len]) {
             Ok(datagram) => datagram,
             Err(Unreadable::Version(version)) => {
-                (self.tell)(&format!(
+                (self.notify)(&format!(
                     "{from} sends version {version}, which this program does not know: use the same release on both hosts"
                 ));
                 return Ok(());
@@ -193,14 +193,14 @@ impl<T: FnMut(&str)> Desk<'_, T> {
         match self.session {
             Some(ours) if ours == session => {}
             Some(_) => {
-                self.refuse(session, from);
+                self.report_ignored(session, from);
                 return Ok(());
             }
             None if kind == Kind::Heartbeat => {
                 self.session = Some(session);
-                (self.tell)(&format!("recording heartbeats from {from}"));
+                (self.notify)(&format!("recording heartbeats from {from}"));
             }
-            // The end of a sender that was never heard.
+            // An end marker from a sender whose heartbeats never arrived.
             None => return Ok(()),
         }
         match kind {
@@ -208,7 +208,7 @@ impl<T: FnMut(&str)> Desk<'_, T> {
                 self.log.heartbeat(seq, sent_ns, arrived.received_ns)
             }
             Kind::End if self.recording.end(seq, sent_ns) => {
-                (self.tell)("the sender has finished");
+                (self.notify)("the sender has finished");
                 self.log.end(seq, sent_ns)
             }
             _ => Ok(()),
@@ -216,9 +216,9 @@ impl<T: FnMut(&str)> Desk<'_, T> {
     }
 
     /// Reports, once per sender, that another sender is not recorded.
-    fn refuse(&mut self, session: u64, from: SocketAddr) {
-        if self.strangers.len() < STRANGERS_MAX && self.strangers.insert(session) {
-            (self.tell)(&format!(
+    fn report_ignored(&mut self, session: u64, from: SocketAddr) {
+        if self.other_senders.len() < OTHER_SENDERS_MAX && self.other_senders.insert(session) {
+            (self.notify)(&format!(
                 "ignoring {from}: it is another sender, or the first one was restarted. To record it, stop this recording \
                  (Ctrl-C) and start a new one, or listen on another port as well"
             ));
@@ -231,7 +231,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_others_send_does_not_end_a_recording() {
+    fn foreign_datagrams_do_not_end_a_recording() {
         assert!(is_harmless(&std::io::Error::from_raw_os_error(TOO_LONG)));
         assert!(is_harmless(&ErrorKind::TimedOut.into()) && !is_harmless(&ErrorKind::NotConnected.into()));
     }

@@ -1,4 +1,4 @@
-//! The log on disk: every arrival is written as it comes in, so that a crash costs at most the last second.
+//! The write-ahead log of arrivals. With it, a crash loses at most the last second of a recording.
 //!
 //! There is one line per arrival, `seq,sent_ns,received_ns`, each time by its own host's clock. A line without `received_ns` is
 //! the sender's last heartbeat, as the sender reports it. When the recording is over, the trace is written from memory and the
@@ -33,7 +33,7 @@ impl Log {
         writeln!(self.0, "{seq},{sent_ns},")
     }
 
-    /// Hands everything so far to the operating system. It then survives a crash of this program, but not a power failure.
+    /// Flushes to the operating system, without fsync. The data then survives a crash of this program, but not a power failure.
     pub(crate) fn flush(&mut self) -> std::io::Result<()> {
         self.0.flush()
     }
@@ -58,7 +58,7 @@ pub(crate) fn read(path: &Path) -> anyhow::Result<Recording> {
                     path.display()
                 );
             }
-        } else if take(&mut recording, whole).is_none() {
+        } else if parse_line(&mut recording, whole).is_none() {
             bail!(
                 "{}: line {line}: `{whole}` is not seq,sent_ns,received_ns; delete the line to go on",
                 path.display()
@@ -68,7 +68,7 @@ pub(crate) fn read(path: &Path) -> anyhow::Result<Recording> {
     Ok(recording)
 }
 
-fn take(recording: &mut Recording, line: &str) -> Option<()> {
+fn parse_line(recording: &mut Recording, line: &str) -> Option<()> {
     let (seq, times) = line.split_once(',')?;
     let (sent, received) = times.split_once(',')?;
     let (seq, sent_ns) = (seq.parse().ok()?, sent.parse().ok()?);
@@ -89,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_logged_is_what_is_read_and_half_a_line_is_passed_over() {
+    fn the_log_round_trips_and_a_truncated_line_is_ignored() {
         let path = scratch("whole");
         let mut log = Log::create(&path).unwrap();
         log.heartbeat(4, 40, 1_041).unwrap();
@@ -105,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_log_is_refused_with_its_line() {
+    fn an_invalid_log_is_rejected_with_its_line() {
         let path = scratch("bad");
         std::fs::write(&path, "seq,send_ns,recv_ns\n").unwrap();
         assert!(read(&path).unwrap_err().to_string().contains("give the .part file"));

@@ -1,12 +1,12 @@
-//! Records a heartbeat trace between two hosts. The accuracy program then judges detectors on it.
+//! Records a heartbeat trace between two hosts, on which the accuracy program can then evaluate detectors.
 //!
-//! Run the first command on the host that watches, and the second on the host that is watched:
+//! Run the first command on the observer's host, and the second on the monitored host:
 //!
 //!     cargo run --release --example record -- listen 0.0.0.0:9000 --out mine.csv.gz
 //!     cargo run --release --example record -- send HOST:9000 --interval 100ms --duration 1h
 //!
-//! [`send`] and [`listen`] are the two sides. `datagram` defines what they exchange, `recording` computes the trace, `log`
-//! survives a crash, and `output` writes the trace.
+//! [`send`] and [`listen`] are the two sides. `datagram` defines their messages, `recording` computes the trace, `log` keeps the
+//! arrivals in case of a crash, and `output` writes the trace.
 
 mod datagram;
 mod listen;
@@ -36,26 +36,26 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 /// How long to wait for missing heartbeats after the sender has finished.
-const PATIENCE: Duration = Duration::from_secs(5);
+const LATE_ARRIVAL_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Records when heartbeats between two hosts are sent and received, as a trace for the accuracy program
 ///
-/// Start `listen` on the host that watches, and `send` on the host to be watched. Let them run for as long as you can: one hour
-/// at 100ms shows what happens once in ten thousand heartbeats. You can end either side with Ctrl-C; the trace is then complete
-/// up to that moment.
+/// Start `listen` on the observer's host, and `send` on the monitored host. Let them run for as long as you can: one hour at
+/// 100ms shows events that happen once in ten thousand heartbeats. You can stop either side with Ctrl-C; the trace is then
+/// complete up to that moment.
 #[derive(Debug, Parser)]
-#[command(name = "record", after_long_help = HONESTY)]
+#[command(name = "record", after_long_help = LONG_HELP)]
 struct Arguments {
     #[command(subcommand)]
     side: Side,
 }
 
-const HONESTY: &str = "\
+const LONG_HELP: &str = "\
 What the times mean:
-  Each host uses its own monotonic clock, and the offset between the two clocks cannot be told from network delay.
+  Each host uses its own monotonic clock, and the offset between the two clocks looks the same as network delay.
   So the trace takes the smallest delay as zero. Times between arrivals are exact, but all delays, and the detection
   times computed from them, are too short by the same unknown amount. If the clocks drift apart, the delays drift
-  too. The trace is not corrected for this, but after ten minutes or more the summary tells the size of the drift.
+  too. The trace is not corrected for this, but after ten minutes or more the summary reports the size of the drift.
   A heartbeat counts as arrived when the listening process receives it. Kernel timestamps are not used: they follow
   the wall clock, and a detector also has to wait until its process runs.
   The send time of a lost heartbeat is unknown; lost ones are placed evenly between their neighbours.
@@ -67,7 +67,7 @@ Example, an hour between two hosts:
 
 #[derive(Debug, Subcommand)]
 enum Side {
-    /// Send heartbeats to a listener; run this on the host to be watched
+    /// Send heartbeats to a listener; run this on the monitored host
     Send {
         /// Name or IP address of the listening host, and its port
         #[arg(value_name = "HOST:PORT")]
@@ -80,7 +80,7 @@ enum Side {
         #[command(flatten)]
         until: Until,
     },
-    /// Receive heartbeats and write the trace; run this on the host that watches
+    /// Receive heartbeats and write the trace; run this on the observer's host
     Listen {
         /// Address and port to listen on: 0.0.0.0:9000 for all IPv4 addresses of this host, [::]:9000 for IPv6
         #[arg(value_name = "ADDR:PORT")]
@@ -108,7 +108,7 @@ enum Side {
     },
 }
 
-/// When to end by itself. Ctrl-C always ends; the listener also ends when the sender has finished.
+/// When to stop automatically. Ctrl-C always stops, and the listener also stops when the sender has finished.
 #[derive(Debug, Clone, Copy, Args)]
 struct Until {
     /// Stop after N heartbeats, lost ones included
@@ -147,12 +147,12 @@ fn send_to(to: &str, interval: Duration, until: Until) -> anyhow::Result<()> {
         "sending a heartbeat to {address} every {}; press Ctrl-C to stop",
         humantime::format_duration(interval)
     ));
-    let Outcome { count, unheard } = {
+    let Outcome { count, no_listener } = {
         let shown = sent.clone();
         let _progress = Progress::show(move || format!("{} heartbeats sent", shown.load(Ordering::Relaxed)));
         send(&socket, plan, &stop, &sent, note)
     };
-    if unheard {
+    if no_listener {
         bail!("nobody listens on {to}: start `record listen` on that host first, and send to its port");
     }
     note(&format!("{count} heartbeats sent; the listener writes the trace"));
@@ -175,7 +175,8 @@ fn listen_on(on: &str, out: &Output, until: Until) -> anyhow::Result<()> {
     })?;
     let stop = stop_on_signals()?;
     let counts = Arc::new(Counts::default());
-    let limits = Limits { count: until.count, duration: until.duration, patience: PATIENCE };
+    let limits =
+        Limits { count: until.count, duration: until.duration, late_arrival_timeout: LATE_ARRIVAL_TIMEOUT };
     let port = socket.local_addr()?.port();
     note(&format!(
         "listening on {on}; press Ctrl-C to stop. On the other host, run:\n  cargo run --release --example record -- send THIS_HOST:{port}"
@@ -234,7 +235,7 @@ fn write(recording: &Recording, out: &Output, part: &Path) -> anyhow::Result<()>
     Ok(())
 }
 
-/// A flag that the first Ctrl-C (or SIGTERM, or SIGHUP) raises. A second one ends the program at once.
+/// Returns a flag that the first Ctrl-C (or SIGTERM, or SIGHUP) raises. A second signal exits immediately.
 fn stop_on_signals() -> anyhow::Result<Arc<Stop>> {
     let stop = Arc::new(Stop::default());
     let raised = stop.clone();
@@ -285,7 +286,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_values_are_answered_with_good_ones() {
+    fn errors_for_bad_values_suggest_valid_ones() {
         let refusal = |arguments: &[&str]| Arguments::try_parse_from(arguments).unwrap_err().to_string();
         let cases: [(&[&str], &str); 5] = [
             (&["record", "send", "h:1", "--interval", "100"], "such as 100ms, 10m or 1h"),

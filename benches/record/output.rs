@@ -45,7 +45,7 @@ impl Output {
         }
     }
 
-    /// Writes the trace. The file gets its name only when it is complete.
+    /// Writes the trace to a temporary file, and renames it once it is complete.
     pub(crate) fn write(&self, recording: &Recording) -> anyhow::Result<()> {
         self.check()?;
         let Self::File { path, gzip } = self else {
@@ -90,7 +90,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_decide_the_form() {
+    fn the_file_name_selects_the_format() {
         assert_eq!(Output::parse("-"), Ok(Output::Stdout));
         assert_eq!(Output::parse("a.csv"), Ok(Output::File { path: "a.csv".into(), gzip: false }));
         let packed = Output::parse("b/a.csv.gz").unwrap();

@@ -13,12 +13,12 @@ const FLOOR_NS: u64 = 60_000_000_000;
 /// One sender's heartbeats.
 #[derive(Debug, Default)]
 pub(crate) struct Recording {
-    /// The sequence number of the first heartbeat heard. The trace begins with it and counts from it.
+    /// The sequence number of the first heartbeat received. The trace starts with it, as number 0.
     first_seq: Option<u64>,
     /// All heartbeats from the first one on. `None` for one that is missing so far.
-    heard: Vec<Option<Heard>>,
-    /// The last heartbeat known to have been sent, whether it was heard or not, even if it is beyond the limit.
-    reach: Option<Sent>,
+    heard: Vec<Option<Received>>,
+    /// The last heartbeat known to have been sent, even if it was lost or is beyond the limit.
+    last_sent: Option<Sent>,
     /// Whether the sender has said that it has finished.
     ended: bool,
     /// The most heartbeats to record.
@@ -34,11 +34,11 @@ pub(crate) struct Tally {
     /// Further copies of recorded heartbeats.
     pub(crate) duplicates: u64,
     /// Recorded heartbeats that arrived after a later one.
-    pub(crate) overtaken: u64,
+    pub(crate) reordered: u64,
 }
 
 #[derive(Debug, Clone, Copy)]
-struct Heard {
+struct Received {
     sent_ns: u64,
     received_ns: u64,
 }
@@ -62,7 +62,7 @@ pub(crate) struct Row {
 /// does that.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("heartbeat {seq} was not sent after those before it")]
-pub(crate) struct Contradiction {
+pub(crate) struct InconsistentSendTime {
     pub(crate) seq: u64,
 }
 
@@ -72,14 +72,14 @@ impl Recording {
         Self { limit, ..Self::default() }
     }
 
-    /// Takes in a heartbeat, and returns whether it is recorded. Duplicates are not, nor heartbeats beyond the limit, nor those
-    /// sent before the first one that was heard.
+    /// Adds a heartbeat, and returns whether it was recorded. It ignores duplicates, heartbeats beyond the limit, and those sent
+    /// before the first one that was received.
     pub(crate) fn heartbeat(&mut self, seq: u64, sent_ns: u64, received_ns: u64) -> bool {
         let first_seq = *self.first_seq.get_or_insert(seq);
         let Some(index) = seq.checked_sub(first_seq) else {
             return false;
         };
-        let overtaken = self.reach.is_some_and(|reach| index < reach.index);
+        let reordered = self.last_sent.is_some_and(|last_sent| index < last_sent.index);
         self.extend(Sent { index, sent_ns });
         if index >= self.limit() {
             return false;
@@ -92,13 +92,13 @@ impl Recording {
             self.tally.duplicates += 1;
             return false;
         }
-        self.heard[place] = Some(Heard { sent_ns, received_ns });
+        self.heard[place] = Some(Received { sent_ns, received_ns });
         self.tally.received += 1;
-        self.tally.overtaken += u64::from(overtaken);
+        self.tally.reordered += u64::from(reordered);
         true
     }
 
-    /// Takes in the sender's message that heartbeat `seq` was its last. Returns whether this is news.
+    /// Records the sender's message that heartbeat `seq` was its last. Returns false for a duplicate.
     pub(crate) fn end(&mut self, seq: u64, sent_ns: u64) -> bool {
         // Without a first heartbeat, there is no recording to end.
         let Some(index) = self.first_seq.and_then(|first| seq.checked_sub(first)) else {
@@ -109,8 +109,8 @@ impl Recording {
     }
 
     fn extend(&mut self, sent: Sent) {
-        if self.reach.is_none_or(|reach| sent.index > reach.index) {
-            self.reach = Some(sent);
+        if self.last_sent.is_none_or(|last_sent| sent.index > last_sent.index) {
+            self.last_sent = Some(sent);
         }
     }
 
@@ -120,7 +120,7 @@ impl Recording {
 
     /// The number of heartbeats in the trace so far, lost ones included.
     pub(crate) fn len(&self) -> u64 {
-        self.reach.map_or(0, |reach| reach.index + 1).min(self.limit())
+        self.last_sent.map_or(0, |last_sent| last_sent.index + 1).min(self.limit())
     }
 
     /// The number of heartbeats that have not arrived so far.
@@ -141,12 +141,12 @@ impl Recording {
     /// The lines of the trace in the order of sending, or an error if the send times contradict that order.
     ///
     /// The send time of a lost heartbeat is unknown. Lost ones are placed evenly between their neighbours.
-    pub(crate) fn rows(&self) -> Result<impl Iterator<Item = Row>, Contradiction> {
+    pub(crate) fn rows(&self) -> Result<impl Iterator<Item = Row>, InconsistentSendTime> {
         let mut before: Option<Sent> = None;
         for (sent, _) in self.known() {
             // Each lost heartbeat in between needs at least a nanosecond.
             if before.is_some_and(|b| sent.sent_ns < b.sent_ns.saturating_add(sent.index - b.index)) {
-                return Err(Contradiction { seq: sent.index });
+                return Err(InconsistentSendTime { seq: sent.index });
             }
             before = Some(sent);
         }
@@ -196,13 +196,13 @@ impl Recording {
     /// All heartbeats with a known send time. Those that arrived come with the difference between the two clocks' readings.
     fn known(&self) -> impl Iterator<Item = (Sent, Option<i64>)> {
         let heard = (0..).zip(&self.heard).filter_map(|(index, heard)| {
-            let Heard { sent_ns, received_ns } = (*heard)?;
+            let Received { sent_ns, received_ns } = (*heard)?;
             // Both are times since a program started, far below the 292 years that an i64 holds.
             let delay_ns = received_ns.cast_signed().wrapping_sub(sent_ns.cast_signed());
             Some((Sent { index, sent_ns }, Some(delay_ns)))
         });
-        let beyond = self.reach.filter(|reach| reach.index >= self.heard.len() as u64);
-        heard.chain(beyond.map(|reach| (reach, None)))
+        let beyond = self.last_sent.filter(|last_sent| last_sent.index >= self.heard.len() as u64);
+        heard.chain(beyond.map(|last_sent| (last_sent, None)))
     }
 }
 
@@ -233,7 +233,7 @@ mod tests {
     }
 
     #[test]
-    fn a_listener_whose_clock_is_behind_is_no_different() {
+    fn the_listeners_clock_may_be_behind() {
         let mut recording = Recording::with_limit(None);
         recording.heartbeat(0, 50_000 * MS, 3 * MS);
         recording.heartbeat(1, 50_010 * MS, 12 * MS);
@@ -241,16 +241,16 @@ mod tests {
     }
 
     #[test]
-    fn the_lost_lie_evenly_between_their_neighbours_and_the_overtaken_in_their_place() {
+    fn lost_heartbeats_are_interpolated_and_reordered_ones_sorted() {
         let recording = recording(None, &[(5, 0), (9, 0), (7, 35), (9, 50)]);
         let expected = [(0, 0, Some(0)), (1, 10, None), (2, 20, Some(55)), (3, 30, None), (4, 40, Some(40))];
         assert_eq!(rows(&recording), expected);
-        assert_eq!(recording.tally(), Tally { received: 3, duplicates: 1, overtaken: 1 });
+        assert_eq!(recording.tally(), Tally { received: 3, duplicates: 1, reordered: 1 });
         assert_eq!((recording.len(), recording.missing()), (5, 2));
     }
 
     #[test]
-    fn what_was_sent_before_the_first_one_heard_is_left_out() {
+    fn heartbeats_sent_before_the_first_received_are_ignored() {
         let mut recording = recording(None, &[(5, 0), (6, 0)]);
         assert!(!recording.heartbeat(4, 40 * MS, 2_000 * MS));
         assert!(!recording.end(3, 30 * MS));
@@ -258,11 +258,11 @@ mod tests {
     }
 
     #[test]
-    fn the_end_tells_of_those_lost_at_the_end() {
+    fn the_end_marker_reveals_trailing_losses() {
         let mut recording = recording(None, &[(0, 0), (1, 0)]);
         assert!(!recording.is_over());
         assert!(recording.end(3, 30 * MS));
-        assert!(!recording.end(3, 30 * MS), "told twice");
+        assert!(!recording.end(3, 30 * MS), "a duplicate");
         assert!(recording.is_over());
         assert_eq!(rows(&recording)[2..], [(2, 20, None), (3, 30, None)]);
     }
@@ -282,7 +282,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_heard_is_nothing() {
+    fn a_recording_without_heartbeats_is_empty() {
         let mut recording = Recording::with_limit(None);
         assert!(!recording.end(7, 70));
         assert_eq!((recording.len(), recording.missing(), recording.is_over()), (0, 0, false));
@@ -293,7 +293,7 @@ mod tests {
     fn times_that_contradict_the_numbers_are_reported() {
         let mut recording = recording(None, &[(0, 0), (1, 0)]);
         recording.heartbeat(3, 10 * MS + 1, 1_030 * MS);
-        assert_eq!(recording.rows().err(), Some(Contradiction { seq: 3 }));
+        assert_eq!(recording.rows().err(), Some(InconsistentSendTime { seq: 3 }));
     }
 
     #[test]

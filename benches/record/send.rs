@@ -8,9 +8,9 @@ use std::net::UdpSocket;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
-/// How often the end is announced, since any datagram may be lost.
-const ENDS: u32 = 5;
-const BETWEEN_ENDS: Duration = Duration::from_millis(20);
+/// How often the end marker is sent, since any datagram may be lost.
+const END_MARKERS: u32 = 5;
+const END_MARKER_GAP: Duration = Duration::from_millis(20);
 
 /// What to send, and for how long.
 #[derive(Debug, Clone, Copy)]
@@ -21,16 +21,16 @@ pub(crate) struct Plan {
     pub(crate) duration: Option<Duration>,
 }
 
-/// What has become of a plan.
+/// The result of sending.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Outcome {
     /// How many heartbeats were sent.
     pub(crate) count: u64,
-    /// Whether the other host has said all the time that nobody listens there.
-    pub(crate) unheard: bool,
+    /// Whether the other host reported throughout that its port is closed.
+    pub(crate) no_listener: bool,
 }
 
-/// Sends heartbeats on the connected `socket` until the plan is fulfilled or `stop` is raised. Keeps `sent` up to date.
+/// Sends heartbeats on the connected `socket` until the plan is complete or `stop` is raised. Keeps `sent` up to date.
 ///
 /// If this process does not run when a heartbeat is due, the heartbeat leaves as soon as possible, and the next ones follow at
 /// the usual interval from then on. Missed heartbeats are not sent later.
@@ -39,12 +39,12 @@ pub(crate) fn send(
     plan: Plan,
     stop: &Stop,
     sent: &AtomicU64,
-    mut tell: impl FnMut(&str),
+    mut notify: impl FnMut(&str),
 ) -> Outcome {
     let start = Instant::now();
     let (mut due, mut last, mut seq) = (start, None, 0);
-    let mut told = BTreeSet::new();
-    let mut refusals = Refusals { unheard: true, refused: false, last: start };
+    let mut reported = BTreeSet::new();
+    let mut refusals = Refusals { no_listener: true, refused: false, last: start };
     while plan.count.is_none_or(|count| seq < count) && !stop.sleep_until(due) {
         let now = Instant::now();
         if plan.duration.is_some_and(|duration| now - start >= duration) {
@@ -54,39 +54,39 @@ pub(crate) fn send(
         let sent_ns =
             ((now - start).as_nanos() as u64).max(last.map_or(0, |last: Datagram| last.sent_ns + 1));
         let heartbeat = Datagram { kind: Kind::Heartbeat, session: plan.session, seq, sent_ns };
-        let handed = hand_over(socket, heartbeat);
-        // The answer to a heartbeat can be known at the next one.
+        let result = send_with_retry(socket, heartbeat);
+        // The refusal of a heartbeat is reported by the next send.
         if seq > 0 {
-            refusals.note(now, plan.interval, &handed, true);
+            refusals.note(now, plan.interval, &result, true);
         }
-        if let Err(error) = handed
-            && told.insert(error.kind().to_string())
+        if let Err(error) = result
+            && reported.insert(error.kind().to_string())
         {
             let advice = match error.kind() {
                 ErrorKind::ConnectionRefused => "no listener there; start `record listen` on that host",
                 _ => "this heartbeat counts as lost, sending continues",
             };
-            tell(&format!("heartbeat {seq}: {error}: {advice}"));
+            notify(&format!("heartbeat {seq}: {error}: {advice}"));
         }
         (last, seq) = (Some(heartbeat), seq + 1);
         sent.store(seq, Ordering::Relaxed);
         due = (due + plan.interval).max(now);
     }
     if let Some(last) = last {
-        for end in 0..ENDS {
+        for end in 0..END_MARKERS {
             // Errors do not matter: the user can also stop the listener by hand.
-            std::thread::sleep(BETWEEN_ENDS);
-            let handed = hand_over(socket, Datagram { kind: Kind::End, ..last });
-            // A listener that has heard the first end is gone at the next.
-            refusals.note(Instant::now(), plan.interval, &handed, end == 0);
+            std::thread::sleep(END_MARKER_GAP);
+            let result = send_with_retry(socket, Datagram { kind: Kind::End, ..last });
+            // A listener exits after the first end marker, so later refusals are expected.
+            refusals.note(Instant::now(), plan.interval, &result, end == 0);
         }
     }
-    Outcome { count: seq, unheard: refusals.unheard && refusals.refused }
+    Outcome { count: seq, no_listener: refusals.no_listener && refusals.refused }
 }
 
-/// Whether there was never a listener. A system may say only once a second that nobody listens.
+/// Tracks whether there was never a listener. A host may report a closed port only once a second.
 struct Refusals {
-    unheard: bool,
+    no_listener: bool,
     /// Whether any heartbeat was refused.
     refused: bool,
     last: Instant,
@@ -95,10 +95,10 @@ struct Refusals {
 impl Refusals {
     const QUIET_MAX: Duration = Duration::from_secs(3);
 
-    /// Takes the answer to an earlier datagram, which was a `heartbeat` or one of the ends.
+    /// Records the result of a send, which reports on an earlier datagram: a `heartbeat`, or an end marker.
     fn note(&mut self, now: Instant, interval: Duration, answer: &std::io::Result<()>, heartbeat: bool) {
         let quiet_max = Self::QUIET_MAX.max(2 * interval);
-        self.unheard &= now - self.last <= quiet_max;
+        self.no_listener &= now - self.last <= quiet_max;
         if matches!(answer, Err(error) if error.kind() == ErrorKind::ConnectionRefused) {
             self.last = now;
             self.refused |= heartbeat;
@@ -106,9 +106,9 @@ impl Refusals {
     }
 }
 
-/// Hands the datagram to the kernel. If an earlier datagram was refused, the kernel reports that instead of sending this one. So
-/// send it again, or the refusal would cost a second heartbeat.
-fn hand_over(socket: &UdpSocket, datagram: Datagram) -> std::io::Result<()> {
+/// Sends the datagram. If an earlier one was refused, the kernel reports that instead of sending this one, so this retries once:
+/// otherwise the refusal would cost a second heartbeat.
+fn send_with_retry(socket: &UdpSocket, datagram: Datagram) -> std::io::Result<()> {
     let bytes = datagram.encode();
     let first = socket.send(&bytes);
     match first {

@@ -1,4 +1,4 @@
-//! A flag that makes all threads end in an orderly way.
+//! A flag that shuts all threads down cleanly.
 
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;

@@ -20,11 +20,11 @@ impl fmt::Display for Summary<'_> {
         let (heartbeats, lost) = (recording.len(), recording.missing());
         let percent = 100.0 * lost as f64 / heartbeats.max(1) as f64;
         writeln!(f, "{heartbeats} heartbeats: {} received, {lost} lost ({percent:.2} %)", tally.received)?;
-        if tally.overtaken + tally.duplicates > 0 {
+        if tally.reordered + tally.duplicates > 0 {
             writeln!(
                 f,
                 "{} arrived after a later one, {} duplicates were ignored",
-                tally.overtaken, tally.duplicates
+                tally.reordered, tally.duplicates
             )?;
         }
         write!(f, "delays are relative: the smallest one counts as zero")?;

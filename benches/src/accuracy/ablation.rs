@@ -1,11 +1,10 @@
-//! A second implementation of this project's estimator, written to be read rather than to be fast, with parts that can be
-//! removed.
+//! A second, readable implementation of this project's estimator, whose parts can be switched off.
 //!
-//! It serves two purposes. With all parts in place, it must agree with `phi_detector::PhiDetector`, which is written for speed; a
-//! test compares the two. With one part changed, the same evaluation shows what that part is worth. This includes parts that were
-//! tried and are *not* in the detector because they did not pay.
+//! It has two purposes. With all parts enabled, it must agree with the optimised `phi_detector::PhiDetector`, and a test compares
+//! the two. With one part changed, the same evaluation shows that part's effect. This includes parts that are *not* in the
+//! detector because they brought no gain.
 //!
-//! Everything is `f64`, the curve is recomputed at every heartbeat, and memories fade at every heartbeat.
+//! Everything is `f64`, and the curve is recomputed and the tables decay at every heartbeat.
 
 use std::cell::OnceCell;
 
@@ -25,7 +24,8 @@ const KNOTS: usize = 12;
 const KNOT_UP_MAX: f64 = 1.5;
 const KNOT_DOWN_MAX: f64 = 0.5;
 const KNOT_GAP_MIN: f64 = 0.1;
-/// With `truncated`: lateness beyond this many intervals is not learnt. Some systems leave out what they take for a failure.
+/// With `truncated`, lateness beyond this many intervals is not learnt, as in systems that discard samples that look like
+/// failures.
 const TRUNCATED_AT: f64 = 10.0;
 /// Heartbeats over which the mean delay of the slow location is taken.
 const SLOW_LOCATION: f64 = 1_000.0;
@@ -34,7 +34,7 @@ const BURST_MEMORY: f64 = 200.0;
 /// Quarter octaves from 1/64 to 1,024 intervals.
 const GRID: usize = 66;
 
-/// Which parts are in place.
+/// Which parts are enabled.
 #[derive(Debug, Clone, Copy, PartialEq)]
 struct Parts {
     fast_memory: Option<f64>,
@@ -378,7 +378,7 @@ mod tests {
     }
 
     #[test]
-    fn the_whole_model_agrees_with_the_detector_that_was_written_for_speed() {
+    fn the_complete_model_agrees_with_the_optimised_detector() {
         let mut model = Model::new(&LINK, WHOLE);
         let mut fast = ours::Accrual(PhiDetector::new(Config::new(Duration::from_secs(1))).unwrap());
         let mut furthest = 0.0_f64;

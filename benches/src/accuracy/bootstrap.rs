@@ -97,7 +97,7 @@ mod tests {
     }
 
     #[test]
-    fn the_seed_decides() {
+    fn the_seed_determines_the_result() {
         let events: Vec<u32> = (0..64).map(|i| i % 7).collect();
         let draw = |seed| Draws::new(seed).rate(&events, &[1_000; 64]);
         assert_eq!(draw(5), draw(5));
@@ -105,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn even_evidence_has_no_width_and_clusters_have_much() {
+    fn uniform_blocks_give_a_narrow_interval_and_clusters_a_wide_one() {
         let even = Draws::new(1).rate(&[10; 64], &[1_000; 64]);
         assert_eq!(even, Interval { low: 0.01, high: 0.01 });
         let mut clustered = [0; 64];

@@ -1,11 +1,11 @@
-//! Checks whether φ keeps its promise: how often φ exceeded k when a heartbeat arrived, against the promised 10^-k.
+//! Checks the calibration of φ: how often φ exceeded k when a heartbeat arrived, compared with the predicted 10^-k.
 
 use crate::accuracy::bootstrap::{Draws, Interval};
 use crate::accuracy::replay::{BLOCKS_PER_HALF, Replay};
 
 /// The distance between two levels.
 const STEP: f64 = 0.5;
-/// The least number of promised events at the highest level that is judged.
+/// The minimum number of predicted events at the highest level that is evaluated.
 const EXPECTED_EVENTS_MIN: f64 = 20.0;
 
 /// Counts of one detector on one trace, per bootstrap block.
@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn levels_end_where_twenty_events_are_promised() {
+    fn levels_end_where_twenty_events_are_predicted() {
         assert_eq!(levels(2_000, f64::INFINITY).collect::<Vec<_>>(), [0.5, 1.0, 1.5, 2.0]);
         assert_eq!(levels(1_999, f64::INFINITY).last(), Some(1.5));
         assert_eq!(levels(2_000_000, 3.0).last(), Some(3.0));

@@ -13,7 +13,7 @@ pub struct Heartbeat {
     pub received_ns: u64,
 }
 
-/// What a detector is told about the link instead of learning it.
+/// The properties of the link that a detector gets as configuration.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Link {
     /// The nominal heartbeat interval.
@@ -70,7 +70,7 @@ pub enum Claim {
         /// The highest level for which the detector makes this claim.
         phi_max: f64,
     },
-    /// No: the knob is a length of time or a factor.
+    /// The knob is a duration or a factor, not a probability.
     None,
 }
 
@@ -85,7 +85,7 @@ pub struct Spec {
     pub source: &'static str,
     /// The parameter that is swept.
     pub knob: Knob,
-    /// What the knob promises.
+    /// Whether the knob claims to be a probability.
     pub claim: Claim,
     /// Whether the knob influences what the detector learns. If so, each setting needs a replay of its own.
     pub feedback: bool,

@@ -8,8 +8,8 @@ use phi_detector::AccrualDetector;
 
 use crate::accuracy::detector::{Claim, Detector, Heartbeat, Knob, Link, Spec};
 
-/// A registry entry for one of our detectors. The knob is φ. Pictures emphasise the detector named `ours`, and the report's
-/// advice is for it.
+/// A registry entry for one of our detectors. The knob is φ. Charts emphasise the detector named `ours`, and the report's advice
+/// is for it.
 pub const fn spec(
     name: &'static str,
     label: &'static str,

@@ -1,4 +1,4 @@
-//! The command line, and the course of a run.
+//! The command line, and the steps of a run.
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -28,7 +28,7 @@ const QUICK: (usize, usize) = (24, 2_000);
 ///
 /// Without --traces or --trace, uses nine recorded traces that are built in. Adds synthetic ones unless --trace is given.
 ///
-/// Writes summary.md, four pictures (SVG) and every figure (CSV) into --out.
+/// Writes summary.md, four charts (SVG) and every figure (CSV) into --out.
 #[derive(Debug, Parser)]
 #[command(name = "accuracy", version)]
 pub struct Arguments {
@@ -36,16 +36,16 @@ pub struct Arguments {
     #[arg(long, value_name = "DIR")]
     traces: Vec<PathBuf>,
 
-    /// Use this recording; may be repeated. It is a log of `ping -D`, a ping as `tcpdump -tt` prints it, or a table such as the
-    /// `record` example makes: with columns for number, time of sending and of arrival, whatever separates them. May be gzipped
+    /// Use this recording; may be repeated. It is a log of `ping -D`, a ping as `tcpdump -tt` prints it, or a table like those of
+    /// the `record` example, with columns for sequence number, send time and arrival time, and any separator. May be gzipped
     #[arg(long, value_name = "FILE")]
     trace: Vec<PathBuf>,
 
-    /// For a --trace that only says when heartbeats arrived: how far apart they were sent, such as 100ms
+    /// The heartbeat interval of a --trace that has only arrival times, such as 100ms
     #[arg(long, value_name = "TIME", value_parser = interval)]
     interval: Option<Duration>,
 
-    /// For a --trace whose times are in no unit that it names: ns, us, ms or s
+    /// The unit of the times in a --trace that does not name one: ns, us, ms or s
     #[arg(long, value_name = "UNIT")]
     unit: Option<Unit>,
 
@@ -69,11 +69,11 @@ pub struct Arguments {
     #[arg(long)]
     quick: bool,
 
-    /// Also run variants of this project's detector with one part changed, to show what each part is worth
+    /// Also run variants of this project's detector with one part changed, to show the effect of each part
     #[arg(long)]
     ablations: bool,
 
-    /// Compare ways of watching instead: with fewer heartbeats, and with a question when one is late. Writes asking.md
+    /// Instead, compare monitoring strategies: fewer heartbeats, and a probe when one is late. Writes asking.md
     #[arg(long, conflicts_with_all = ["ablations", "budget"])]
     asking: bool,
 }
@@ -112,7 +112,7 @@ pub fn run(arguments: &Arguments) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Compares ways of watching at equally many datagrams and mistakes, and writes and prints the tables.
+/// Compares monitoring strategies at equal traffic and mistake rates, and writes and prints the tables.
 fn compare_asking(arguments: &Arguments, specs: &[Spec], crashes: usize) -> anyhow::Result<()> {
     let mut traces = traces(arguments)?;
     let all = traces.len();
@@ -237,7 +237,7 @@ mod tests {
     }
 
     #[test]
-    fn an_unknown_detector_is_answered_with_the_known_ones() {
+    fn the_error_for_an_unknown_detector_lists_the_known_ones() {
         let error = choose(&["phi".into()], false).unwrap_err().to_string();
         assert!(
             error.starts_with("--detectors: no detector is named `phi`; choose from fixed,chen,"),

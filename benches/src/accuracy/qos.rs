@@ -49,14 +49,14 @@ impl Segment {
     }
 }
 
-/// How long after a crash the peer is suspected for good, in intervals.
+/// How long after a crash the peer is permanently suspected, in intervals.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Detection {
     /// The mean over crash moments, those detected late included.
     pub mean: f64,
     /// The median.
     pub p50: f64,
-    /// One crash in a hundred takes longer.
+    /// The 99th percentile.
     pub p99: f64,
     /// The longest of the sample.
     pub max: f64,

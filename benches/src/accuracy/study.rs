@@ -147,7 +147,7 @@ impl Effort {
     }
 }
 
-/// What the first pass learns about a detector on one trace.
+/// What the first pass determines about a detector on one trace.
 struct Learnt {
     tuned: Vec<(f64, Option<f64>)>,
     tuned_on_first: Vec<(f64, Option<f64>)>,

@@ -55,8 +55,8 @@ struct Setting {
 }
 
 impl Setting {
-    /// Takes in the new deadline after a heartbeat at `now`. If the deadline is not in the future, the peer is suspected at once,
-    /// or an earlier suspicion simply goes on.
+    /// Records the new deadline after a heartbeat at `now`. If the deadline is not in the future, the peer is suspected
+    /// immediately, or an earlier suspicion continues.
     fn arrived(&mut self, now: f64, deadline: f64) {
         if deadline > now {
             self.suspected_from_ns = deadline;
@@ -168,7 +168,7 @@ mod tests {
         assert!((detection.mean - mean).abs() < 1e-3, "{} {mean}", detection.mean);
         assert!((detection.max - 3.7).abs() < 0.01, "{}", detection.max);
         assert_eq!(detection.never, 0.0);
-        // A crash is detected immediately if the peer is already suspected for good.
+        // A crash is detected immediately if the peer is already suspected and no further heartbeat arrives.
         let tally = &run(&baselines::fixed::SPEC, &replay, &[0.2])[0];
         assert_eq!(tally.qos(&replay, Segment::All, &Draws::new(1)).detection.p50, 0.0);
     }

@@ -1,7 +1,7 @@
 //! Eight synthetic scenarios, each of which shows one property of a link.
 //!
-//! They were made up for this program and prove nothing about real links, so every table and picture keeps them apart from
-//! recorded traces. The seed determines all draws.
+//! They are invented and prove nothing about real links, so every table and chart separates them from recorded traces. The seed
+//! determines all draws.
 
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
@@ -43,7 +43,7 @@ pub fn scenarios(seed: u64) -> Vec<Trace> {
 
 type Scenario = fn(&mut Draw);
 
-/// A trace in the making.
+/// A trace that is being generated.
 struct Draw {
     rng: Xoshiro256PlusPlus,
     rows: Vec<Row>,
@@ -154,7 +154,7 @@ fn catch_up(draw: &mut Draw) {
     }
 }
 
-/// Half-way through, a calm link becomes slow with much jitter.
+/// Half-way through, a stable link becomes slow and jittery.
 fn regime_change(draw: &mut Draw) {
     for i in 0..ROWS {
         let (delay, jitter) =
@@ -207,7 +207,7 @@ mod tests {
     }
 
     #[test]
-    fn the_seed_decides() {
+    fn the_seed_determines_the_traces() {
         let rows = |seed| scenarios(seed).remove(0).rows;
         assert_eq!(rows(5), rows(5));
         assert_ne!(rows(5), rows(6));

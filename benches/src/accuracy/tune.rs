@@ -42,8 +42,8 @@ impl Tuning {
         Self { all: curve(Segment::All, replay.gaps().len()), first: curve(Segment::First, half) }
     }
 
-    /// The smallest knob from which on there are at most `budget` mistakes per gap in `segment`. `None` if no finite knob does
-    /// it. The second half is not for tuning: for [`Segment::Second`] the answer is that for the first half.
+    /// The smallest knob from which on there are at most `budget` mistakes per gap in `segment`, or `None` if no finite knob
+    /// achieves that. The second half is never used for tuning, so [`Segment::Second`] gives the result for the first half.
     pub fn knob(&self, spec: &Spec, replay: &Replay, segment: Segment, budget: f64) -> Option<f64> {
         let (curve, gaps) = match segment {
             Segment::All => (&self.all, replay.gaps().len()),
@@ -86,8 +86,8 @@ impl Curve {
     }
 }
 
-/// The number of whole mistakes that a rate allows, rounded down. The small addition prevents that the rounding error of the
-/// product costs one.
+/// The number of whole mistakes that a rate allows, rounded down. The small addition keeps the rounding error of the product from
+/// losing one.
 fn allowed(budget: f64, gaps: usize) -> usize {
     (budget * gaps as f64 + 1e-9) as usize
 }
@@ -132,7 +132,7 @@ mod tests {
     }
 
     #[test]
-    fn an_unreachable_budget_is_no_knob() {
+    fn an_unreachable_budget_gives_no_knob() {
         let replay = replay();
         let spec = fixed::SPEC;
         assert_eq!(from_grid(&replay, &[1.0, 2.0]).knob(&spec, &replay, Segment::All, 0.0), None);

@@ -1,11 +1,11 @@
-//! What becomes of questions and answers on a recorded link.
+//! Derives the loss and delay of probes and replies from a recorded link.
 
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
 
 use crate::accuracy::trace::{Nature, Row, Trace};
 
-/// A link both ways, made of a recording of one.
+/// A two-way link, modelled from a recording of one direction.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Link<'a> {
     trace: &'a Trace,
@@ -17,15 +17,15 @@ impl<'a> Link<'a> {
         Self { trace, interval_ns: trace.interval_ns() }
     }
 
-    /// When the answer to a question of the moment `at_ns` arrives, if the peer dies at `dead_ns`.
+    /// When the reply to a probe sent at `at_ns` arrives, if the peer crashes at `dead_ns`.
     pub(super) fn answer(&self, at_ns: u64, dead_ns: u64) -> Option<u64> {
         let there_ns = self.carried(at_ns)?;
-        // A stopped peer sends no heartbeats. It answers when it goes on, an interval before the next one at the earliest.
+        // A paused peer sends no heartbeats. It replies when it resumes, at the earliest an interval before its next heartbeat.
         let awake_ns = there_ns.max(self.next(there_ns)?.sent_ns.saturating_sub(self.interval_ns));
         if awake_ns < dead_ns { self.carried(awake_ns) } else { None }
     }
 
-    /// When a datagram that is sent at this moment arrives: it shares the fate of the next heartbeat that was recorded.
+    /// When a datagram sent at this time arrives. It has the loss and delay of the next recorded heartbeat.
     fn carried(&self, at_ns: u64) -> Option<u64> {
         let next = self.next(at_ns)?;
         Some(at_ns + (next.received_ns? - next.sent_ns))
@@ -59,9 +59,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn questions_and_answers_share_the_fate_of_heartbeats() {
+    fn probes_and_replies_have_the_loss_and_delay_of_heartbeats() {
         let row = |seq, sent_ns, received_ns| Row { seq, sent_ns, received_ns };
-        // Heartbeat 2 is lost, and the peer is stopped from 30 to 75.
+        // Heartbeat 2 is lost, and the peer is paused from 30 to 75.
         let rows = vec![
             row(0, 0, Some(1)),
             row(1, 10, Some(12)),

@@ -1,7 +1,7 @@
-//! What it is worth to ask a peer whose heartbeat is late, instead of waiting for the next one.
+//! Measures the benefit of probing a peer whose heartbeat is late, instead of waiting for the next one.
 //!
-//! Of each trace, only every first, second, fourth or eighth heartbeat is sent, so that ways of watching can be compared that cost
-//! equally many datagrams. All of them are allowed the same number of mistakes in the same time.
+//! Each trace is replayed with every heartbeat, and with only every second, fourth or eighth, so that monitoring strategies can
+//! be compared at equal traffic. All strategies are allowed the same number of mistakes per unit of time.
 
 mod link;
 mod observer;
@@ -20,43 +20,44 @@ use super::sweep;
 use super::trace::{Row, Trace};
 use super::tune::Tuning;
 
-/// One heartbeat in so many is sent.
+/// The thinning factors: one heartbeat in this many is sent.
 pub const EVERY: [u64; 4] = [1, 2, 4, 8];
-/// Mistakes in one interval of the recording.
+/// The accepted mistakes per interval of the recording.
 pub const BUDGETS: [f64; 3] = [1e-2, 1e-3, 1e-4];
 /// Shorter traces leave too few heartbeats if only every eighth is sent.
 pub const ROWS_MIN: usize = 20_000;
 /// Heartbeats that a detector learns from before it is judged.
 const WARM_UP: usize = 500;
-/// A level is judged if so many mistakes are promised.
-const PROMISED_MIN: f64 = 10.0;
+/// A level is evaluated only if it predicts at least this many mistakes.
+const PREDICTED_MIN: f64 = 10.0;
 
-/// What one way of watching does on one link.
+/// The results of one strategy on one link.
 #[derive(Debug, Clone, Copy)]
 pub struct Watched {
-    /// Datagrams in one interval of the recording: heartbeats, questions and answers.
+    /// Datagrams per interval of the recording: heartbeats, probes and replies.
     pub datagrams: f64,
     /// For each of the [`BUDGETS`], the mean time from a crash to the suspicion, in intervals of the recording. `None` if no threshold
     /// keeps the budget.
     pub detection: [Option<f64>; BUDGETS.len()],
-    /// By how much a level was exceeded more often than promised, for the worst level. `None` if that is not claimed or not known.
+    /// The ratio of observed to predicted exceedances, for the worst level. `None` if the detector makes no such claim, or it is
+    /// unknown.
     pub overconfident: Option<f64>,
 }
 
-/// A way of watching, with what it does on each link, in their order.
+/// A monitoring strategy, with its results on each link.
 #[derive(Debug)]
 pub struct Way {
     /// The detector.
     pub label: String,
-    /// Whether it asks.
+    /// Whether it sends probes.
     pub asks: bool,
-    /// One heartbeat in so many is sent.
+    /// One heartbeat in this many is sent.
     pub every: u64,
-    /// What it does on each link.
+    /// Its results, in the order of the links.
     pub links: Vec<Watched>,
 }
 
-/// Compares our detector that asks with detectors that only listen, on all traces that are long enough.
+/// Compares our probing detector with passive detectors, on all traces that are long enough.
 ///
 /// # Errors
 ///
@@ -108,7 +109,7 @@ fn ask(trace: &Trace, replay: &Replay, every: u64) -> Watched {
     let mut scores = lived.levels;
     let overconfident = overconfidence(&scores, replay.gaps().len());
     scores.sort_unstable_by(|a, b| b.total_cmp(a));
-    // Slightly higher than the first mistake too many, so that rounding cannot bring it back.
+    // Slightly above the score of the first mistake over budget, so that rounding cannot bring that mistake back.
     let thresholds = BUDGETS.map(|budget| scores.get((budget * gaps) as usize).map(|level| level + 1e-6));
     let noticed = Observer::new(&link, replay).die(&thresholds);
     let detection = std::array::from_fn(|which| {
@@ -119,11 +120,11 @@ fn ask(trace: &Trace, replay: &Replay, every: u64) -> Watched {
     Watched { datagrams: 1.0 / every as f64 + lived.datagrams as f64 / gaps, detection, overconfident }
 }
 
-/// How much more often than promised to so many heartbeats the worst of the levels 1 to 6 was exceeded.
+/// The worst ratio of observed to predicted exceedances among the levels 1 to 6, for this many heartbeats.
 fn overconfidence(levels: &[f64], heartbeats: usize) -> Option<f64> {
     let promised = |level: i32| heartbeats as f64 * 10_f64.powi(-level);
     let exceeded = |level: i32| levels.iter().filter(|phi| **phi > f64::from(level)).count() as f64;
-    let judged = (1..=6).filter(|level| promised(*level) >= PROMISED_MIN);
+    let judged = (1..=6).filter(|level| promised(*level) >= PREDICTED_MIN);
     judged.map(|level| exceeded(level) / promised(level)).max_by(f64::total_cmp)
 }
 
@@ -133,7 +134,7 @@ mod tests {
     use crate::accuracy::registry::DETECTORS;
 
     #[test]
-    fn on_a_link_that_loses_now_and_then_asking_saves_most_of_the_time_for_the_same_datagrams() {
+    fn on_a_lossy_link_probing_saves_most_of_the_detection_time_at_equal_traffic() {
         let ours: Vec<Spec> = DETECTORS.iter().filter(|spec| spec.name == "ours").copied().collect();
         let ways = compare(&ours, &[local(0.01, 40_000, 1)], 500, 1).unwrap();
         let of =

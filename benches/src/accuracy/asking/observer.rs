@@ -1,4 +1,4 @@
-//! Somebody who listens, and asks once a heartbeat is late.
+//! An observer that probes its peer once a heartbeat is late.
 
 use std::time::Duration;
 
@@ -8,8 +8,8 @@ use super::BUDGETS;
 use super::link::Link;
 use crate::accuracy::replay::Replay;
 
-/// He asks at this level, and again in each interval of the recording.
-const ASKS_AT: f64 = 1.0;
+/// The level at which the observer probes. It retries in each interval of the recording.
+const PROBE_LEVEL: f64 = 1.0;
 
 pub(super) struct Observer<'a> {
     detector: AskingDetector,
@@ -17,12 +17,12 @@ pub(super) struct Observer<'a> {
     replay: &'a Replay,
 }
 
-/// What the observer of a live peer saw.
+/// The results of observing a live peer.
 #[derive(Debug, Default)]
-pub(super) struct Lived {
-    /// The level at each sign of life.
+pub(super) struct LiveRun {
+    /// The level at which each heartbeat or reply arrived.
     pub(super) levels: Vec<f64>,
-    /// Questions and answers.
+    /// The number of probes and replies.
     pub(super) datagrams: u64,
 }
 
@@ -35,12 +35,12 @@ impl<'a> Observer<'a> {
         Self { detector, link, replay }
     }
 
-    /// Watches until the trace ends. What comes during the warm-up is learnt, and not judged.
-    pub(super) fn live(mut self) -> Lived {
-        let mut lived = Lived::default();
+    /// Observes until the trace ends. Arrivals during the warm-up are learnt from, but not evaluated.
+    pub(super) fn live(mut self) -> LiveRun {
+        let mut lived = LiveRun::default();
         for (index, pair) in self.replay.arrivals.windows(2).enumerate() {
             if index == self.replay.first_gap {
-                lived = Lived::default();
+                lived = LiveRun::default();
             }
             self.hear(index);
             let next_ns = pair[1].received_ns;
@@ -58,13 +58,13 @@ impl<'a> Observer<'a> {
             self.hear(index);
             while let Some(crash) = crashes.next_if(|crash| crash.last_arrival == index) {
                 let mut detector = self.detector.clone();
-                silence(&mut detector, self.link, (u64::MAX, crash.at_ns as u64), &mut Lived::default());
+                silence(&mut detector, self.link, (u64::MAX, crash.at_ns as u64), &mut LiveRun::default());
                 noticed.push(thresholds.map(|threshold| {
                     let at = threshold.map_or(Duration::MAX, |threshold| detector.deadline(threshold));
                     (at.as_secs_f64() * 1e9 - crash.at_ns).max(0.0) / self.replay.link.interval_ns
                 }));
             }
-            silence(&mut self.detector, self.link, (pair[1].received_ns, u64::MAX), &mut Lived::default());
+            silence(&mut self.detector, self.link, (pair[1].received_ns, u64::MAX), &mut LiveRun::default());
         }
         noticed
     }
@@ -75,22 +75,22 @@ impl<'a> Observer<'a> {
     }
 }
 
-/// Asks a peer that is silent until the next heartbeat, and may have died before.
+/// Probes a peer that is silent until the next heartbeat, and may crash before then.
 fn silence(
     detector: &mut AskingDetector,
     link: &Link<'_>,
     (until_ns, dead_ns): (u64, u64),
-    lived: &mut Lived,
+    lived: &mut LiveRun,
 ) {
     let mut from_ns = 0;
     loop {
-        let late = detector.deadline(ASKS_AT).max(Duration::from_nanos(from_ns));
+        let late = detector.deadline(PROBE_LEVEL).max(Duration::from_nanos(from_ns));
         let Some(late_ns) = u64::try_from(late.as_nanos()).ok().filter(|late_ns| *late_ns < until_ns) else {
             return;
         };
         detector.asked(late);
         let (mut ask_ns, mut answer_ns) = (late_ns, u64::MAX);
-        // Nobody answers after his death, so there is no need to go on then.
+        // A crashed peer never replies, so further probes are unnecessary.
         while ask_ns < until_ns.min(answer_ns) && ask_ns < dead_ns {
             let answer = link.answer(ask_ns, dead_ns);
             lived.datagrams += 1 + u64::from(answer.is_some());

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use super::{BUDGETS, Way};
 use crate::accuracy::qos::geometric_mean;
 
-/// One row for each way of watching, with means over these links.
+/// One row for each monitoring strategy, with means over these links.
 pub fn table(title: &str, ways: &[Way], links: &[usize]) -> String {
     let mut text = format!(
         "### {title}\n\n\

@@ -4,10 +4,10 @@
 //! interval of 1 s to the link's: window 1,000, minimum standard deviation 100 ms, acceptable heartbeat pause 3 s, first estimate
 //! 1 s ± 250 ms. An interval that ends a suspicion is not recorded.
 //!
-//! The exponential of the logistic form underflows beyond some 21.6 deviations, where φ becomes infinite. No threshold waits
-//! longer than that, so some links cannot be served. A third entry computes the same φ in logarithms, where nothing underflows,
-//! so that Akka's method does not lose by its arithmetic alone. Akka counts whole milliseconds. Here time is continuous, so that
-//! fast links can be compared.
+//! The exponential of the logistic form underflows beyond some 21.6 deviations, where φ becomes infinite. No threshold gives a
+//! longer timeout than that, which is too short for some links. A third entry computes the same φ in logarithms, where nothing
+//! underflows, so that Akka's method is not penalised for its arithmetic alone. Akka counts whole milliseconds, but time is
+//! continuous here, so that fast links can be compared.
 
 use super::window::Window;
 use crate::accuracy::detector::{Claim, Detector, Heartbeat, Knob, Link, Spec};
@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn the_inverse_finds_its_way_back() {
+    fn the_inverse_round_trips() {
         for phi in [0.31, 1.0, 8.0, 300.0, 1e6] {
             let back = phi_at(deviations_at(phi, f64::INFINITY), f64::INFINITY);
             assert!((back / phi - 1.0).abs() < 1e-9, "{phi}: {back}");

@@ -137,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn the_inverse_finds_its_way_back() {
+    fn the_inverse_round_trips() {
         for phi in [0.3, 1.0, 3.0, 8.0, 1e3, 1e6] {
             assert!((phi_at(deviations_at(phi)) / phi - 1.0).abs() < 1e-9, "{phi}");
         }

@@ -76,7 +76,7 @@ mod tests {
     }
 
     #[test]
-    fn cleared_it_is_as_new() {
+    fn a_cleared_window_equals_a_new_one() {
         let mut window = Window::new(2);
         for x in [5, 6, 7] {
             window.push(x);

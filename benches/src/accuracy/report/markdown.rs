@@ -1,4 +1,4 @@
-//! The summary, for a reader with two minutes.
+//! Writes `summary.md`, the short version of the report.
 
 use std::fmt::Write as _;
 

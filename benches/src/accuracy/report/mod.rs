@@ -1,4 +1,4 @@
-//! Writes the report: CSV files with every figure, four pictures, and a summary with advice.
+//! Writes the report: CSV files with every figure, four charts, and a summary with advice.
 //!
 //! The input is a finished [`Study`], the output is files in one directory. Nothing is measured here, and no file contains a path
 //! of this machine.
@@ -23,7 +23,7 @@ pub struct Context {
     pub seed: u64,
     /// How many heartbeats of each trace were used, if not all.
     pub quick_rows: Option<usize>,
-    /// Whether the links are the reader's own, so that the advice includes settings for `gossip`.
+    /// Whether the links are the user's own recordings, so that the advice includes settings for `gossip`.
     pub for_gossip: bool,
 }
 
@@ -36,15 +36,15 @@ pub enum ReportError {
     Unwritable {
         /// The path of the file or directory.
         path: PathBuf,
-        /// What the operating system said.
+        /// The operating system's error.
         source: std::io::Error,
     },
-    /// A picture cannot be drawn.
+    /// A chart cannot be drawn.
     #[error("drawing {picture}: {reason}")]
     Drawing {
         /// Its file name.
         picture: &'static str,
-        /// What the drawing library said.
+        /// The plotting library's error.
         reason: String,
     },
 }

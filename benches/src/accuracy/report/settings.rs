@@ -1,4 +1,4 @@
-//! The advice in `gossip`'s own words: what to set for each link, and whether the recording is long enough to say so.
+//! The advice as settings of `gossip`: what to set for each link, and whether the recording is long enough to support that.
 
 use std::fmt::Write as _;
 use std::time::Duration;
@@ -10,7 +10,7 @@ use crate::accuracy::replay::{Replay, WARM_UP};
 use crate::accuracy::study::{Outcome, Study};
 use crate::number::{grouped, rate, seconds};
 
-/// With so many mistakes at the wanted rate, a threshold rests on more than luck.
+/// The number of mistakes at the target rate from which a measured threshold is statistically meaningful.
 const MISTAKES_ENOUGH: f64 = 10.0;
 
 /// Writes the section of the summary.
@@ -34,8 +34,8 @@ pub(super) fn section(study: &Study, text: &mut String) {
     );
 }
 
-/// The interval of the link, and the threshold that the recording asks for. Where that is too short, or more even than the link may
-/// stay, the one that φ promises.
+/// The interval of the link, and the threshold measured on the recording. If the recording is too short, or more regular than the
+/// link is likely to stay, this is the nominal threshold for the target rate instead.
 fn settings(ours: Option<&Outcome>, trace: usize, replay: &Replay, budget: f64) -> String {
     let recorded = ours.filter(|_| replay.gaps().len() as f64 * budget >= 1.0);
     let promised = -budget.log10();

@@ -1,15 +1,15 @@
-//! Finds out from arrivals alone when heartbeats were sent.
+//! Infers send times from arrival times alone.
 
 use super::series::{Sample, median, sort};
 use super::{Fault, ParseError};
 
-/// By how much a sender's interval may differ from the one that was given, since clocks do.
+/// How much a sender's real interval may differ from the given one because of clock drift.
 const DRIFT: f64 = 1e-3;
 
-/// Sets when the heartbeats were sent, and which number each had unless they are `numbered`.
+/// Sets the send times of the heartbeats, and their sequence numbers unless they are already `numbered`.
 ///
-/// Each was sent no later than it arrived, and at least an interval before the next. So after a silence, heartbeats that arrive
-/// together are known to be late, and those that never arrive to be lost.
+/// Each was sent no later than it arrived, and at least an interval before the next. After a silence, heartbeats that arrive
+/// together were therefore late, and those that never arrive were lost.
 pub(super) fn reconstruct(
     samples: &mut Vec<Sample>,
     numbered: bool,
@@ -25,7 +25,7 @@ pub(super) fn reconstruct(
     for place in (1..samples.len()).rev() {
         let (next, this) = (samples[place], &mut samples[place - 1]);
         let apart_ns = ((next.seq - this.seq) as f64 * least_ns) as i64;
-        // Far beyond what a trace may hold, and yet differences fit.
+        // Far beyond the range of a trace, but small enough that differences do not overflow.
         let latest_ns = next.sent_ns.saturating_sub(apart_ns.max(1)).max(i64::MIN / 2);
         this.sent_ns = this.received_ns.min(latest_ns);
     }
@@ -37,7 +37,7 @@ pub(super) fn reconstruct(
     Ok(())
 }
 
-/// Refuses an interval that the arrivals contradict: most of them come less often, or all of them together more often.
+/// Rejects an interval that contradicts the arrivals: most gaps are longer, or the overall rate is higher.
 fn check_interval(samples: &[Sample], interval_ns: i64) -> Result<(), ParseError> {
     let [first, .., last] = samples else { return Ok(()) };
     let gap_ns =

@@ -1,4 +1,4 @@
-//! What the columns of a table are, by their names: `seq`, `Sent (ms)`, `rx_time_us`.
+//! Recognises the columns of a table by their names: `seq`, `Sent (ms)`, `rx_time_us`.
 
 use super::number::Unit;
 
@@ -6,9 +6,9 @@ use super::number::Unit;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Column {
     pub(super) place: usize,
-    /// As the file calls it.
+    /// Its name in the file.
     pub(super) name: String,
-    /// If the name says so, or a row of units below the names.
+    /// Its unit, from the name or from a row of units below the header.
     pub(super) unit: Option<Unit>,
 }
 
@@ -31,15 +31,15 @@ enum Role {
     Received,
 }
 
-/// The words that name each role, the clearest first. Where several columns could be meant, the clearest is.
+/// The words that name each role, most specific first. If several columns match, the most specific word wins.
 const WORDS: [(Role, &[&str]); 3] = [
     (Role::Seq, &["seq", "sequence", "seqno", "number", "nr", "no", "n", "index", "counter", "count", "id"]),
     (Role::Sent, &["send", "sent", "sending", "tx", "transmit", "transmitted"]),
     (Role::Received, &["recv", "received", "receive", "rcvd", "rcv", "rx", "arrival", "arrived", "arrive"]),
 ];
-/// The names in recordings of this project, which go before all others.
+/// The names in this project's own recordings, which take precedence over all others.
 const OWN: [&str; 3] = ["seq", "send_ns", "recv_ns"];
-/// Words that may stand beside those, and say nothing.
+/// Words that may accompany those in a name, and are ignored.
 const FILLERS: [&str; 13] = [
     "time",
     "times",
@@ -57,7 +57,7 @@ const FILLERS: [&str; 13] = [
 ];
 
 impl Columns {
-    /// The columns with these names. None unless one of them is for arrivals. Beside numbers alone, any time is one.
+    /// Assigns roles to these names. `None` unless one is the arrival time. Next to only a sequence number, any time column is.
     pub(super) fn named<'a>(names: impl Iterator<Item = &'a str>) -> Option<Self> {
         let mut best: [Option<(usize, Column)>; 3] = [None, None, None];
         let mut width = 0;
@@ -76,14 +76,14 @@ impl Columns {
         Some(Self { seq, sent, received, width })
     }
 
-    /// The only column, which holds arrivals. What stands above it may say its unit.
+    /// A single column of arrival times. Its title may give the unit.
     pub(super) fn one(name: Option<&str>) -> Self {
         let unit = name.and_then(|name| words(name).iter().find_map(|word| unit(word)));
         let received = Column { place: 0, name: name.unwrap_or("its column").trim().into(), unit };
         Self { seq: None, sent: None, received, width: 1 }
     }
 
-    /// Takes in a row of units below the names, such as `-;ms;ms`. Returns whether `cells` is one.
+    /// Applies a row of units below the header, such as `-;ms;ms`. Returns whether `cells` is such a row.
     pub(super) fn take_units(&mut self, cells: &[&str]) -> bool {
         let bare = |cell: &str| cell.trim_matches(['(', ')', '[', ']']).to_owned();
         let is_unit = |cell: &&str| matches!(*cell, "" | "-" | "#") || unit(&bare(cell)).is_some();
@@ -101,7 +101,7 @@ fn unit(word: &str) -> Option<Unit> {
     word.to_lowercase().parse().ok()
 }
 
-/// The unit of a column whose name says no more than that it holds times. The inner one is none if it does not say that either.
+/// The unit of a column whose name says only that it holds times. The inner value is `None` if the name has no unit.
 fn just_time(name: &str) -> Option<Option<Unit>> {
     let words = words(name);
     let is_time = words.iter().any(|word| matches!(word.as_str(), "time" | "timestamp" | "ts"));
@@ -109,7 +109,7 @@ fn just_time(name: &str) -> Option<Option<Unit>> {
     (is_time && all_known).then(|| words.iter().find_map(|word| unit(word)))
 }
 
-/// What a column of this name is, how clearly the name says it (0 is best), and in which unit.
+/// The role of a column with this name, how specific the name is (0 is best), and its unit.
 fn meaning(name: &str) -> Option<(Role, usize, Option<Unit>)> {
     let own = OWN.iter().position(|own| *own == name);
     let mut found = None;
@@ -130,7 +130,7 @@ fn meaning(name: &str) -> Option<(Role, usize, Option<Unit>)> {
     Some((role, if own.is_some() { 0 } else { rank + 1 }, in_unit))
 }
 
-/// The words of a name in small letters: `sendTime_ns`, `Send Time (ns)` and `sendtimens` have the same three.
+/// The words of a name in lower case: `sendTime_ns`, `Send Time (ns)` and `sendtimens` have the same three.
 fn words(name: &str) -> Vec<String> {
     let mut words = vec![String::new()];
     let mut after_small = false;

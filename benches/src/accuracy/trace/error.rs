@@ -13,7 +13,7 @@ pub enum TraceError {
     Unreadable {
         /// The path as it was given.
         path: PathBuf,
-        /// What the operating system said.
+        /// The operating system's error.
         source: std::io::Error,
     },
     /// The unpacked file is larger than the program accepts.
@@ -30,7 +30,7 @@ pub enum TraceError {
         /// The path as it was given.
         path: PathBuf,
     },
-    /// The content is no recording, or one that is in doubt.
+    /// The content is not a recording, or is ambiguous.
     #[error("{}: line {line}: {fault}", path.display())]
     Malformed {
         /// The path as it was given.
@@ -85,23 +85,23 @@ pub enum Fault {
         /// The number of columns of the header.
         needed: usize,
     },
-    /// A cell that is not what its column holds.
+    /// A cell that is invalid for its column.
     #[error("{column} is `{found}`; write {wanted}")]
     NotANumber {
-        /// The column, as the file calls it.
+        /// The name of the column in the file.
         column: String,
         /// The cell, shortened.
         found: String,
-        /// What belongs there.
+        /// What was expected.
         wanted: &'static str,
     },
-    /// Times that a spreadsheet has shortened.
+    /// Times that a spreadsheet has rounded.
     #[error(
         "{column} is `{found}`: a spreadsheet has rounded the times; format its columns as numbers without an exponent before you \
          save them, or give the file that it was opened from"
     )]
     Shortened {
-        /// The column, as the file calls it.
+        /// The name of the column in the file.
         column: String,
         /// The cell.
         found: String,
@@ -109,27 +109,27 @@ pub enum Fault {
     /// Times that could be in any unit.
     #[error("{column} is `{found}`, in no unit that its name says; give --unit ns, us, ms or s")]
     UnitNeeded {
-        /// The column, as the file calls it.
+        /// The name of the column in the file.
         column: String,
         /// Its first time.
         found: String,
     },
-    /// Dates whose month and day, or whose day at all, are in doubt.
+    /// Dates whose order of month and day is ambiguous, or that have no day.
     #[error(
         "{column} is `{found}`, which is no date, or could be two; write dates such as 2026-03-01T12:00:00.25Z"
     )]
     DateUnclear {
-        /// The column, as the file calls it.
+        /// The name of the column in the file.
         column: String,
         /// Its first time.
         found: String,
     },
-    /// Arrivals alone.
+    /// Only arrival times, and no interval was given.
     #[error(
         "the only times are those of arrival, in `{column}`; say how far apart heartbeats were sent, such as --interval 100ms"
     )]
     IntervalNeeded {
-        /// The column, as the file calls it.
+        /// The name of the column in the file.
         column: String,
     },
     /// Arrivals that contradict the interval that was given.
@@ -143,7 +143,7 @@ pub enum Fault {
         /// The interval that was given.
         given_ns: i64,
     },
-    /// One number for two heartbeats.
+    /// Two heartbeats have the same sequence number.
     #[error(
         "number {seq} is there twice, sent at different times; if the sender was restarted, give one recording for each start"
     )]
@@ -172,7 +172,7 @@ pub enum Fault {
         /// By how much it arrived too early.
         early_ns: i64,
     },
-    /// Numbers that cannot be of one sender.
+    /// Sequence numbers that cannot come from one sender.
     #[error(
         "number {found} follows {before} too soon for all between to be lost; give one recording for each start of the sender"
     )]
@@ -201,7 +201,7 @@ pub enum Fault {
         /// How many of these are only for the warm-up.
         warm_up: usize,
     },
-    /// A log of ping that does not say when answers came.
+    /// A ping log without timestamps.
     #[error("`{found}` lacks {advice}")]
     PingWithoutTimes {
         /// The line, shortened.
@@ -218,7 +218,7 @@ pub enum Fault {
     /// Pings of two programs in one capture.
     #[error("here begins another ping, with the id {id}; keep one, for example with `grep 'id {id},'`")]
     OtherPing {
-        /// The number by which they are told apart.
+        /// The identifier that distinguishes them.
         id: u64,
     },
     /// A line of a log that is not understood.

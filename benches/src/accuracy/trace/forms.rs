@@ -1,5 +1,5 @@
-//! One small recording, written in all the ways in which people, programs and spreadsheets save such files: each reads the same,
-//! or is refused with the line and what to do. What is broken at random never does any harm.
+//! One small recording, in all the formats in which users, programs and spreadsheets save such files. Each format must give the
+//! same trace, or be rejected with the line and what to do. Randomly corrupted files must never cause a panic.
 
 use std::io::{Cursor, Write};
 use std::time::Duration;
@@ -44,7 +44,7 @@ fn original() -> String {
     table("seq,send_ns,recv_ns", |us| format!("{}", us * 1_000))
 }
 
-/// With a mark between groups of three digits.
+/// Formats a number with a thousands separator.
 fn grouped(number: u64, mark: &str) -> String {
     crate::number::grouped(number as usize).replace(',', mark)
 }
@@ -144,7 +144,7 @@ fn every_ordinary_form_of_a_table_reads_the_same() {
 }
 
 #[test]
-fn every_encoding_and_packing_reads_the_same() {
+fn every_encoding_and_compression_reads_the_same() {
     let text = original().replace(',', "\t");
     let mut packed = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
     packed.write_all(text.as_bytes()).unwrap();
@@ -155,7 +155,7 @@ fn every_encoding_and_packing_reads_the_same() {
     }
 }
 
-/// As a listener writes them down: in the order of arrival, some twice, by a clock of its own.
+/// A listener's log: in the order of arrival, with duplicates, and on the listener's own clock.
 #[test]
 fn a_listeners_log_is_put_in_order() {
     let mut lines: Vec<String> = original().lines().skip(1).map(str::to_owned).collect();
@@ -225,7 +225,7 @@ fn logs_of_ping_and_tcpdump_read_the_same() {
     }
 }
 
-/// When heartbeats were sent, and which were lost, shows in the arrivals and the interval.
+/// Send times and losses are inferred from the arrivals and the interval.
 #[test]
 fn arrivals_alone_need_an_interval() {
     let lines = |above: &str| {
@@ -252,7 +252,7 @@ fn arrivals_alone_need_an_interval() {
 }
 
 #[test]
-fn what_is_in_doubt_is_refused_with_its_line() {
+fn ambiguous_input_is_rejected_with_its_line() {
     let text = original();
     let third = |row: &str| {
         let mut lines: Vec<&str> = text.lines().collect();
@@ -323,9 +323,9 @@ fn what_is_in_doubt_is_refused_with_its_line() {
     }
 }
 
-/// Whatever is in a file, it is a trace or an error, and a trace is well formed.
+/// Any file gives either a well-formed trace or an error.
 #[test]
-fn broken_files_do_no_harm() {
+fn corrupt_files_give_a_valid_trace_or_an_error() {
     let mut random = Xoshiro256PlusPlus::seed_from_u64(1);
     let ping = |seq: u64| {
         format!("[{}.5] 64 bytes from db: icmp_seq={} ttl=64 time=10 ms\n", EPOCH_S + seq, seq % 65_536)

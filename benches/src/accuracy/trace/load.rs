@@ -17,7 +17,7 @@ pub fn read(path: &Path, hints: &Hints) -> Result<(Trace, String), TraceError> {
     let unreadable = |source| TraceError::Unreadable { path: path.into(), source };
     let too_large = || TraceError::TooLarge { path: path.into(), limit_mib: FILE_MIB_MAX };
     let file = File::open(path).map_err(unreadable)?;
-    // Unpacked, it is no smaller.
+    // The decompressed size is at least this large.
     if file.metadata().map_err(unreadable)?.len() > FILE_MIB_MAX << 20 {
         return Err(too_large());
     }
@@ -28,7 +28,7 @@ pub fn read(path: &Path, hints: &Hints) -> Result<(Trace, String), TraceError> {
     })
 }
 
-/// Like [`read`], for recordings that say everything themselves.
+/// Like [`read`], for recordings that need no hints.
 ///
 /// # Errors
 ///
@@ -73,7 +73,7 @@ fn is_trace(path: &Path) -> bool {
     (name.ends_with(".csv") || name.ends_with(".csv.gz")) && !name.ends_with(".sessions.csv")
 }
 
-/// The name of a file without the endings of recordings, in small or capital letters.
+/// The name of a file without the extensions of recordings, in either case.
 fn name_of(path: &Path) -> String {
     let name = path.file_name().map(|name| name.to_string_lossy()).unwrap_or_default();
     [".gz", ".csv", ".tsv", ".txt", ".log"]
@@ -104,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn packed_and_plain_read_the_same() {
+    fn compressed_and_plain_files_read_the_same() {
         let dir = scratch("packed");
         std::fs::write(dir.join("a.csv"), good()).unwrap();
         let mut gz = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());

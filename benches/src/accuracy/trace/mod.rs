@@ -3,8 +3,8 @@
 //! [`read`], [`file()`] and [`directory`] read and check traces; nothing else in this crate reads input from disk. Outside this
 //! module, a trace is always well formed: sequence numbers and send times increase, and nothing arrives before it was sent.
 //!
-//! A file becomes a trace in steps, each in a module: its bytes become lines (`text`); these are a `table`, whose
-//! `shape`, `columns` and `number`s are recognised, or a log of `ping` or `tcpdump`; and what was read is put in order (`series`).
+//! Each step from a file to a trace has a module. `text` turns bytes into lines. These are parsed as a `table`, with its `shape`,
+//! `columns` and `number`s, or as a log of `ping` or `tcpdump`. Finally, `series` sorts and checks the heartbeats.
 
 mod arrivals;
 mod columns;
@@ -95,7 +95,7 @@ impl Trace {
         self.rows.iter().filter(|row| row.received_ns.is_none()).count()
     }
 
-    /// What is in it, in a few words.
+    /// A short description of the trace.
     pub fn outline(&self) -> String {
         let (rows, lost) = (self.rows.len(), self.lost());
         let interval = seconds(self.interval_ns() as f64 / 1e9);

@@ -17,10 +17,10 @@ pub enum Unit {
 
 impl Unit {
     const ALL: [Unit; 4] = [Unit::Ns, Unit::Us, Unit::Ms, Unit::S];
-    /// Seconds since 1970 of the years 2015 to 2040. Only what lies there is taken for such a time without being told.
+    /// The years 2015 to 2040 in Unix seconds. Without a hint, only a value in this range is taken for a Unix timestamp.
     const NOW_S: std::ops::Range<i64> = 1_420_000_000..2_209_000_000;
 
-    /// As it is written after a number.
+    /// The unit's symbol.
     pub fn symbol(self) -> &'static str {
         match self {
             Unit::Ns => "ns",
@@ -39,7 +39,7 @@ impl Unit {
         }
     }
 
-    /// The unit in which `cell` is a time since 1970 that somebody may have recorded.
+    /// The unit in which `cell` is a plausible Unix timestamp.
     pub(super) fn of_time_since_1970(cell: &str, style: Style) -> Option<Self> {
         let second = Self::S.ns();
         let is_now = |unit: &Self| {
@@ -68,7 +68,7 @@ impl FromStr for Unit {
 /// The greatest value, so that the difference of two never overflows. As nanoseconds since 1970, it is the year 2116.
 const VALUE_MAX: i64 = i64::MAX / 2;
 
-/// How numbers are written: the mark before the decimals, and that between groups of three digits.
+/// A number format: the decimal separator and the thousands separator.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Style {
     pub(super) decimal: char,
@@ -81,8 +81,7 @@ impl Style {
     pub(super) const GROUPED: Self = Self { decimal: '.', group: Some(',') };
     pub(super) const COMMA_GROUPED: Self = Self { decimal: ',', group: Some('.') };
 
-    /// `cell` times `scale`, without what is left behind the point. None if it is no number in this style, or beyond
-    /// [`VALUE_MAX`].
+    /// `cell` times `scale`, truncated to an integer. `None` if it is not a number in this style, or is beyond [`VALUE_MAX`].
     pub(super) fn scaled(self, cell: &str, scale: i64) -> Option<i64> {
         let is_small = |value: &i64| (-VALUE_MAX..=VALUE_MAX).contains(value);
         if let Ok(value) = cell.parse::<i64>() {
@@ -112,8 +111,8 @@ impl Style {
     }
 }
 
-/// How a number with an exponent was written: with how many digits, and whether more of them may have been there, as in
-/// `1.79E+18`. None for other cells.
+/// For a number with an exponent: how many digits it has, and whether it may have been rounded, as in `1.79E+18`. `None` for
+/// other cells.
 pub(super) fn exponent(cell: &str) -> Option<(u32, bool)> {
     let style = if cell.contains(',') { Style::COMMA } else { Style::PLAIN };
     let number = Decimal::parse(cell, style).filter(|number| number.with_exponent)?;
@@ -176,8 +175,8 @@ impl Decimal {
     }
 }
 
-/// Nanoseconds since 1970 of a date and time such as `2026-03-01T12:00:00.25Z`, with or without a zone. With points, the day comes
-/// first; `01/03/2026` could be in March or in January, and is none.
+/// The Unix time in nanoseconds of a date and time such as `2026-03-01T12:00:00.25Z`, with or without a zone. In a date with
+/// points, the day comes first. `01/03/2026` could be in March or in January, so it gives `None`.
 pub(super) fn date_and_time(text: &str) -> Option<i64> {
     let (date, time) = text.split_once(['T', 't', ' '])?;
     let mut parts = date.split(['-', '/', '.']).map(|part| part.parse::<i64>().ok());
@@ -207,7 +206,7 @@ pub(super) fn time_of_day(text: &str) -> Option<i64> {
     Some((two(hours, 23)? * 3_600 + two(minutes, 59)? * 60) * Unit::S.ns() + seconds_ns)
 }
 
-/// A time without its zone, and the zone's distance from UTC in seconds.
+/// Splits a time into the part without its zone, and the zone's offset from UTC in seconds.
 fn zone(time: &str) -> Option<(&str, i64)> {
     if let Some(time) = time.strip_suffix(['Z', 'z']).or(time.strip_suffix(" UTC")) {
         return Some((time, 0));
@@ -220,8 +219,8 @@ fn zone(time: &str) -> Option<(&str, i64)> {
     Some((time.trim_end(), if zone.starts_with('-') { -seconds } else { seconds }))
 }
 
-/// After Howard Hinnant, *chrono-compatible low-level date algorithms*, `days_from_civil`: years begin in March, so that the day
-/// that some years have more is the last.
+/// After Howard Hinnant, *chrono-compatible low-level date algorithms*, `days_from_civil`: years begin in March, so that the leap
+/// day is the last.
 fn days_since_1970(year: i64, month: i64, day: i64) -> i64 {
     let year = if month <= 2 { year - 1 } else { year };
     let (era, of_era) = (year / 400, year % 400);
@@ -263,7 +262,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_spreadsheet_may_have_shortened_is_noticed() {
+    fn numbers_rounded_by_a_spreadsheet_are_detected() {
         for (cell, wanted) in [
             ("1.79E+18", Some((3, true))),
             ("1,79E+18", Some((3, true))),

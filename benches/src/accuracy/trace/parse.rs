@@ -1,4 +1,4 @@
-//! Finds out what a file is, and turns it into the rows of a trace.
+//! Detects the format of a file, and parses it into the rows of a trace.
 
 use std::io::{self, Read};
 
@@ -10,7 +10,7 @@ use super::{Fault, Row, arrivals, ping, series, table, tcpdump};
 /// How much of an offending cell or line an error quotes.
 const QUOTED_CHARS_MAX: usize = 40;
 
-/// What the user says about recordings that do not say it themselves.
+/// What the user specifies for recordings that do not contain it.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Hints {
     /// How far apart heartbeats were sent.
@@ -35,7 +35,7 @@ pub(super) struct Parsed {
     pub(super) how: String,
 }
 
-/// Why a file is no trace.
+/// Why a file could not be parsed.
 #[derive(Debug)]
 pub(super) enum ParseError {
     /// It could not be read to its end.
@@ -65,7 +65,7 @@ pub(super) fn parse(file: impl Read + 'static, hints: &Hints) -> Result<Parsed, 
     };
     let doubles = series::sort(&mut samples, |later, kept| of_ping || later.sent_ns == kept.sent_ns);
     series::check(&samples)?;
-    // Where only arrivals are written down, a missing number is a heartbeat that was lost, else one that was not recorded.
+    // In a log of arrivals only, a missing number is a lost heartbeat. Otherwise it is one that was not recorded.
     let samples = if of_ping || nominal_ns.is_some() { series::fill(samples)? } else { samples };
     let (rows, apart_ns) = series::rows(samples, lines.number())?;
     how += &series::notes(doubles, apart_ns);

@@ -1,11 +1,11 @@
-//! Reads what `ping -D` has printed: the time in brackets is the arrival of the answer, and `time=` earlier it was asked for.
+//! Parses the output of `ping -D`. The time in brackets is the arrival of the reply, and the request was sent `time=` earlier.
 
 use super::number::{Style, Unit};
 use super::series::Sample;
 use super::text::Lines;
 use super::{Fault, ParseError, quoted};
 
-/// Numbers of pings have 16 bits.
+/// The sequence numbers of ping have 16 bits.
 const NUMBERS: u64 = 1 << 16;
 
 /// Whether a line is from a log of ping.
@@ -13,7 +13,7 @@ pub(super) fn is_from(line: &str) -> bool {
     line.starts_with("PING ") || (line.contains("icmp_seq=") || line.contains(" bytes from "))
 }
 
-/// An answer: when it came, its number, and after how long.
+/// An echo reply: its arrival time, sequence number and round-trip time.
 #[derive(Debug, PartialEq, Eq)]
 struct Answer {
     at_ns: i64,
@@ -22,7 +22,7 @@ struct Answer {
 }
 
 impl Answer {
-    /// None for all that is no answer, and for one that is there a second time.
+    /// `None` for any line that is not a reply, and for a duplicate.
     fn parse(line: &str) -> Result<Option<Self>, Fault> {
         let Some((before, after)) = line.split_once(" bytes from ") else { return Ok(None) };
         if line.contains("(DUP!)") {
@@ -91,7 +91,7 @@ pub(super) fn read(lines: &mut Lines) -> Result<Vec<Sample>, ParseError> {
     }
 }
 
-/// The whole number of a ping, of which only the last 16 bits are known: it was sent after the newest one, or it is late.
+/// Extends a 16-bit sequence number to its full value, which is either after the newest one or that of a late reply.
 fn follow(newest: Sample, number: u64, sent_ns: i64) -> u64 {
     let ahead = number.wrapping_sub(newest.seq) % NUMBERS;
     if sent_ns > newest.sent_ns || ahead == 0 {
@@ -105,7 +105,7 @@ fn follow(newest: Sample, number: u64, sent_ns: i64) -> u64 {
 mod tests {
     use super::*;
 
-    /// Number, sending and arrival in milliseconds.
+    /// Sequence number, send time and arrival time in milliseconds.
     type Ping = (u64, i64, i64);
 
     fn samples(log: &str) -> Result<Vec<Ping>, (u64, String)> {
@@ -136,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_in_doubt_is_refused() {
+    fn ambiguous_logs_are_rejected() {
         let answer = "[1.2] 64 bytes from db: icmp_seq=1 ttl=64 time=100 ms\n";
         for (log, line, complaint) in [
             (

@@ -1,4 +1,4 @@
-//! From heartbeats as they stand in a file to a trace: in the order of sending, each once, with those that were lost.
+//! Turns the heartbeats of a file into a trace: in send order, without duplicates, and with the lost ones filled in.
 
 use super::{Fault, ParseError, Row};
 use crate::accuracy::replay::{RECEIVED_MIN, WARM_UP};
@@ -8,14 +8,14 @@ use crate::number::grouped;
 pub(super) const LOST: i64 = i64::MIN;
 /// Up to this time, an `f64` holds whole nanoseconds exactly.
 const TIME_MAX_NS: i64 = 1 << 53;
-/// No network delays all heartbeats by more than this: such a difference is between the clocks.
+/// No network delays all heartbeats by more than this, so a larger difference is a clock offset.
 const DELAY_MAX_NS: i64 = 60_000_000_000;
-/// Clocks that are kept in step differ by less than this.
+/// Synchronised clocks differ by less than this.
 const APART_MIN_NS: i64 = 10_000_000;
 /// How many heartbeats may be missing in all before the numbers are taken to be wrong.
 const MISSING_MAX: u64 = 10_000_000;
 
-/// A heartbeat as it stands in a file. Times are nanoseconds since anything, and differences between them fit.
+/// A heartbeat as read from a file. Times are nanoseconds since any origin, and their differences do not overflow.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Sample {
     pub(super) seq: u64,
@@ -31,7 +31,7 @@ impl Sample {
     }
 }
 
-/// Drops the last heartbeat if its arrival lacks the last digits: then it seems to have come long before it was sent.
+/// Drops the last heartbeat if its arrival time was truncated, which makes it seem to arrive long before it was sent.
 pub(super) fn drop_cut(samples: &mut Vec<Sample>) {
     let Some((last, others)) = samples.split_last() else { return };
     if let (Some(last_ns), Some(before_ns)) =
@@ -43,11 +43,11 @@ pub(super) fn drop_cut(samples: &mut Vec<Sample>) {
     }
 }
 
-/// Puts heartbeats into the order of their numbers, and drops those that are there again. Returns how many that were.
+/// Sorts heartbeats by sequence number and drops duplicates. Returns how many it dropped.
 pub(super) fn sort(samples: &mut Vec<Sample>, is_again: impl Fn(&Sample, &Sample) -> bool) -> usize {
     let before = samples.len();
     if !samples.is_sorted_by(|a, b| a.seq < b.seq) {
-        // Of two arrivals the first counts, and any counts more than none.
+        // Of two copies, keep the earlier arrival, and prefer an arrival to a loss.
         samples.sort_unstable_by_key(|s| (s.seq, s.received_ns == LOST, s.received_ns, s.line));
         samples.dedup_by(|later, kept| later.seq == kept.seq && is_again(later, kept));
     }
@@ -107,7 +107,7 @@ pub(super) fn median(mut values: Vec<i64>) -> Option<i64> {
     (!values.is_empty()).then(|| *values.select_nth_unstable(middle).1)
 }
 
-/// The rows of a trace, and how far the clocks were apart, if that shows. `last_line` is where the file ends.
+/// The rows of a trace, and the offset between the clocks if one is evident. `last_line` is where the file ends.
 pub(super) fn rows(samples: Vec<Sample>, last_line: u64) -> Result<(Vec<Row>, Option<i64>), ParseError> {
     let received = samples.iter().filter(|sample| sample.received_ns != LOST).count();
     if received < RECEIVED_MIN {
@@ -115,7 +115,7 @@ pub(super) fn rows(samples: Vec<Sample>, last_line: u64) -> Result<(Vec<Row>, Op
         return Err(ParseError::Malformed(last_line, fault));
     }
     let apart_ns = clocks_apart(&samples, received)?;
-    // Times that fit are left alone.
+    // Times that are already in range stay unchanged.
     let first_ns = samples.first().map_or(0, |first| first.sent_ns);
     let origin_ns = if (0..=TIME_MAX_NS).contains(&first_ns) { 0 } else { first_ns };
     let since = |ns: i64, origin_ns: i64| {
@@ -136,12 +136,12 @@ pub(super) fn rows(samples: Vec<Sample>, last_line: u64) -> Result<(Vec<Row>, Op
     Ok((samples.into_iter().map(row).collect::<Result<_, ParseError>>()?, apart_ns))
 }
 
-/// By how much the receiver's clock is ahead, if the shortest delay is none that a network can have.
+/// How far the receiver's clock is ahead, if the shortest delay is impossible for a network.
 fn clocks_apart(samples: &[Sample], received: usize) -> Result<Option<i64>, ParseError> {
     let delays = || samples.iter().filter_map(|sample| Some((sample.delay_ns()?, sample)));
     let Some((least_ns, least)) = delays().min_by_key(|(delay_ns, _)| *delay_ns) else { return Ok(None) };
     let early = delays().filter(|(delay_ns, _)| *delay_ns < 0).count();
-    // Between two clocks, many heartbeats would seem to be early.
+    // With a real clock offset, many heartbeats would seem to be early.
     if least_ns < -APART_MIN_NS && early < received / 100 {
         let fault = Fault::ArrivedEarly { seq: least.seq, early_ns: -least_ns };
         return Err(ParseError::Malformed(least.line.into(), fault));
@@ -149,7 +149,7 @@ fn clocks_apart(samples: &[Sample], received: usize) -> Result<Option<i64>, Pars
     Ok(Some(least_ns).filter(|least_ns| !(0..=DELAY_MAX_NS).contains(least_ns)))
 }
 
-/// What else there is to say about a file, each part after a semicolon.
+/// Further remarks about a file, each after a semicolon.
 pub(super) fn notes(doubles: usize, apart_ns: Option<i64>) -> String {
     let mut text = String::new();
     if doubles > 0 {

@@ -2,10 +2,10 @@
 
 use super::columns::Columns;
 
-/// The names of the columns stand in one of so many lines, or nowhere.
+/// The header row must be among this many first lines.
 pub(super) const HEADER_LINES_MAX: usize = 100;
 
-/// What stands between two cells.
+/// The separator between cells.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Separator {
     Mark(char),
@@ -18,7 +18,7 @@ pub(super) enum Separator {
 impl Separator {
     const ALL: [Self; 5] = [Self::Mark(','), Self::Mark(';'), Self::Mark('\t'), Self::Mark('|'), Self::Space];
 
-    /// For the line that says how a file was read.
+    /// The separator's name, for the line that reports how a file was read.
     pub(super) fn words(self) -> &'static str {
         match self {
             Self::Mark(',') => "commas",
@@ -77,7 +77,8 @@ impl<'a> Iterator for Cells<'a> {
 }
 
 impl<'a> Cells<'a> {
-    /// What follows the separator after a closing quote, if anything. None if something else follows, so that it was no quote.
+    /// The rest of the line after a closing quote and its separator. `None` if other text follows the quote, which is then
+    /// literal.
     fn after_quote(&self, after: &'a str) -> Option<Option<&'a str>> {
         let trimmed = after.trim_start_matches(' ');
         match self.separator {
@@ -98,9 +99,9 @@ pub(super) struct Header {
 }
 
 impl Header {
-    /// The first of `lines` that names the columns. What stands above it is a title.
+    /// The first of `lines` that names the columns. Lines above it are a title.
     ///
-    /// Names for both times go before a name for arrivals alone, since a title may be called `Received`.
+    /// A row that names both times takes precedence over one that names only arrivals, since a title may be `Received`.
     pub(super) fn find(lines: &[(u64, &str)]) -> Option<Self> {
         let find = |complete: bool| {
             lines.iter().find_map(|&(line, text)| {

@@ -1,4 +1,4 @@
-//! Reads a table of heartbeats: finds out how its numbers and times are written, then reads row after row.
+//! Parses a table of heartbeats: detects the format of its numbers and times, then reads each row.
 
 use super::columns::{Column, Columns};
 use super::number::{Style, Unit, date_and_time, exponent};
@@ -8,7 +8,7 @@ use super::text::Lines;
 use super::{Fault, Hints, ParseError, quoted};
 use crate::accuracy::replay::RECEIVED_MIN;
 
-/// So many rows tell how numbers are written. Marks between thousands may not come before the thousandth.
+/// How many rows are sampled to detect the number format. A thousands separator may first appear in the thousandth.
 const SAMPLE_ROWS: usize = RECEIVED_MIN;
 /// A spreadsheet shows fewer digits than this of a number that is too long for its column.
 const DIGITS_MIN: u32 = 7;
@@ -60,8 +60,8 @@ pub(super) fn read(lines: &mut Lines, hints: &Hints) -> Result<Read, ParseError>
     Ok(Read { samples, with_sent: sent.is_some(), numbered: seq.is_some(), how: table.how() })
 }
 
-/// A file of nothing but times, below a title or none. A comma may be a decimal one only where a title of one cell says that there
-/// are no others.
+/// A file with a single column of times, with or without a title. A comma counts as a decimal separator only if a one-cell title
+/// shows that there are no other columns.
 fn one_column(lines: &[(u64, &str)]) -> Option<Header> {
     let is_time = |text: &str| {
         let mut cells = Separator::None.cells(text);
@@ -171,7 +171,7 @@ impl Table {
         if last == 0 || (text.starts_with('#') && count != self.columns.width) {
             return Ok(None);
         }
-        // Between spaces nothing can be empty, so a lost heartbeat has no last cell.
+        // A space-separated row cannot have an empty cell, so that of a lost heartbeat is one cell short.
         let needed = self.columns.width;
         let unheard =
             self.separator == Separator::Space && count + 1 == needed && self.columns.received.place == count;
@@ -236,7 +236,7 @@ impl Table {
     }
 }
 
-/// What people and programs write for the arrival of a heartbeat that never came.
+/// Whether a cell is one of the usual placeholders for the arrival of a lost heartbeat.
 fn is_lost(cell: &str) -> bool {
     const WORDS: [&str; 8] = ["-", "nan", "na", "n/a", "null", "none", "lost", "timeout"];
     cell.is_empty() || (cell.len() <= 7 && WORDS.iter().any(|word| cell.eq_ignore_ascii_case(word)))
@@ -246,8 +246,8 @@ fn wrong(column: &Column, found: &str, wanted: &'static str) -> Fault {
     Fault::NotANumber { column: column.name.clone(), found: quoted(found), wanted }
 }
 
-/// The style in which most cells have a value, and those of the first column go up. Between semicolons, a comma is rather a
-/// decimal one.
+/// The style in which most cells parse and the first column increases. With semicolons as separators, a decimal comma is
+/// preferred.
 fn style_of(
     separator: Separator,
     cells: &[(u64, &str)],
@@ -278,7 +278,7 @@ fn style_of(
     best.0
 }
 
-/// Refuses times that a spreadsheet has shortened.
+/// Rejects times that a spreadsheet has rounded.
 fn check_digits<'a>(
     column: &Column,
     cells: &[(u64, &str)],

@@ -1,4 +1,4 @@
-//! Reads what `tcpdump -tt` has printed of a ping: questions are heartbeats, and answers their arrivals.
+//! Parses a ping as `tcpdump -tt` prints it: echo requests are heartbeats, and the replies are their arrivals.
 
 use super::number::{Style, Unit, date_and_time, time_of_day};
 use super::series::{LOST, Sample};
@@ -8,12 +8,12 @@ use super::{Fault, ParseError, quoted};
 const NUMBERS: usize = 1 << 16;
 const DAY_NS: i64 = 86_400_000_000_000;
 
-/// Whether a line shows a question or an answer of a ping.
+/// Whether a line shows an echo request or reply.
 pub(super) fn is_from(line: &str) -> bool {
     line.contains("echo request") || line.contains("echo reply")
 }
 
-/// A question or an answer.
+/// An echo request or reply.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Packet {
     at_ns: i64,
@@ -41,7 +41,7 @@ impl Packet {
 
 pub(super) fn read(lines: &mut Lines) -> Result<Vec<Sample>, ParseError> {
     let mut samples: Vec<Sample> = Vec::new();
-    // Where the newest question with each number is.
+    // The index of the newest request with each sequence number.
     let mut asked = vec![u32::MAX; NUMBERS];
     let (mut id, mut days_ns, mut before_ns) = (None, 0, i64::MIN);
     let mut unclear = None;
@@ -67,7 +67,7 @@ pub(super) fn read(lines: &mut Lines) -> Result<Vec<Sample>, ParseError> {
         before_ns = at_ns;
         let place = &mut asked[packet.number as usize];
         if packet.is_answer {
-            // Only the first answer counts, and none to a question from before the capture.
+            // Only the first reply counts, and replies to requests from before the capture are ignored.
             if let Some(sample) = samples.get_mut(*place as usize).filter(|sample| sample.received_ns == LOST)
             {
                 sample.received_ns = at_ns;
@@ -97,7 +97,7 @@ pub(super) fn read(lines: &mut Lines) -> Result<Vec<Sample>, ParseError> {
 mod tests {
     use super::*;
 
-    /// Number, sending and arrival in milliseconds.
+    /// Sequence number, send time and arrival time in milliseconds.
     type Ping = (u64, i64, Option<i64>);
 
     fn samples(log: &str) -> Result<Vec<Ping>, (u64, String)> {
@@ -112,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn questions_and_answers_belong_together() {
+    fn replies_are_matched_to_requests() {
         let log = "tcpdump: listening on eth0\n\
             10.000000 IP a > b: ICMP echo request, id 7, seq 65535, length 64\n\
             10.000100 IP a > b: ICMP echo request, id 7, seq 65535, length 64\n\

@@ -1,4 +1,4 @@
-//! From bytes to lines: packed or not, in UTF-8, UTF-16 or a code page, with any line ends.
+//! Turns bytes into lines: compressed or not, in UTF-8, UTF-16 or a code page, with any line endings.
 
 use std::collections::VecDeque;
 use std::io::{self, BufRead, BufReader, Cursor, Read};
@@ -11,11 +11,11 @@ use super::{Fault, ParseError};
 pub(super) const FILE_MIB_MAX: u64 = 2048;
 /// The longest accepted line.
 const LINE_BYTES_MAX: usize = 1 << 16;
-/// How many bytes tell what a file is.
+/// How many leading bytes identify the file type.
 const MAGIC_BYTES: usize = 6;
 const GZIP: &[u8] = &[0x1f, 0x8b];
 
-/// How files begin that hold no text, and what to do with them.
+/// The magic bytes of binary formats, each with advice for the user.
 const FOREIGN: &[(&[u8], &str)] = &[
     (b"PK\x03\x04", "a workbook or an archive; save the sheet as CSV, or unpack the archive"),
     (b"\xd0\xcf\x11\xe0", "a workbook; save the sheet as CSV"),
@@ -33,19 +33,19 @@ const CAPTURE: &str = "a capture of packets; print it with `tcpdump -tt -n -r FI
 /// The lines of a file that are not blank, each with its number, counted from one.
 pub(super) struct Lines {
     input: BufReader<Box<dyn Read>>,
-    /// Lines that were looked at ahead of time.
+    /// Lines that were read ahead.
     ahead: VecDeque<(u64, String)>,
     number: u64,
     /// Whether the last line ended with a carriage return, to which a line feed may belong.
     after_return: bool,
-    /// Whether the last line did not end.
+    /// Whether the last line had no line ending.
     cut: bool,
     bytes: Vec<u8>,
     text: String,
 }
 
 impl Lines {
-    /// Finds out how a file is packed and encoded.
+    /// Detects the compression and the encoding of a file.
     pub(super) fn new(file: impl Read + 'static) -> Result<Self, ParseError> {
         let (magic, mut text) = peek(Box::new(file))?;
         let mut start = magic;
@@ -104,14 +104,14 @@ impl Lines {
         self.cut
     }
 
-    /// Reads the next line that says something into `text`. The fences of a code block say nothing.
+    /// Reads the next non-blank line into `text`. The fences of a Markdown code block count as blank.
     fn read(&mut self) -> Result<Option<u64>, ParseError> {
         while self.read_bytes()? {
             self.number += 1;
             self.text.clear();
             match str::from_utf8(&self.bytes) {
                 Ok(text) => self.text.push_str(text),
-                // A code page. What matters here is the same in all of them.
+                // A code page. The characters that matter here are the same in all of them.
                 Err(_) => self.text.extend(self.bytes.iter().map(|byte| char::from(*byte))),
             }
             let text = self.text.trim_start_matches('\u{feff}');
@@ -196,7 +196,7 @@ impl Read for Utf16 {
             let mut pair = Vec::with_capacity(2);
             self.text.by_ref().take(2).read_to_end(&mut pair)?;
             let Ok(pair) = <[u8; 2]>::try_from(pair) else { break };
-            // Halves of a character beyond the first 65,536 are of no interest here.
+            // Surrogate pairs do not matter here.
             let character = char::from_u32((self.unit)(pair).into()).unwrap_or(char::REPLACEMENT_CHARACTER);
             self.ready.extend(character.encode_utf8(&mut [0; 4]).bytes());
         }
@@ -251,7 +251,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_text_is_named_with_what_to_do() {
+    fn a_binary_file_is_rejected_with_its_type_and_advice() {
         assert_eq!(fault(b"PK\x03\x04....".to_vec()).1, format!("this is {}", FOREIGN[0].1));
         assert!(fault(b"\xd4\xc3\xb2\xa1....".to_vec()).1.contains("tcpdump -tt -n -r FILE"));
         let (line, message) = fault(vec![b'1'; LINE_BYTES_MAX + 1]);
@@ -262,7 +262,7 @@ mod tests {
     }
 
     #[test]
-    fn lines_ahead_come_again() {
+    fn lines_read_ahead_are_returned_again() {
         let mut lines = Lines::new(&b"a\nb\nc"[..]).unwrap();
         assert_eq!(lines.ahead(2).unwrap(), [(1, "a"), (2, "b")]);
         assert_eq!(lines.ahead(9).unwrap().len(), 3);

@@ -1,4 +1,4 @@
-//! Picture 4: the φ that a detector shows, against how often it is exceeded.
+//! Chart 4: the φ that a detector shows, against how often it is exceeded.
 
 use plotters::prelude::*;
 
@@ -67,7 +67,7 @@ fn detector(area: &Area<'_>, study: &Study, index: usize, calibration: &Calibrat
         chart.draw_series(std::iter::once(PathElement::new(observed(levels), style.thin())))?;
     }
     let bars = calibration.pooled.iter().filter(|level| level.exceeded > 0).map(|level| {
-        // A lower end of zero would be beyond the top of the picture.
+        // A lower end of zero would be beyond the top of the chart.
         let (low, high) = (level.interval.high, level.interval.low.max(10f64.powf(-PHI_MAX)));
         PathElement::new(vec![(level.phi, -low.log10()), (level.phi, -high.log10())], style.line())
     });
@@ -78,7 +78,7 @@ fn detector(area: &Area<'_>, study: &Study, index: usize, calibration: &Calibrat
     Ok(())
 }
 
-/// The points of all levels that were exceeded at least once, as far as they fit into the picture.
+/// The points of all levels that were exceeded at least once, as far as they fit into the chart.
 fn observed(levels: &[Level]) -> Vec<(f64, f64)> {
     levels
         .iter()

@@ -1,4 +1,4 @@
-//! How the detectors of a study appear in its pictures.
+//! How the detectors of a study appear in its charts.
 
 use crate::accuracy::detector::Spec;
 use crate::accuracy::study::{Outcome, Study};

@@ -1,4 +1,4 @@
-//! Picture 3: detectors tuned on the first half of each recorded link and judged on the second.
+//! Chart 3: detectors tuned on the first half of each recorded link and judged on the second.
 
 use plotters::prelude::*;
 

@@ -1,4 +1,4 @@
-//! The four pictures; every detector has its own colour and marker, the same in all of them.
+//! The four charts; every detector has its own colour and marker, the same in all of them.
 
 mod calibration;
 mod detectors;

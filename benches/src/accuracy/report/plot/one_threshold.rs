@@ -1,4 +1,4 @@
-//! Picture 2: one setting for all links, as users of a cluster choose it.
+//! Chart 2: one setting for all links, as users of a cluster choose it.
 
 use plotters::prelude::*;
 

@@ -1,4 +1,4 @@
-//! Picture 1: detection time against mistake rate of every detector, for each link separately.
+//! Chart 1: detection time against mistake rate of every detector, for each link separately.
 
 use plotters::prelude::*;
 
