@@ -6,11 +6,9 @@
 use std::net::{IpAddr, SocketAddr};
 use std::sync::{Arc, OnceLock};
 
-use axum::extract::{FromRequestParts, Request};
+use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, Method, StatusCode, header};
-use axum::middleware::Next;
-use axum::response::{IntoResponse as _, Response};
 
 use crate::agent::Agent;
 use crate::answer::Problem;
@@ -98,7 +96,9 @@ impl AppState {
 
     fn admit(&self, parts: &Parts, permission: Permission) -> Result<Agent, Problem> {
         // Whoever comes from nowhere may do the least.
-        parts.extensions.get().copied().unwrap_or(Caller::Outside).admit(permission)?;
+        let caller = parts.extensions.get().copied().unwrap_or(Caller::Outside);
+        caller.admit(permission)?;
+        check_origin(permission, &parts.method, &parts.headers)?;
         self.agent()
     }
 }
@@ -130,21 +130,13 @@ permissions! {
     ToManage: Permission::Manage,
 }
 
-/// Refuses what a browser sends because a foreign page told it to.
+/// Refuses requests that a foreign web page makes a browser send (DNS rebinding, CSRF).
 ///
-/// Such a page can point a name of its own at this host, so `Host` must be no name. And browsers add `Origin` to whatever could change
-/// something; programs do not. Both also protect a socket that ssh forwards to somebody's desk.
-pub(crate) async fn refuse_foreign_pages(request: Request, next: Next) -> Response {
-    let caller = request.extensions().get().copied().unwrap_or(Caller::Outside);
-    match check_origin(caller, request.method(), request.headers()) {
-        Ok(()) => next.run(request).await,
-        Err(problem) => problem.into_response(),
-    }
-}
-
-fn check_origin(caller: Caller, method: &Method, headers: &HeaderMap) -> Result<(), Problem> {
+/// Such a page can point its own name at this host, so `Host` must not be a name, except for probes: balancers send any `Host`, or none.
+/// Browsers add `Origin` to every request that could change something; programs do not. Both checks also protect a forwarded socket.
+fn check_origin(permission: Permission, method: &Method, headers: &HeaderMap) -> Result<(), Problem> {
     let text = |name| headers.get(name).and_then(|value| value.to_str().ok());
-    if caller != Caller::Outside && !text(header::HOST).is_some_and(is_here) {
+    if permission > Permission::Probe && !text(header::HOST).is_some_and(is_here) {
         let message = "the Host of a request must be localhost or an IP address, for instance http://localhost/v1/members";
         return Err(Problem::new(StatusCode::FORBIDDEN, "host", message));
     }
@@ -220,14 +212,14 @@ mod tests {
             assert!(!is_here(host), "{host}");
         }
         let mut headers = HeaderMap::new();
-        assert!(check_origin(Caller::Owner, &Method::GET, &headers).is_err(), "no host at all");
-        assert!(check_origin(Caller::Outside, &Method::GET, &headers).is_ok(), "probes come by any name");
+        assert!(check_origin(Permission::Read, &Method::GET, &headers).is_err(), "no host at all");
+        assert!(check_origin(Permission::Probe, &Method::GET, &headers).is_ok(), "probes come by any name");
         headers.insert(header::HOST, HeaderValue::from_static("localhost"));
-        assert!(check_origin(Caller::Owner, &Method::POST, &headers).is_ok());
+        assert!(check_origin(Permission::Read, &Method::POST, &headers).is_ok());
         headers.insert(header::ORIGIN, HeaderValue::from_static("http://localhost"));
-        assert!(check_origin(Caller::Owner, &Method::GET, &headers).is_ok());
+        assert!(check_origin(Permission::Read, &Method::GET, &headers).is_ok());
         for method in [Method::POST, Method::PUT, Method::DELETE, Method::PATCH] {
-            assert!(check_origin(Caller::Owner, &method, &headers).is_err(), "{method}");
+            assert!(check_origin(Permission::Read, &method, &headers).is_err(), "{method}");
         }
     }
 }

@@ -4,14 +4,13 @@ use std::sync::Arc;
 use std::time::Instant;
 
 use gossip::Node;
-use tokio::sync::{Semaphore, watch};
+use tokio::sync::watch;
 
 use crate::answer::Problem;
 use crate::event_log::EventLog;
 use crate::holds::Holds;
 use crate::pulse::Pulse;
 use crate::settings::Settings;
-use crate::stream::STREAMS_MAX;
 
 /// A running agent. Clones are handles to the same one.
 ///
@@ -25,7 +24,6 @@ struct Parts {
     event_log: EventLog,
     settings: Settings,
     started: Instant,
-    streams: Arc<Semaphore>,
     holds: Holds,
     pulse: Pulse,
     leaving: watch::Sender<bool>,
@@ -34,10 +32,9 @@ struct Parts {
 impl Agent {
     pub(crate) fn new(node: Node, settings: Settings) -> Self {
         let event_log = EventLog::follow(&node);
-        let streams = Arc::new(Semaphore::new(STREAMS_MAX));
         let (started, leaving) = (Instant::now(), watch::Sender::new(false));
         let (holds, pulse) = (Holds::default(), Pulse::default());
-        Self(Arc::new(Parts { node, event_log, settings, started, streams, holds, pulse, leaving }))
+        Self(Arc::new(Parts { node, event_log, settings, started, holds, pulse, leaving }))
     }
 
     /// The member itself. It lives on a thread of its own, so nothing that is done here holds it up.
@@ -58,11 +55,6 @@ impl Agent {
     /// When the agent was started.
     pub(crate) fn started(&self) -> Instant {
         self.0.started
-    }
-
-    /// One permit for each answer that goes on for long.
-    pub(crate) fn streams(&self) -> &Arc<Semaphore> {
-        &self.0.streams
     }
 
     /// The leases that programs hold through this agent.

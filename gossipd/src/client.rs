@@ -151,6 +151,14 @@ impl Client {
         let body = self.open(Method::GET, path, accept, None::<&()>).await?.into_body();
         Ok(Lines { client: self, body, read: Vec::new() })
     }
+
+    /// Opens the events for a command that has asked for a change and reads its outcome. The agent keeps some streams free for this.
+    pub(crate) async fn outcomes(mut self) -> Result<Lines, Failure> {
+        let path = "/v1/events";
+        let body =
+            self.send(path, Request::get(path).header("priority", "u=0"), Vec::new()).await?.into_body();
+        Ok(Lines { client: self, body, read: Vec::new() })
+    }
 }
 
 async fn in_time<T>(

@@ -1,23 +1,21 @@
-//! Answers that go on for as long as the other side reads: events, pictures, leases.
+//! Answers that go on for as long as the client reads: events, overviews, pools, leases.
 
 use std::convert::Infallible;
 use std::pin::Pin;
-use std::sync::Arc;
 use std::task::{Context, Poll};
+use std::time::Duration;
 
 use axum::body::{Body, Bytes};
-use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse as _, Response};
 use hyper::body::Frame;
-use tokio::sync::{Semaphore, mpsc};
+use tokio::sync::mpsc;
+use tokio::time::{Interval, MissedTickBehavior, interval};
 
-use crate::answer::Problem;
+/// How long a stream is idle before it sends a keep-alive. The HTML standard suggests this; proxies often time out after 60 s.
+const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(15);
 
-/// How many readers there may be at a time.
-pub(crate) const STREAMS_MAX: usize = 128;
-
-/// The open end of an answer.
-#[derive(Debug)]
+/// The sending end of a stream.
+#[derive(Debug, Clone)]
 pub(crate) struct Out(mpsc::Sender<Bytes>);
 
 impl Out {
@@ -32,50 +30,40 @@ impl Out {
     }
 }
 
-/// Answers a reader with what `write` sends, until it returns. It has to return when [`Out::closed`] does, and when the node has stopped.
-///
-/// # Errors
-///
-/// If there are too many readers already.
-pub(crate) fn answer<W, F>(
-    streams: &Arc<Semaphore>,
+/// Answers with what `write` sends, until it returns. It must return when [`Out::closed`] does, and when the node has stopped.
+pub(crate) fn open<F: Future<Output = ()> + Send + 'static>(
     content_type: &'static str,
-    write: W,
-) -> Result<Response, Problem>
-where
-    W: FnOnce(Out) -> F,
-    F: Future<Output = ()> + Send + 'static,
-{
-    let permit = streams.clone().try_acquire_owned().map_err(|_| {
-        let message =
-            format!("{STREAMS_MAX} streams are open already: close some, or let one reader tell the others");
-        Problem::new(StatusCode::SERVICE_UNAVAILABLE, "streams", message)
-    })?;
-    Ok(open(content_type, |out| {
-        let writing = write(out);
-        async move {
-            writing.await;
-            drop(permit);
-        }
-    }))
+    write: impl FnOnce(Out) -> F,
+) -> Response {
+    open_with_keepalive(content_type, None, write)
 }
 
-/// The same for whoever must not be refused because of readers.
-pub(crate) fn open<W, F>(content_type: &'static str, write: W) -> Response
-where
-    W: FnOnce(Out) -> F,
-    F: Future<Output = ()> + Send + 'static,
-{
-    let (out, sent) = mpsc::channel(1);
+/// Like [`open`], and sends `keepalive` whenever the stream has been idle for a while.
+pub(crate) fn open_with_keepalive<F: Future<Output = ()> + Send + 'static>(
+    content_type: &'static str,
+    keepalive: Option<&'static str>,
+    write: impl FnOnce(Out) -> F,
+) -> Response {
+    let (out, chunks) = mpsc::channel(1);
     tokio::spawn(write(Out(out)));
-    let headers = [(header::CONTENT_TYPE, content_type), (header::CACHE_CONTROL, "no-store")];
-    (headers, Body::new(Sent(sent))).into_response()
+    let keepalive = keepalive.map(|text| {
+        let mut idle = interval(KEEPALIVE_INTERVAL);
+        idle.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        idle.reset();
+        (idle, text)
+    });
+    // Without the last header, nginx holds items back until its buffer is full.
+    let headers =
+        [("content-type", content_type), ("cache-control", "no-store"), ("x-accel-buffering", "no")];
+    (headers, Body::new(StreamBody { chunks, keepalive })).into_response()
 }
 
-/// The body of such an answer.
-struct Sent(mpsc::Receiver<Bytes>);
+struct StreamBody {
+    chunks: mpsc::Receiver<Bytes>,
+    keepalive: Option<(Interval, &'static str)>,
+}
 
-impl hyper::body::Body for Sent {
+impl hyper::body::Body for StreamBody {
     type Data = Bytes;
     type Error = Infallible;
 
@@ -83,6 +71,44 @@ impl hyper::body::Body for Sent {
         mut self: Pin<&mut Self>,
         cx: &mut Context<'_>,
     ) -> Poll<Option<Result<Frame<Bytes>, Infallible>>> {
-        self.0.poll_recv(cx).map(|bytes| bytes.map(|bytes| Ok(Frame::data(bytes))))
+        let mut chunk = self.chunks.poll_recv(cx);
+        if let Some((idle, text)) = &mut self.keepalive {
+            match chunk {
+                Poll::Ready(_) => idle.reset(),
+                Poll::Pending => chunk = idle.poll_tick(cx).map(|_| Some(Bytes::from(*text))),
+            }
+        }
+        chunk.map(|bytes| bytes.map(|bytes| Ok(Frame::data(bytes))))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use http_body_util::BodyExt as _;
+    use tokio::time::{Instant, sleep};
+
+    use super::*;
+
+    #[tokio::test(start_paused = true)]
+    async fn only_an_idle_stream_sends_keepalives() {
+        for (keepalive, expected) in [
+            (Some(":"), &[(10, "a"), (20, "b"), (35, ":"), (50, ":"), (60, "c")][..]),
+            (None, &[(10, "a"), (20, "b"), (60, "c")]),
+        ] {
+            let start = Instant::now();
+            let response = open_with_keepalive("text/plain", keepalive, async |out| {
+                for (seconds, text) in [(10, "a"), (10, "b"), (40, "c")] {
+                    sleep(Duration::from_secs(seconds)).await;
+                    out.send(text).await;
+                }
+            });
+            let mut body = response.into_body();
+            for &(second, text) in expected {
+                let chunk =
+                    body.frame().await.expect("a frame").expect("no error").into_data().expect("data");
+                assert_eq!((start.elapsed().as_secs(), chunk), (second, text.into()));
+            }
+            assert!(body.frame().await.is_none());
+        }
     }
 }

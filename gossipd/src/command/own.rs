@@ -56,7 +56,7 @@ pub(crate) async fn resume(shell: &Shell) -> Result<(), Failure> {
 
 /// Asks the agent to leave, and waits until it has.
 pub(crate) async fn leave(shell: &Shell) -> Result<(), Failure> {
-    let mut events = shell.agent().await?.lines("/v1/events", "application/x-ndjson").await?;
+    let mut events = shell.agent().await?.outcomes().await?;
     let Leases { leases, .. } = shell.agent().await?.get("/v1/leases").await?.parse()?;
     for held in leases.iter().filter(|lease| lease.held_here) {
         eprintln!("waiting until the holder of lease {} has finished", plain(held.lease.as_str()));

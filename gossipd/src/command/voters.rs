@@ -49,7 +49,7 @@ async fn change(shell: &Shell, mut voters: Vec<String>) -> Result<(), Failure> {
     let before = shell.agent().await?.get("/v1/view").await?.parse::<gossip::report::View>()?.voters;
     voters.sort_unstable();
     let same = before.iter().map(|name| name.as_str()).eq(voters.iter().map(String::as_str));
-    let events = shell.agent().await?.lines("/v1/events", "application/x-ndjson").await?;
+    let events = shell.agent().await?.outcomes().await?;
     let wanted = answer::Voters { voters: voters.clone() };
     shell.agent().await?.call(Method::PUT, "/v1/voters", Some(&wanted)).await?;
     eprintln!(

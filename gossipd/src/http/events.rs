@@ -7,16 +7,16 @@ use gossip::report::{Line, Report};
 use serde::Deserialize;
 
 use super::request::{Flag, Params};
+use super::watch::{Format, Watcher};
 use crate::access::ToRead;
 use crate::answer::{EventId, EventRecord, Problem};
 use crate::event_log::{Entry, Read};
 use crate::print::time;
-use crate::stream;
 
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Wanted {
-    /// Those after this one. `Last-Event-ID` says the same.
+    /// Those after this one. `Last-Event-ID` overrides it, and `all`: an `EventSource` reconnects to the same URL.
     after: Option<EventId>,
     /// All that are kept, before those to come.
     #[serde(default)]
@@ -27,45 +27,45 @@ pub(super) struct Wanted {
     /// Also what other observers think of others.
     #[serde(default)]
     opinions: Flag,
+    /// An empty line whenever the stream is idle.
+    #[serde(default)]
+    keepalive: Flag,
 }
 
 pub(super) async fn events(
     ToRead(agent): ToRead,
     Params(wanted): Params<Wanted>,
+    watcher: Watcher,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let text = |name| headers.get(name).and_then(|value| value.to_str().ok());
-    let last = text(header::HeaderName::from_static("last-event-id")).filter(|id| !id.is_empty());
-    let last = last.map(str::parse).transpose().map_err(Problem::invalid)?;
-    let form = Form::accepted(text(header::ACCEPT).unwrap_or_default());
-    let event_log = agent.event_log();
+    let last = headers.get("last-event-id").filter(|id| !id.is_empty());
+    let last = last
+        .map(|id| String::from_utf8_lossy(id.as_bytes()).parse())
+        .transpose()
+        .map_err(Problem::invalid)?;
+    let (format, log) = (watcher.format, agent.event_log());
+    let is_wanted = move |entry: &Entry| wanted.opinions.0 || !is_opinion(entry);
     if wanted.past.0 {
-        let entries =
-            event_log.entries().into_iter().filter(|entry| wanted.opinions.0 || !is_of_another(entry));
-        let past: Vec<u8> = entries.flat_map(|entry| form.write(&entry)).collect();
-        return Ok(([(header::CONTENT_TYPE, form.content_type())], past).into_response());
+        let is_read =
+            |id: EventId| last.is_some_and(|last: EventId| last.boot == id.boot && id.number <= last.number);
+        let entries = log.entries().into_iter().filter(|entry| is_wanted(entry) && !is_read(entry.record.id));
+        let past: Vec<u8> = entries.flat_map(|entry| write(format, &entry)).collect();
+        return Ok(([(header::CONTENT_TYPE, format.content_type())], past).into_response());
     }
-    let mut reader = if wanted.all.0 { event_log.read_all() } else { event_log.read(wanted.after.or(last)) };
-    stream::answer(agent.streams(), form.content_type(), move |out| async move {
-        loop {
-            let read = tokio::select! {
-                read = reader.next() => read,
-                () = out.closed() => return,
+    let mut reader =
+        if wanted.all.0 && last.is_none() { log.read_all() } else { log.read(last.or(wanted.after)) };
+    watcher.stream(wanted.keepalive.0, async move |out| {
+        while let Some(read) = reader.next().await {
+            match read {
+                Read::Event(entry) if !is_wanted(&entry) => continue,
+                Read::Event(entry) => out.send(write(format, &entry)).await,
+                Read::Lost { count, before } => out.send(write(format, &lost(count, before))).await,
             };
-            let bytes = match read {
-                None => return,
-                Some(Read::Event(entry)) if !wanted.opinions.0 && is_of_another(&entry) => continue,
-                Some(Read::Event(entry)) => form.write(&entry),
-                Some(Read::Lost { count, before }) => form.write(&lost(count, before)),
-            };
-            if !out.send(bytes).await {
-                return;
-            }
         }
     })
 }
 
-fn is_of_another(entry: &Entry) -> bool {
+fn is_opinion(entry: &Entry) -> bool {
     matches!(entry.record.line.report, Report::Opinion { .. })
 }
 
@@ -80,43 +80,14 @@ fn lost(count: u64, before: EventId) -> Entry {
     Entry::new(EventRecord { id, time: time::now(), line }, text)
 }
 
-/// How events are written.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Form {
-    /// What `EventSource` reads in a browser.
-    ServerSent,
-    /// One object a line.
-    Json,
-    /// One line of words each, with the time.
-    Words,
-}
-
-impl Form {
-    fn accepted(accept: &str) -> Self {
-        match accept {
-            _ if accept.contains("text/event-stream") => Self::ServerSent,
-            _ if accept.contains("text/plain") => Self::Words,
-            _ => Self::Json,
+fn write(format: Format, entry: &Entry) -> Bytes {
+    let json = &entry.json;
+    match format {
+        Format::ServerSent => {
+            let id = entry.record.id.to_string();
+            [b"id: ", id.as_bytes(), b"\ndata: ", json, b"\n\n"].concat().into()
         }
-    }
-
-    fn content_type(self) -> &'static str {
-        match self {
-            Self::ServerSent => "text/event-stream",
-            Self::Json => "application/x-ndjson",
-            Self::Words => "text/plain; charset=utf-8",
-        }
-    }
-
-    fn write(self, entry: &Entry) -> Bytes {
-        let json = &entry.json;
-        match self {
-            Self::ServerSent => {
-                let id = entry.record.id.to_string();
-                [b"id: ", id.as_bytes(), b"\ndata: ", json, b"\n\n"].concat().into()
-            }
-            Self::Json => [&json[..], b"\n"].concat().into(),
-            Self::Words => format!("{}  {}\n", time::show(entry.record.time), entry.text).into(),
-        }
+        Format::Json => [&json[..], b"\n"].concat().into(),
+        Format::Text => format!("{}  {}\n", time::show(entry.record.time), entry.text).into(),
     }
 }

@@ -6,11 +6,13 @@ mod connection;
 mod events;
 mod health;
 pub(crate) mod leases;
+mod limits;
 mod members;
 mod overview;
 mod request;
 mod routes;
 pub(crate) mod serve;
 mod state;
+mod watch;
 
 pub(crate) use routes::router;

@@ -13,10 +13,10 @@ use gossip_page::{File, HEADERS, Story};
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep_until};
 
+use super::watch::{Format, Watcher};
 use crate::agent::Agent;
 use crate::answer::Problem;
 use crate::event_log::Read;
-use crate::stream;
 
 /// How often there is a new overview while nothing happens.
 const IDLE_INTERVAL: Duration = Duration::from_secs(1);
@@ -36,19 +36,14 @@ pub(super) fn serve(file: &'static File) -> impl IntoResponse {
 pub(super) struct Overviews(Arc<Mutex<Weak<watch::Sender<Bytes>>>>);
 
 impl Overviews {
-    pub(super) fn stream(&self, agent: &Agent) -> Result<Response, Problem> {
+    pub(super) fn stream(&self, agent: &Agent, mut watcher: Watcher) -> Result<Response, Problem> {
         let mut newest = self.subscribe(agent);
-        stream::answer(agent.streams(), "text/event-stream", |out| async move {
-            loop {
-                tokio::select! {
-                    // The producer ends with the node.
-                    changed = newest.changed() => if changed.is_err() { return },
-                    () = out.closed() => return,
-                }
+        watcher.format = Format::ServerSent;
+        watcher.stream(true, async move |out| {
+            // The producer ends with the node.
+            while newest.changed().await.is_ok() {
                 let overview = newest.borrow_and_update().clone();
-                if !out.send(overview).await {
-                    return;
-                }
+                out.send(overview).await;
             }
         })
     }

@@ -1,21 +1,22 @@
 //! The table of all routes. The router and the answer to an unknown path are made from it.
 
+use axum::Router;
 use axum::extract::DefaultBodyLimit;
 use axum::http::{StatusCode, Uri};
 use axum::routing::{MethodRouter, get, post, put};
-use axum::{Router, middleware};
 use gossip_page::{FILES, STREAM};
 
 use super::overview::{self, Overviews};
 use super::request::REQUEST_MAX;
+use super::watch::Watcher;
 use super::{about, changes, events, health, leases, members, state};
-use crate::access::{self, AppState, ToRead};
+use crate::access::{AppState, ToRead};
 use crate::answer::Problem;
 
 fn table() -> Vec<(String, MethodRouter<AppState>)> {
     let overviews = Overviews::default();
     let api = [
-        (STREAM, get(async move |ToRead(agent): ToRead| overviews.stream(&agent))),
+        (STREAM, get(async move |ToRead(agent): ToRead, watcher: Watcher| overviews.stream(&agent, watcher))),
         ("v1/members", get(members::members)),
         ("v1/members/{name}", get(about::about)),
         ("v1/suspicions", get(members::suspicions)),
@@ -57,7 +58,6 @@ pub(crate) fn router(state: AppState) -> Router {
             let message = format!("{} does not support this method: see `Allow`", uri.path());
             Problem::new(StatusCode::METHOD_NOT_ALLOWED, "method", message)
         })
-        .layer(middleware::from_fn(access::refuse_foreign_pages))
         .layer(DefaultBodyLimit::max(REQUEST_MAX))
         .with_state(state)
 }

@@ -1,39 +1,32 @@
-//! Connections: how many, for how long, and which caller each one is.
+//! Accepts connections, and serves their requests within the limits.
 
 use std::convert::Infallible;
-use std::io;
 use std::sync::Arc;
 use std::time::Duration;
 
 use axum::Router;
-use axum::body::Body;
-use axum::http::{Request, Response, StatusCode, header};
-use axum::response::IntoResponse as _;
+use axum::http::{Request, header};
+use axum::response::{IntoResponse as _, Response};
 use hyper::body::Incoming;
 use hyper::server::conn::http1;
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioIo, TokioTimer};
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::{TcpListener, UnixListener};
-use tokio::sync::{Semaphore, watch};
-use tokio::time::{sleep, timeout};
+use tokio::sync::watch;
+use tokio::time::timeout;
 use tower_service::Service as _;
 
-use super::connection::Connection;
+use super::connection::{Answering, Connection};
+use super::limits::{self, Quota, Wait};
 use super::request::REQUEST_MAX;
 use crate::access::Caller;
 use crate::answer::Problem;
 
-/// How many connections a listener has open at a time. Each has its own, so that readers over TCP cannot lock out the owner.
-const CONNECTIONS_MAX: usize = 256;
-/// How many more are told that there are too many. Beyond that they are closed without a word.
-const REFUSALS_MAX: usize = 32;
 /// How long the head of a request may take to arrive, and how long a connection may be idle.
 const HEAD_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long the last answers may take once the agent ends.
 const END_TIMEOUT: Duration = Duration::from_secs(2);
-/// How long to wait if the system has no room for another connection.
-const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);
 
 /// Where connections come from.
 #[derive(Debug)]
@@ -53,15 +46,24 @@ pub(crate) struct Server {
 impl Server {
     pub(crate) fn start(router: &Router, listeners: impl IntoIterator<Item = Listener>) -> Self {
         let (ending, served) = (watch::Sender::new(false), watch::Sender::new(()));
+        limits::raise_open_files();
         for listener in listeners {
-            let acceptor = Acceptor {
-                router: router.clone(),
-                ending: ending.subscribe(),
-                _served: served.subscribe(),
-                permits: Arc::new(Semaphore::new(CONNECTIONS_MAX)),
-                refusals: Arc::new(Semaphore::new(REFUSALS_MAX)),
-            };
-            tokio::spawn(acceptor.accept_all(listener));
+            let acceptor =
+                Acceptor { router: router.clone(), ending: ending.subscribe(), _served: served.subscribe() };
+            match listener {
+                Listener::Unix(listener) => {
+                    let (owner, group) = (Quota::new(Caller::Owner), Quota::new(Caller::Group));
+                    tokio::spawn(acceptor.accept_all(listener, move |stream| {
+                        // This fails only if the client has gone already.
+                        let is_owner = Caller::of_user(stream.peer_cred().ok()?.uid()) == Caller::Owner;
+                        Some(if is_owner { owner.clone() } else { group.clone() })
+                    }));
+                }
+                Listener::Http(listener, caller) => {
+                    let quota = Quota::new(caller);
+                    tokio::spawn(acceptor.accept_all(listener, move |_| Some(quota.clone())));
+                }
+            }
         }
         Self { ending, served }
     }
@@ -79,76 +81,64 @@ struct Acceptor {
     router: Router,
     ending: watch::Receiver<bool>,
     _served: watch::Receiver<()>,
-    permits: Arc<Semaphore>,
-    refusals: Arc<Semaphore>,
 }
 
 impl Acceptor {
-    async fn accept_all(mut self, listener: Listener) {
-        let mut ending = self.ending.clone();
+    async fn accept_all<L: axum::serve::Listener>(
+        mut self,
+        mut listener: L,
+        quota_of: impl Fn(&L::Io) -> Option<Arc<Quota>>,
+    ) {
         loop {
-            let accepted = tokio::select! {
-                accepted = self.accept(&listener) => accepted,
-                _ = ending.wait_for(|ending| *ending) => return,
+            let stream = tokio::select! {
+                // This logs errors, and tries again.
+                (stream, _) = listener.accept() => stream,
+                _ = self.ending.wait_for(|ending| *ending) => return,
             };
-            if let Err(error) = accepted {
-                tracing::warn!(%error, "a connection cannot be accepted");
-                sleep(ACCEPT_RETRY_DELAY).await;
-            }
+            let Some(quota) = quota_of(&stream) else { continue };
+            let Some((permit, refusal)) = quota.connection() else { continue };
+            let acceptor = self.clone();
+            tokio::spawn(async move {
+                acceptor.serve(stream, quota, refusal).await;
+                drop(permit);
+            });
         }
     }
 
-    async fn accept(&mut self, listener: &Listener) -> io::Result<()> {
-        match listener {
-            Listener::Unix(listener) => {
-                let (stream, _) = listener.accept().await?;
-                // Whoever has gone already needs no answer.
-                if let Ok(user) = stream.peer_cred() {
-                    self.admit(stream, Caller::of_user(user.uid()));
-                }
-            }
-            Listener::Http(listener, caller) => {
-                let (stream, _) = listener.accept().await?;
-                self.admit(stream, *caller);
-            }
-        }
-        Ok(())
-    }
-
-    fn admit(&self, stream: impl AsyncRead + AsyncWrite + Unpin + Send + 'static, caller: Caller) {
-        let (acceptor, refused) = (self.clone(), self.permits.available_permits() == 0);
-        let permits = if refused { &self.refusals } else { &self.permits };
-        let Ok(permit) = permits.clone().try_acquire_owned() else { return };
-        tokio::spawn(async move {
-            if refused {
-                acceptor.serve(stream, |_| async { Ok(full()) }).await;
-            } else {
-                let router = acceptor.router.clone();
-                let answer = move |mut request: Request<Incoming>| {
-                    request.extensions_mut().insert(caller);
-                    router.clone().call(request)
-                };
-                acceptor.serve(stream, answer).await;
-            }
-            drop(permit);
-        });
-    }
-
-    async fn serve<F>(
+    async fn serve(
         mut self,
         stream: impl AsyncRead + AsyncWrite + Unpin + Send + 'static,
-        answer: impl Fn(Request<Incoming>) -> F,
-    ) where
-        F: Future<Output = Result<Response<Body>, Infallible>>,
-    {
+        quota: Arc<Quota>,
+        refusal: Option<Problem>,
+    ) {
+        let answering = Answering::default();
+        let stream = TokioIo::new(Connection::new(stream, answering.clone()));
+        let service = service_fn(|mut request: Request<Incoming>| {
+            let wait = Wait::of(&request);
+            let is_for_grant = matches!(wait, Some(Wait::Grant(_)));
+            let admitted =
+                refusal.clone().map_or_else(|| wait.map(|wait| quota.waiter(wait)).transpose(), Err);
+            answering.set(!is_for_grant || admitted.is_err());
+            request.extensions_mut().insert(quota.caller);
+            request.extensions_mut().insert(quota.clone());
+            let (mut router, answering) = (self.router.clone(), answering.clone());
+            async move {
+                let response = match admitted {
+                    Ok(_waiter) => router.call(request).await?,
+                    Err(problem) => refuse(problem),
+                };
+                answering.set(false);
+                Ok::<_, Infallible>(response)
+            }
+        });
         let connection = http1::Builder::new()
             .timer(TokioTimer::new())
             .header_read_timeout(HEAD_TIMEOUT)
             .max_buf_size(REQUEST_MAX)
-            .serve_connection(TokioIo::new(Connection::new(stream)), service_fn(answer));
+            .serve_connection(stream, service);
         tokio::pin!(connection);
         tokio::select! {
-            // Whatever went wrong is the other side's affair.
+            // An error concerns only this client.
             _ = connection.as_mut() => return,
             _ = self.ending.wait_for(|ending| *ending) => {}
         }
@@ -157,8 +147,6 @@ impl Acceptor {
     }
 }
 
-fn full() -> Response<Body> {
-    let message = format!("{CONNECTIONS_MAX} connections are open already: close some");
-    let problem = Problem::new(StatusCode::SERVICE_UNAVAILABLE, "connections", message);
+fn refuse(problem: Problem) -> Response {
     ([(header::CONNECTION, "close")], problem).into_response()
 }

@@ -27,6 +27,11 @@ fn a_reader_goes_on_where_it_has_stopped() {
     let after = stream(&n1, &format!("/v1/events?after={}", id(&past[0])), "").next().expect("more");
     assert_eq!(serde_json::from_str::<Value>(&after).expect("JSON"), past[1]);
     let headers = format!("Accept: text/event-stream\r\nLast-Event-ID: {}\r\n", id(&past[0]));
+    // An `EventSource` reconnects to the URL that it began with.
+    for query in ["?all".to_owned(), "?past".to_owned(), format!("?after={}", id(&past[1]))] {
+        let first = stream(&n1, &format!("/v1/events{query}"), &headers).next();
+        assert_eq!(first, Some(format!("id: {}", id(&past[1]))), "{query}");
+    }
     let mut sent = stream(&n1, "/v1/events", &headers);
     assert_eq!(sent.next().expect("more"), format!("id: {}", id(&past[1])));
     assert_eq!(sent.next().expect("more"), format!("data: {after}"));

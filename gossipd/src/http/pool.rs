@@ -1,0 +1,136 @@
+//! Where to send work: the pool of usable members, the placement of a key on it, and the holder of a lease.
+
+use std::num::NonZeroUsize;
+
+use axum::Json;
+use axum::response::{IntoResponse as _, Response};
+use gossip::pool::{self, Filter, Snapshot};
+use gossip::{LeaseName, Node};
+use serde::Deserialize;
+
+use super::request::{Flag, Named, Params};
+use super::state::is_ready;
+use super::watch::Watcher;
+use crate::access::ToRead;
+use crate::answer::{LeaseHolder, Peer, Peers, Problem};
+
+type Pairs = Vec<(String, String)>;
+
+/// `meta.KEY=VALUE` any number of times, `zone=ZONE`, `include-unready`; `watch` and `keepalive`.
+pub(super) async fn pool(ToRead(agent): ToRead, Params(mut params): Params<Pairs>, watcher: Watcher) -> Result<Response, Problem> {
+    let (watch, keepalive) = (take_flag(&mut params, "watch")?, take_flag(&mut params, "keepalive")?);
+    let filter = filter(params, "watch, keepalive")?;
+    require_joined(agent.node()).await?;
+    let pool = agent.pool().await?.clone();
+    let mut members = select(&pool.snapshot(), &filter);
+    if !watch {
+        return Ok(Json(peers(agent.node(), members.iter())).into_response());
+    }
+    let format = watcher.format;
+    // Each item is the whole pool, so a client that reconnects or reads slowly needs no earlier one.
+    watcher.stream(keepalive, async move |out| {
+        // The pool of a stopped node is empty, but the other members are still there: the stream ends without saying so.
+        while pool.node().identity().await.is_ok() {
+            out.send(format.item(&peers(pool.node(), members.iter()))).await;
+            let changed = pool.wait_for(|all| !all.iter().filter(|peer| filter.matches(peer.metadata())).eq(members.iter()));
+            let Ok(all) = changed.await else { return };
+            members = select(&all, &filter);
+        }
+    })
+}
+
+/// `key=KEY`, `replicas=COUNT`, `across-zones`, and the filter of [`pool()`].
+pub(super) async fn placement(ToRead(agent): ToRead, Params(mut params): Params<Pairs>) -> Result<Json<Peers>, Problem> {
+    let key = take(&mut params, "key")?.ok_or_else(|| Problem::invalid("the parameter key is missing: write ?key=KEY"))?;
+    let count = take(&mut params, "replicas")?.map_or(Ok(NonZeroUsize::MIN), |count| {
+        count.parse().map_err(|_| Problem::invalid(format!("replicas is {count:?}: write a whole number from 1")))
+    })?;
+    let across_zones = take_flag(&mut params, "across-zones")?;
+    let filter = filter(params, "key=KEY, replicas=COUNT, across-zones")?;
+    require_joined(agent.node()).await?;
+    let members = select(&agent.pool().await?.snapshot(), &filter);
+    Ok(Json(if across_zones {
+        peers(agent.node(), members.replicas_across_zones(key).take(count.get()))
+    } else {
+        peers(agent.node(), members.replicas(key).take(count.get()))
+    }))
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct HolderParams {
+    #[serde(default)]
+    watch: Flag,
+    #[serde(default)]
+    keepalive: Flag,
+}
+
+pub(super) async fn holder(
+    ToRead(agent): ToRead,
+    Named(name): Named,
+    Params(params): Params<HolderParams>,
+    watcher: Watcher,
+) -> Result<Response, Problem> {
+    let lease = LeaseName::new(&name).map_err(|error| Problem::invalid(format!("the name of the lease: {error}")))?;
+    require_joined(agent.node()).await?;
+    let describe = move |holder: Option<gossip::Holder>| LeaseHolder { lease: lease.clone(), holder: holder.map(Into::into) };
+    if !params.watch.0 {
+        return Ok(Json(describe(agent.node().holder(&name).await?)).into_response());
+    }
+    let (mut holders, format) = (agent.node().watch_holder(&name).await?, watcher.format);
+    watcher.stream(params.keepalive.0, async move |out| {
+        // A stopped node knows no holder, which does not mean that the lease is free.
+        while let Ok(holder) = holders.next().await
+            && agent.node().identity().await.is_ok()
+        {
+            out.send(format.item(&describe(holder))).await;
+        }
+    })
+}
+
+/// Before it has joined, a member is alone in its pool and would own every key.
+async fn require_joined(node: &Node) -> Result<(), Problem> {
+    if is_ready(node).await? { Ok(()) } else { Err(Problem::joining()) }
+}
+
+fn select(all: &Snapshot, filter: &Filter) -> Snapshot {
+    all.iter().filter(|peer| filter.matches(peer.metadata())).cloned().collect()
+}
+
+fn peers<'a>(node: &Node, peers: impl Iterator<Item = &'a pool::Peer>) -> Peers {
+    let members: Vec<Peer> = peers.map(Peer::from).collect();
+    Peers { rank: members.iter().position(|peer| peer.node == *node.id()), members }
+}
+
+/// Reads the parameters that are left. `others` names those that the route has taken before.
+fn filter(mut params: Pairs, others: &str) -> Result<Filter, Problem> {
+    let mut filter = Filter::default();
+    if take_flag(&mut params, "include-unready")? {
+        filter = filter.include_unready();
+    }
+    if let Some(zone) = take(&mut params, "zone")? {
+        filter = filter.in_zone(zone);
+    }
+    for (name, value) in params {
+        let Some(key) = name.strip_prefix("meta.") else {
+            let known = "meta.KEY=VALUE, zone=ZONE, include-unready";
+            return Err(Problem::invalid(format!("there is no parameter {name:?}: write {known}, {others}")));
+        };
+        filter = filter.with(key, value);
+    }
+    filter.check().map_err(|error| Problem::invalid(format!("no member can match the filter: {error}")))?;
+    Ok(filter)
+}
+
+fn take(params: &mut Pairs, name: &str) -> Result<Option<String>, Problem> {
+    let mut values = params.extract_if(.., |(given, _)| given == name).map(|(_, value)| value);
+    match (values.next(), values.next()) {
+        (value, None) => Ok(value),
+        _ => Err(Problem::invalid(format!("the parameter {name} is given twice: give it once"))),
+    }
+}
+
+fn take_flag(params: &mut Pairs, name: &str) -> Result<bool, Problem> {
+    let flag = take(params, name)?.map_or(Ok(Flag(false)), |value| value.parse());
+    flag.map(|flag| flag.0).map_err(|problem| Problem::invalid(format!("{name}: {problem}")))
+}

@@ -1,0 +1,157 @@
+//! This member's metadata: the options of `run`, and the changes made since, which a data directory keeps across restarts.
+//!
+//! A stored change overrides the options, unless the option for its key has been edited since. That a member has become ready is
+//! not stored: after a restart with `--not-ready`, its application may be starting too.
+
+use std::collections::BTreeMap;
+use std::fs::{self, File};
+use std::io::{self, ErrorKind, Write as _};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use axum::http::StatusCode;
+use gossip::{Metadata, Node};
+use serde::{Deserialize, Serialize};
+use tokio::sync::{Mutex, oneshot};
+
+use crate::answer::Problem;
+use crate::failure::Failure;
+
+const FILE: &str = "metadata.json";
+
+/// How the metadata differs from the options, by key.
+type Changes = BTreeMap<String, Change>;
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+struct Change {
+    /// `None` if the entry was removed.
+    value: Option<String>,
+    /// What the options said when the change was made.
+    option: Option<String>,
+}
+
+#[derive(Debug)]
+pub(crate) struct OwnMetadata {
+    options: Metadata,
+    initial: Metadata,
+    changes: Mutex<Changes>,
+    /// Locked apart from `changes`, so that a member whose disk hangs can still be drained.
+    file: Option<Arc<Mutex<ChangesFile>>>,
+}
+
+impl OwnMetadata {
+    /// Reads the stored changes, and applies them to the options. It writes nothing: the directory is not locked yet.
+    pub(crate) fn load(options: Metadata, data_dir: Option<&Path>) -> Result<Self, Failure> {
+        let file = data_dir.map(ChangesFile::read).transpose()?;
+        let mut stored: Vec<_> = file.iter().flat_map(|file| file.stored.clone()).collect();
+        // If the options have grown and not everything fits, removals come first, and then draining and readiness.
+        stored.sort_by_key(|(key, change)| (change.value.is_some(), ![Metadata::DRAINING, Metadata::READY].contains(&&**key)));
+        let (mut initial, mut changes) = (options.clone(), Changes::new());
+        for (key, change) in stored {
+            if change.option.as_deref() != options.value(&key) {
+                tracing::info!(target: "gossipd", "the option for metadata {key:?} has changed, and replaces what was set before");
+                continue;
+            }
+            match change.value.as_ref().map(|value| initial.set(&key, value)) {
+                Some(Err(error)) => {
+                    tracing::warn!(target: "gossipd", "the stored metadata {key:?} is dropped: {error}");
+                    continue;
+                }
+                Some(Ok(_)) => {}
+                None => _ = initial.remove(&key),
+            }
+            changes.insert(key, change);
+        }
+        Ok(Self { options, initial, changes: Mutex::new(changes), file: file.map(|file| Arc::new(Mutex::new(file))) })
+    }
+
+    /// What the member starts with.
+    pub(crate) fn initial(&self) -> &Metadata {
+        &self.initial
+    }
+
+    /// Sets or removes an entry, and returns once that is stored. True if it has changed anything.
+    pub(crate) async fn set(&self, node: &Node, key: &str, value: Option<&str>) -> Result<bool, Problem> {
+        let mut changes = self.changes.lock().await;
+        let changed = apply(node, key, value).await?;
+        let option = self.options.value(key);
+        if value == option {
+            changes.remove(key);
+        } else {
+            changes.insert(key.to_owned(), Change { value: value.map(str::to_owned), option: option.map(str::to_owned) });
+        }
+        drop(changes);
+        self.store().await?;
+        Ok(changed)
+    }
+
+    /// Writes the changes, if the file differs.
+    pub(crate) async fn store(&self) -> Result<(), Problem> {
+        let Some(file) = &self.file else { return Ok(()) };
+        let mut file = file.clone().lock_owned().await;
+        let mut changes = self.changes.lock().await.clone();
+        changes.retain(|key, change| key != Metadata::READY || change.value.as_deref() == Some("false"));
+        if changes == file.stored {
+            return Ok(());
+        }
+        let (path, (done, outcome)) = (file.dir.join(FILE), oneshot::channel());
+        // Not on tokio's blocking pool: the process waits for that when it exits, and a disk may hang.
+        let written = match std::thread::Builder::new().spawn(move || _ = done.send(file.write(changes))) {
+            Ok(_) => outcome.await.unwrap_or_else(|error| Err(io::Error::other(error))),
+            Err(error) => Err(error),
+        };
+        written.map_err(|error| {
+            let message = format!("the metadata is in effect, but a restart may undo it: cannot write {}: {error}", path.display());
+            Problem::new(StatusCode::INTERNAL_SERVER_ERROR, "storage", message)
+        })
+    }
+}
+
+/// Changes the node's metadata. The methods for reserved keys return only when the node's own pools show the change.
+async fn apply(node: &Node, key: &str, value: Option<&str>) -> Result<bool, Problem> {
+    Ok(match (key, value) {
+        (Metadata::READY, None | Some("false")) => node.set_ready(value.is_none()).await?,
+        (Metadata::DRAINING, None | Some("true")) => node.set_draining(value.is_some()).await?,
+        (Metadata::READY | Metadata::DRAINING, Some(_)) => {
+            return Err(Problem::invalid(format!("{key} is reserved: use `gossipd set-ready`, `drain` or `undrain`")));
+        }
+        (Metadata::WEIGHT, Some(weight)) if weight.parse::<u32>().is_err() => {
+            return Err(Problem::invalid(format!("{key} is {weight:?}: write a whole number from 0 to {}", u32::MAX)));
+        }
+        (_, Some(value)) => node.set_metadata(key, value).await?,
+        (_, None) => node.remove_metadata(key).await?,
+    })
+}
+
+#[derive(Debug)]
+struct ChangesFile {
+    dir: PathBuf,
+    /// What the file contains.
+    stored: Changes,
+}
+
+impl ChangesFile {
+    fn read(dir: &Path) -> Result<Self, Failure> {
+        let path = dir.join(FILE);
+        let stored = match fs::read(&path) {
+            Ok(bytes) => serde_json::from_slice(&bytes).map_err(io::Error::from),
+            // The member reports what is wrong with the directory itself.
+            Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => Ok(Changes::new()),
+            Err(error) => Err(error),
+        };
+        let doing = format!("cannot read {} (without it, the member starts with the metadata of its options)", path.display());
+        Ok(Self { dir: dir.to_owned(), stored: stored.map_err(Failure::system(doing))? })
+    }
+
+    /// Replaces the file atomically.
+    fn write(&mut self, changes: Changes) -> io::Result<()> {
+        let temporary = self.dir.join(FILE).with_extension("tmp");
+        let mut file = File::create(&temporary)?;
+        file.write_all(&serde_json::to_vec_pretty(&changes)?)?;
+        file.sync_all()?;
+        fs::rename(temporary, self.dir.join(FILE))?;
+        File::open(&self.dir)?.sync_all()?;
+        self.stored = changes;
+        Ok(())
+    }
+}
