@@ -3,12 +3,13 @@
 use std::sync::Arc;
 use std::time::Instant;
 
-use gossip::Node;
-use tokio::sync::watch;
+use gossip::{Node, NodeError, Pool};
+use tokio::sync::{OnceCell, watch};
 
 use crate::answer::Problem;
 use crate::event_log::EventLog;
 use crate::holds::Holds;
+use crate::metadata::OwnMetadata;
 use crate::pulse::Pulse;
 use crate::settings::Settings;
 
@@ -24,17 +25,34 @@ struct Parts {
     event_log: EventLog,
     settings: Settings,
     started: Instant,
+    metadata: OwnMetadata,
+    pool: OnceCell<Pool>,
     holds: Holds,
     pulse: Pulse,
     leaving: watch::Sender<bool>,
 }
 
 impl Agent {
-    pub(crate) fn new(node: Node, settings: Settings) -> Self {
-        let event_log = EventLog::follow(&node);
-        let (started, leaving) = (Instant::now(), watch::Sender::new(false));
-        let (holds, pulse) = (Holds::default(), Pulse::default());
-        Self(Arc::new(Parts { node, event_log, settings, started, holds, pulse, leaving }))
+    pub(crate) fn new(node: Node, settings: Settings, metadata: OwnMetadata) -> Self {
+        let agent = Self(Arc::new(Parts {
+            event_log: EventLog::follow(&node),
+            node,
+            settings,
+            started: Instant::now(),
+            metadata,
+            pool: OnceCell::new(),
+            holds: Holds::default(),
+            pulse: Pulse::default(),
+            leaving: watch::Sender::new(false),
+        }));
+        // The data directory is locked now, so changes that the options have replaced can be deleted.
+        let parts = agent.0.clone();
+        tokio::spawn(async move {
+            if let Err(problem) = parts.metadata.store().await {
+                tracing::warn!(target: "gossipd", "{}", problem.message);
+            }
+        });
+        agent
     }
 
     /// The member itself. It lives on a thread of its own, so nothing that is done here holds it up.
@@ -55,6 +73,17 @@ impl Agent {
     /// When the agent was started.
     pub(crate) fn started(&self) -> Instant {
         self.0.started
+    }
+
+    /// Sets or removes an entry of the member's metadata. True if that has changed anything.
+    pub(crate) async fn set_metadata(&self, key: &str, value: Option<&str>) -> Result<bool, Problem> {
+        self.refuse_if_leaving()?;
+        self.0.metadata.set(self.node(), key, value).await
+    }
+
+    /// All usable members, ready or not. The member keeps it current from the first call on.
+    pub(crate) async fn pool(&self) -> Result<&Pool, NodeError> {
+        self.0.pool.get_or_try_init(|| self.node().pool().include_unready().build()).await
     }
 
     /// The leases that programs hold through this agent.

@@ -5,6 +5,7 @@
 mod about;
 mod lease;
 mod own;
+mod pool;
 
 use std::fmt;
 use std::str::FromStr;
@@ -12,6 +13,7 @@ use std::str::FromStr;
 use axum::Json;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use gossip::pool::Filter;
 use gossip::report::{self, Line};
 use gossip::{NodeError, Stopped};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
@@ -19,6 +21,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 pub(crate) use about::{About, DescribedEvent, ObserverOpinion};
 pub(crate) use lease::{Held, HeldState, Lease, Leases, Released};
 pub(crate) use own::Own;
+pub(crate) use pool::{LeaseHolder, Peer, Peers};
 
 /// Why a request was refused: a word for programs, and what to do for people.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -49,12 +52,19 @@ impl Problem {
     }
 
     pub(crate) fn no_voters() -> Self {
-        Self::new(StatusCode::NOT_FOUND, Self::NO_VOTERS, "there are no voters yet: start all founders")
+        let message = "this cluster has no voters, so it has no leases and no verdicts: for those, start 1, 3 or 5 members with \
+                       --data and the same --voters";
+        Self::new(StatusCode::NOT_FOUND, Self::NO_VOTERS, message)
+    }
+
+    pub(crate) fn joining() -> Self {
+        let message = "this member has not caught up with the cluster yet: check its seeds if that lasts";
+        Self::new(StatusCode::SERVICE_UNAVAILABLE, "joining", message)
     }
 
     /// Whether the agent has not started yet, or is about to end.
     pub(crate) fn is_temporary(&self) -> bool {
-        ["starting", "leaving", "stopped", "connections", "streams"].contains(&&*self.error)
+        ["starting", "joining", "leaving", "stopped", "connections", "streams"].contains(&&*self.error)
     }
 
     /// Whether the agent answers that there is no such thing.
@@ -149,13 +159,13 @@ pub(crate) struct EventRecord {
 pub(crate) struct Member {
     #[serde(flatten)]
     pub(crate) member: report::Member,
-    /// Whether it may be sent work.
+    /// Whether it may be sent work: it is heard, ready, and not draining.
     pub(crate) usable: bool,
 }
 
 impl From<&gossip::Member> for Member {
     fn from(member: &gossip::Member) -> Self {
-        Self { member: member.into(), usable: member.takes_work() }
+        Self { member: member.into(), usable: Filter::default().admits(member) }
     }
 }
 

@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use clap::{Arg, CommandFactory as _, Parser, Subcommand};
 
 use crate::args::Run;
-use crate::command::{self, Shell, doctor, keys, lease, members, own, voters, wait, watch, why};
+use crate::command::{self, Shell, doctor, keys, lease, members, own, pool, voters, wait, watch, why};
 use crate::failure::Failure;
 use crate::settings::{Settings, with_variable};
 use crate::{run, socket};
@@ -46,6 +46,12 @@ pub(crate) enum Command {
     Settings(Box<command::settings::Of>),
     /// List the members
     Members(members::Members),
+    /// List the members that take work, this one included. A member stays listed through a brief suspicion
+    Pool(pool::Pool),
+    /// Show which member of the pool owns a key. Each side of a partition answers on its own: only a lease excludes
+    Place(pool::Place),
+    /// Print the name of the member that holds a lease, to send requests there. Status 1 if the lease is free
+    Holder(pool::Holder),
     /// Explain what is thought of a node and what was decided about it: who suspects it, since when and how strongly
     Why(why::Why),
     /// Look for what is wrong, and say what to do about it: seeds, voters, disk, processor, clocks, keys. Status 1 if anything is
@@ -62,9 +68,19 @@ pub(crate) enum Command {
     /// Make a key for the cluster, or see who uses which
     #[command(subcommand)]
     Keys(keys::Keys),
-    /// Change what this member tells the others of itself
+    /// Change this member's metadata. With --data, changes survive a restart
     #[command(subcommand)]
     Meta(own::Meta),
+    /// Say whether this member's application is ready for work. Pools leave it out while it is not
+    SetReady {
+        /// true or false
+        #[arg(action = clap::ArgAction::Set)]
+        ready: bool,
+    },
+    /// Take this member out of all pools. It stays a member, and keeps its vote and its leases
+    Drain,
+    /// End draining
+    Undrain,
     /// Tell the others that this member will be silent on purpose
     Pause(own::Pause),
     /// End such a pause
@@ -107,6 +123,9 @@ pub(crate) fn dispatch(args: Args, settings: Settings) -> Result<ExitCode, Failu
             Command::Run(_) => {}
             Command::Settings(of) => of.run(&shell, settings).await?,
             Command::Members(members) => members.run(&shell).await?,
+            Command::Pool(pool) => pool.run(&shell).await?,
+            Command::Place(place) => place.run(&shell).await?,
+            Command::Holder(holder) => holder.run(&shell).await?,
             Command::Why(why) => why.run(&shell).await?,
             Command::Doctor => return doctor::run(&shell).await,
             Command::Watch(watch) => watch.run(&shell).await?,
@@ -115,6 +134,9 @@ pub(crate) fn dispatch(args: Args, settings: Settings) -> Result<ExitCode, Failu
             Command::Voters(voters) => voters.run(&shell).await?,
             Command::Keys(keys) => keys.run(&shell).await?,
             Command::Meta(meta) => meta.run(&shell).await?,
+            Command::SetReady { ready } => own::switch(&shell, "/v1/ready", ready).await?,
+            Command::Drain => own::switch(&shell, "/v1/drain", true).await?,
+            Command::Undrain => own::switch(&shell, "/v1/drain", false).await?,
             Command::Pause(pause) => pause.run(&shell).await?,
             Command::Resume => own::resume(&shell).await?,
             Command::Leave => own::leave(&shell).await?,

@@ -25,6 +25,7 @@ mod failure;
 mod hold;
 mod holds;
 mod http;
+mod metadata;
 mod print;
 mod pulse;
 mod run;

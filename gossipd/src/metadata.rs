@@ -45,7 +45,9 @@ impl OwnMetadata {
         let file = data_dir.map(ChangesFile::read).transpose()?;
         let mut stored: Vec<_> = file.iter().flat_map(|file| file.stored.clone()).collect();
         // If the options have grown and not everything fits, removals come first, and then draining and readiness.
-        stored.sort_by_key(|(key, change)| (change.value.is_some(), ![Metadata::DRAINING, Metadata::READY].contains(&&**key)));
+        stored.sort_by_key(|(key, change)| {
+            (change.value.is_some(), ![Metadata::DRAINING, Metadata::READY].contains(&&**key))
+        });
         let (mut initial, mut changes) = (options.clone(), Changes::new());
         for (key, change) in stored {
             if change.option.as_deref() != options.value(&key) {
@@ -62,7 +64,12 @@ impl OwnMetadata {
             }
             changes.insert(key, change);
         }
-        Ok(Self { options, initial, changes: Mutex::new(changes), file: file.map(|file| Arc::new(Mutex::new(file))) })
+        Ok(Self {
+            options,
+            initial,
+            changes: Mutex::new(changes),
+            file: file.map(|file| Arc::new(Mutex::new(file))),
+        })
     }
 
     /// What the member starts with.
@@ -78,7 +85,10 @@ impl OwnMetadata {
         if value == option {
             changes.remove(key);
         } else {
-            changes.insert(key.to_owned(), Change { value: value.map(str::to_owned), option: option.map(str::to_owned) });
+            changes.insert(
+                key.to_owned(),
+                Change { value: value.map(str::to_owned), option: option.map(str::to_owned) },
+            );
         }
         drop(changes);
         self.store().await?;
@@ -101,7 +111,10 @@ impl OwnMetadata {
             Err(error) => Err(error),
         };
         written.map_err(|error| {
-            let message = format!("the metadata is in effect, but a restart may undo it: cannot write {}: {error}", path.display());
+            let message = format!(
+                "the metadata is in effect, but a restart may undo it: cannot write {}: {error}",
+                path.display()
+            );
             Problem::new(StatusCode::INTERNAL_SERVER_ERROR, "storage", message)
         })
     }
@@ -113,10 +126,15 @@ async fn apply(node: &Node, key: &str, value: Option<&str>) -> Result<bool, Prob
         (Metadata::READY, None | Some("false")) => node.set_ready(value.is_none()).await?,
         (Metadata::DRAINING, None | Some("true")) => node.set_draining(value.is_some()).await?,
         (Metadata::READY | Metadata::DRAINING, Some(_)) => {
-            return Err(Problem::invalid(format!("{key} is reserved: use `gossipd set-ready`, `drain` or `undrain`")));
+            return Err(Problem::invalid(format!(
+                "{key} is reserved: use `gossipd set-ready`, `drain` or `undrain`"
+            )));
         }
         (Metadata::WEIGHT, Some(weight)) if weight.parse::<u32>().is_err() => {
-            return Err(Problem::invalid(format!("{key} is {weight:?}: write a whole number from 0 to {}", u32::MAX)));
+            return Err(Problem::invalid(format!(
+                "{key} is {weight:?}: write a whole number from 0 to {}",
+                u32::MAX
+            )));
         }
         (_, Some(value)) => node.set_metadata(key, value).await?,
         (_, None) => node.remove_metadata(key).await?,
@@ -136,10 +154,15 @@ impl ChangesFile {
         let stored = match fs::read(&path) {
             Ok(bytes) => serde_json::from_slice(&bytes).map_err(io::Error::from),
             // The member reports what is wrong with the directory itself.
-            Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => Ok(Changes::new()),
+            Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => {
+                Ok(Changes::new())
+            }
             Err(error) => Err(error),
         };
-        let doing = format!("cannot read {} (without it, the member starts with the metadata of its options)", path.display());
+        let doing = format!(
+            "cannot read {} (without it, the member starts with the metadata of its options)",
+            path.display()
+        );
         Ok(Self { dir: dir.to_owned(), stored: stored.map_err(Failure::system(doing))? })
     }
 

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use gossip::report::Report;
-use gossip::{Node, StartError, StopReason, Stopped};
+use gossip::{Builder, Node, StartError, StopReason, Stopped};
 use tokio::net::TcpListener;
 use tokio::time::{Interval, interval, timeout};
 use tracing_subscriber::filter::Targets;
@@ -23,6 +23,7 @@ use crate::event_log::Read;
 use crate::failure::Failure;
 use crate::http::serve::{Listener, Server};
 use crate::http::{leases, router};
+use crate::metadata::OwnMetadata;
 use crate::settings::{self, Settings};
 use crate::signals::{self, Signals};
 use crate::socket::Socket;
@@ -46,13 +47,14 @@ pub(crate) async fn run(args: &Run, socket: Option<PathBuf>, mut settings: Setti
     let server = Server::start(&router(state.clone()), listeners);
     tracing::info!(target: "gossipd", "this agent answers at {}", socket.path().display());
 
-    let start = start(args, &systemd);
+    let metadata = OwnMetadata::load(args.metadata()?, args.data.as_deref())?;
+    let start = start(args.builder(metadata.initial()), &systemd);
     let node = tokio::select! {
         node = start => node.map_err(Failure::system("this member cannot start"))?,
         () = signals.next() => return Ok(()),
     };
     settings.complete(&config, socket.path());
-    let agent = Agent::new(node, settings);
+    let agent = Agent::new(node, settings, metadata);
     state.open(agent.clone());
     tokio::spawn(tell(agent.clone(), systemd.clone()));
     let reason = live(&agent, &systemd, &mut signals).await;
@@ -92,8 +94,8 @@ async fn listeners(
 }
 
 /// Starts the member, which may take as long as no seed can be resolved.
-async fn start(args: &Run, systemd: &Systemd) -> Result<Node, StartError> {
-    let start = args.builder().start_apart();
+async fn start(builder: Builder, systemd: &Systemd) -> Result<Node, StartError> {
+    let start = builder.start_apart();
     tokio::pin!(start);
     let node = match timeout(START_WAIT, start.as_mut()).await {
         Ok(node) => node?,

@@ -21,6 +21,11 @@ pub(crate) struct Own {
     pub(crate) uptime: f64,
     /// Whether the member has caught up with the cluster.
     pub(crate) ready: bool,
+    /// Whether its application has said that it is not ready for work.
+    #[serde(default)]
+    pub(crate) not_ready: bool,
+    #[serde(default)]
+    pub(crate) draining: bool,
     pub(crate) leaving: bool,
     pub(crate) standing: Standing,
     /// Whether a majority of the voters is in touch, so that leases can be granted here.

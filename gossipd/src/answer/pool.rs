@@ -59,7 +59,14 @@ pub(crate) struct Holder {
 
 impl From<gossip::Holder> for Holder {
     fn from(holder: gossip::Holder) -> Self {
-        let (addr, metadata) = holder.peer.as_ref().map(Peer::from).map(|peer| (peer.addr, peer.metadata)).unzip();
-        Self { node: holder.identity.id, token: holder.token, genesis: holder.genesis.to_string(), addr, metadata }
+        let (addr, metadata) =
+            holder.peer.as_ref().map(Peer::from).map(|peer| (peer.addr, peer.metadata)).unzip();
+        Self {
+            node: holder.identity.id,
+            token: holder.token,
+            genesis: holder.genesis.to_string(),
+            addr,
+            metadata,
+        }
     }
 }

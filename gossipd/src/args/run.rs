@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::ValueEnum;
-use gossip::{Builder, Config, ConfigBuilder, GenesisId, Node, OnEviction, OnWrongClock};
+use gossip::{Builder, Config, ConfigBuilder, GenesisId, Metadata, Node, OnEviction, OnWrongClock};
 
 use super::value::{addr, duration, duration_or_never, names, pair, part};
 use crate::failure::Failure;
@@ -33,9 +33,9 @@ pub(crate) struct Run {
     /// `gossipd voters`
     #[arg(long, visible_alias = "founders", value_name = "NAMES", value_delimiter = ',', value_parser = part)]
     voters: Vec<String>,
-    /// Directory for what this member must not forget. Voters need one, on a local disk that outlives the process
+    /// Directory for this member's state, and for changes of its metadata. Voters need one, on a local disk that outlives the process
     #[arg(long, value_name = "DIR")]
-    data: Option<PathBuf>,
+    pub(crate) data: Option<PathBuf>,
     /// File with the keys of the cluster, the same for all: only who has one can join, read or speak. `gossipd keys new` makes one
     #[arg(long, value_name = "FILE")]
     keys: Option<PathBuf>,
@@ -48,6 +48,15 @@ pub(crate) struct Run {
     /// Metadata of this member that all others can read, for example role=db
     #[arg(long, value_name = "KEY=VALUE,...", value_delimiter = ',', value_parser = pair)]
     meta: Vec<(String, String)>,
+    /// Failure domain of this member, such as an availability zone or a rack. See `gossipd place --across-zones`
+    #[arg(long)]
+    zone: Option<String>,
+    /// This member's share of the keys that `gossipd place` assigns, relative to other members. With 0 it gets none
+    #[arg(long, default_value_t = 1)]
+    weight: u32,
+    /// Take no work until `gossipd set-ready true`
+    #[arg(long)]
+    not_ready: bool,
     /// How long leases last without a word from the voters, the same for all founders. Later, use `gossipd lease length` [default:
     /// 10 intervals]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
@@ -158,8 +167,26 @@ impl Run {
         config.map_err(|error| Failure::Arguments(error.to_string()))
     }
 
+    /// The metadata that the options give.
+    pub(crate) fn metadata(&self) -> Result<Metadata, Failure> {
+        let weight = self.weight.to_string();
+        let reserved = [
+            self.zone.as_deref().filter(|zone| !zone.is_empty()).map(|zone| ("--zone", Metadata::ZONE, zone)),
+            (self.weight != 1).then_some(("--weight", Metadata::WEIGHT, &*weight)),
+            self.not_ready.then_some(("--not-ready", Metadata::READY, "false")),
+        ];
+        let given = self.meta.iter().map(|(key, value)| ("--meta", &**key, &**value));
+        let mut metadata = Metadata::default();
+        for (option, key, value) in given.chain(reserved.into_iter().flatten()) {
+            metadata
+                .set(key, value)
+                .map_err(Failure::system(format!("this member cannot start: {option} ({key})")))?;
+        }
+        Ok(metadata)
+    }
+
     /// Describes the member.
-    pub(crate) fn builder(&self) -> Builder {
+    pub(crate) fn builder(&self, metadata: &Metadata) -> Builder {
         let mut builder = Node::builder(&self.cluster, &self.name)
             .configure(|config| self.configure(config))
             .bind(self.bind)
@@ -186,6 +213,6 @@ impl Run {
         if let Some(dscp) = self.dscp {
             builder = builder.dscp(dscp);
         }
-        self.meta.iter().fold(builder, |builder, (key, value)| builder.metadata(key, value))
+        metadata.iter().fold(builder, |builder, (key, value)| builder.metadata(key, value))
     }
 }

@@ -7,11 +7,11 @@ use crate::answer::{Member, Members as Answer};
 use crate::args::value::pair;
 use crate::client::in_path;
 use crate::failure::Failure;
-use crate::print::Table;
+use crate::print::{Table, pairs};
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Members {
-    /// Only those that may be sent work
+    /// Only those that may be sent work: heard, ready, and not draining
     #[arg(long)]
     usable: bool,
     /// Only those with this metadata
@@ -38,13 +38,12 @@ fn table(members: &[Member]) -> Table {
     let mut table = Table::new(&["name", "verdict", "suspected by", "address", "metadata"]);
     for Member { member, .. } in members {
         let accusers = if member.accusers == 0 { "nobody".to_owned() } else { member.accusers.to_string() };
-        let metadata: Vec<_> = member.metadata.iter().map(|(key, value)| format!("{key}={value}")).collect();
         table.row([
             member.node.to_string(),
             member.verdict.to_string(),
             accusers,
             member.addr.to_string(),
-            metadata.join(" "),
+            pairs(&member.metadata),
         ]);
     }
     table

@@ -5,6 +5,7 @@ pub(crate) mod keys;
 pub(crate) mod lease;
 pub(crate) mod members;
 pub(crate) mod own;
+pub(crate) mod pool;
 pub(crate) mod settings;
 pub(crate) mod voters;
 pub(crate) mod wait;

@@ -1,4 +1,4 @@
-//! What the agent's own member does and says of itself: `meta`, `pause`, `resume`, `leave`.
+//! What the agent's own member does and says of itself: `meta`, `set-ready`, `drain`, `pause`, `resume`, `leave`.
 
 use std::time::Duration;
 
@@ -9,7 +9,7 @@ use gossip::report::Report;
 use super::Shell;
 use crate::answer::{Changed, Leases, Length};
 use crate::args::value::duration;
-use crate::client::in_path;
+use crate::client::{Answer, in_path};
 use crate::failure::Failure;
 use crate::print::{self, plain};
 
@@ -30,10 +30,20 @@ impl Meta {
             Self::Set { value, .. } => agent.put_text(&path, value).await?,
             Self::Remove { .. } => agent.call(Method::DELETE, &path, None::<&()>).await?,
         };
-        shell.print(&answer, |Changed { changed }| {
-            (if changed { "changed" } else { "it is so already" }).to_owned()
-        })
+        print_changed(shell, &answer)
     }
+}
+
+/// Switches readiness or draining on or off.
+pub(crate) async fn switch(shell: &Shell, path: &str, on: bool) -> Result<(), Failure> {
+    let method = if on { Method::PUT } else { Method::DELETE };
+    print_changed(shell, &shell.agent().await?.call(method, path, None::<&()>).await?)
+}
+
+fn print_changed(shell: &Shell, answer: &Answer) -> Result<(), Failure> {
+    shell.print(answer, |Changed { changed }| {
+        (if changed { "changed" } else { "it is so already" }).to_owned()
+    })
 }
 
 #[derive(Debug, clap::Args)]
@@ -63,7 +73,7 @@ pub(crate) async fn leave(shell: &Shell) -> Result<(), Failure> {
     }
     shell.agent().await?.call(Method::POST, "/v1/leave", None::<&()>).await?;
     while let Some(line) = events.next().await? {
-        let answer = crate::client::Answer(line.into());
+        let answer = Answer(line.into());
         let Report::Stopped { node, reason, .. } = answer.parse::<crate::answer::EventRecord>()?.line.report
         else {
             continue;

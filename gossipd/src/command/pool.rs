@@ -10,7 +10,7 @@ use crate::answer::{LeaseHolder, Peers};
 use crate::args::value::pair;
 use crate::client::{Answer, in_path};
 use crate::failure::Failure;
-use crate::print::{Table, pairs, plain};
+use crate::print::{self, Table, pairs, plain};
 
 /// Which members belong to the pool.
 #[derive(Debug, clap::Args)]
@@ -70,11 +70,17 @@ pub(crate) struct Place {
 impl Place {
     pub(crate) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
         let Self { key, replicas, across_zones, filter } = self;
-        let path = format!("/v1/placement?key={}&replicas={replicas}&across-zones={across_zones}&{}", in_path(key), filter.query());
+        let path = format!(
+            "/v1/placement?key={}&replicas={replicas}&across-zones={across_zones}&{}",
+            in_path(key),
+            filter.query()
+        );
         let answer = shell.agent().await?.get(&path).await?;
         if answer.parse::<Peers>()?.members.is_empty() {
             shell.done(&answer)?;
-            return Err(Failure::Failed("no member of the pool can take the key: see `gossipd pool`".to_owned()));
+            return Err(Failure::Failed(
+                "no member of the pool can take the key: see `gossipd pool`".to_owned(),
+            ));
         }
         shell.print(&answer, |peers| table(&peers))
     }
@@ -101,7 +107,8 @@ pub(crate) struct Holder {
 impl Holder {
     pub(crate) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
         let path = format!("/v1/holders/{}?watch={}", in_path(self.name.as_str()), self.watch);
-        let name = |lease: LeaseHolder| lease.holder.map(|holder| plain(holder.node.as_str())).unwrap_or_default();
+        let name =
+            |lease: LeaseHolder| lease.holder.map(|holder| plain(holder.node.as_str())).unwrap_or_default();
         if self.watch {
             return follow(shell, &path, name).await;
         }
@@ -115,10 +122,19 @@ impl Holder {
 }
 
 /// Prints each item of a stream, until the agent ends.
-async fn follow<T: DeserializeOwned>(shell: &Shell, path: &str, as_text: impl Fn(T) -> String) -> Result<(), Failure> {
+async fn follow<T: DeserializeOwned>(
+    shell: &Shell,
+    path: &str,
+    as_text: impl Fn(T) -> String,
+) -> Result<(), Failure> {
     let mut lines = shell.agent().await?.lines(path, "application/x-ndjson").await?;
+    let mut last = None;
     while let Some(line) = lines.next().await? {
-        shell.print(&Answer(line.into()), &as_text)?;
+        let text = if shell.json { line } else { as_text(Answer(line.into()).parse()?).into_bytes() };
+        // A change may concern only what the text leaves out.
+        if last.as_ref() != Some(&text) {
+            print::line(last.insert(text))?;
+        }
     }
     Ok(())
 }

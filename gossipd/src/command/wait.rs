@@ -68,7 +68,9 @@ impl Until {
     fn missing(&self) -> String {
         match self {
             Self::Ready => "this member has not met the cluster yet: see `gossipd doctor`".to_owned(),
-            Self::Quorum => "no majority of the voters is in reach: see `gossipd voters`".to_owned(),
+            Self::Quorum => {
+                "there are no voters, or no majority is in reach: see `gossipd voters`".to_owned()
+            }
             Self::Member { name } => format!("{name} is no member that may be sent work: see `gossipd why`"),
             Self::Gone { name } => format!("{name} is still a member: see `gossipd why`"),
         }

@@ -2,6 +2,7 @@
 
 use std::fmt::Write as _;
 
+use gossip::Metadata;
 use gossip::report::{Opinion, Status, Verdict};
 
 use super::Shell;
@@ -31,7 +32,8 @@ fn describe(about: &About) -> String {
         _ = write!(text, "\n{line}");
     };
     if about.addr.is_some() && about.verdict == Verdict::Undecided {
-        say("Nothing can be said for certain: too few voters are heard, or they do not agree.".to_owned());
+        say("There is no verdict: the cluster has no voters, too few are heard, or they do not agree."
+            .to_owned());
     }
     if about.addr.is_some() && !about.usable {
         say(format!("It gets no work: {}.", why_unusable(about)));
@@ -80,7 +82,10 @@ fn verdict(about: &About) -> String {
 }
 
 fn why_unusable(about: &About) -> String {
+    let says = |key: &str, value: &str| about.metadata.get(key).is_some_and(|is| is == value);
     match (about.status, about.verdict, about.opinion) {
+        _ if says(Metadata::DRAINING, "true") => "it is draining".to_owned(),
+        _ if says(Metadata::READY, "false") => "it is not ready".to_owned(),
         (Some(Status::Pausing), ..) => "it is pausing".to_owned(),
         (_, Verdict::Alive | Verdict::Undecided, Some(Opinion::Suspect)) => {
             "this member suspects it".to_owned()

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use axum::Json;
+use gossip::pool::Filter;
 use gossip::report::{self, Report};
 use gossip::{Incarnation, NodeId, Status, Suspicion, Verdict, View};
 
@@ -51,7 +52,7 @@ pub(super) async fn about(ToRead(agent): ToRead, Named(name): Named) -> Result<J
         status: listed.as_ref().map(|member| member.status),
         opinion: listed.as_ref().and_then(|member| member.opinion),
         accusers: listed.as_ref().map_or(0, |member| member.accusers),
-        usable: member.as_ref().is_some_and(gossip::Member::takes_work),
+        usable: member.as_ref().is_some_and(|member| Filter::default().admits(member)),
         pause: record.and_then(|record| match record.status {
             Status::Pausing { max } => Some(max.get().as_secs_f64()),
             _ => None,

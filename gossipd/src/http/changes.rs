@@ -4,11 +4,13 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use axum::Json;
-use axum::http::StatusCode;
+use axum::http::{Method, StatusCode};
+use gossip::Metadata;
 use gossip::report::Report;
 
 use super::request::{JsonBody, Named, Text};
 use crate::access::{ToManage, ToRead, ToUse};
+use crate::agent::Agent;
 use crate::answer::{Changed, Length, Problem, Voters};
 use crate::args::value::duration;
 
@@ -18,24 +20,30 @@ const ASKED: (StatusCode, Json<Changed>) = (StatusCode::ACCEPTED, Json(Changed {
 /// The longest pause that a member can announce.
 const PAUSE_MAX: Duration = Duration::from_secs(3600);
 
+type Done = Result<Json<Changed>, Problem>;
 type Asked = Result<(StatusCode, Json<Changed>), Problem>;
 
 /// The body is the value.
-pub(super) async fn set_metadata(
-    ToUse(agent): ToUse,
-    Named(key): Named,
-    Text(value): Text,
-) -> Result<Json<Changed>, Problem> {
-    agent.refuse_if_leaving()?;
-    Ok(Json(Changed { changed: agent.node().set_metadata(key, value).await? }))
+pub(super) async fn set_metadata(ToUse(agent): ToUse, Named(key): Named, Text(value): Text) -> Done {
+    change(&agent, &key, Some(&value)).await
 }
 
-pub(super) async fn remove_metadata(
-    ToUse(agent): ToUse,
-    Named(key): Named,
-) -> Result<Json<Changed>, Problem> {
-    agent.refuse_if_leaving()?;
-    Ok(Json(Changed { changed: agent.node().remove_metadata(key).await? }))
+pub(super) async fn remove_metadata(ToUse(agent): ToUse, Named(key): Named) -> Done {
+    change(&agent, &key, None).await
+}
+
+/// `PUT` says that the member is ready, and `DELETE` that it is not.
+pub(super) async fn set_ready(ToUse(agent): ToUse, method: Method) -> Done {
+    change(&agent, Metadata::READY, (method == Method::DELETE).then_some("false")).await
+}
+
+/// `PUT` starts draining, and `DELETE` ends it.
+pub(super) async fn set_draining(ToUse(agent): ToUse, method: Method) -> Done {
+    change(&agent, Metadata::DRAINING, (method == Method::PUT).then_some("true")).await
+}
+
+async fn change(agent: &Agent, key: &str, value: Option<&str>) -> Done {
+    Ok(Json(Changed { changed: agent.set_metadata(key, value).await? }))
 }
 
 pub(super) async fn change_voters(

@@ -9,7 +9,7 @@ use gossip::{Standing, StorageState, VoterCondition};
 use serde::Deserialize;
 
 use super::request::{Flag, Params};
-use super::state::{has_quorum, is_ready};
+use super::state::{has_quorum, is_ready, own_metadata};
 use crate::access::ToProbe;
 use crate::answer::Problem;
 
@@ -33,6 +33,7 @@ pub(super) async fn live(agent: Result<ToProbe, Problem>) -> Result<&'static str
 #[serde(deny_unknown_fields)]
 pub(super) struct Demands {
     /// Also whether leases can be held here. For voters, of whom a rolling update is to stop one at a time.
+    /// It ignores draining and readiness: a drained voter still votes, and must not hold up the update.
     #[serde(default)]
     quorum: Flag,
 }
@@ -45,17 +46,14 @@ pub(super) async fn ready(
     agent.refuse_if_leaving()?;
     let not = |word, message: &str| Err(Problem::new(StatusCode::SERVICE_UNAVAILABLE, word, message));
     if !is_ready(node).await? {
-        return not(
-            "joining",
-            "this member has not caught up with the cluster yet: see its seeds if that lasts",
-        );
+        return Err(Problem::joining());
     }
     if node.standing() == Standing::Evicted {
         return not("evicted", "this member was declared dead, and is coming back");
     }
     if demands.quorum.0 {
         if node.storage() == StorageState::Failed {
-            return not("storage", "the disk has failed: mend it, and start this member anew");
+            return not("storage", "the disk has failed: repair it, and restart this member");
         }
         let lost = (node.id().clone(), VoterCondition::DiskLost);
         if node.votes().await?.is_some_and(|votes| votes.voters.contains(&lost)) {
@@ -65,7 +63,26 @@ pub(super) async fn ready(
             );
         }
         if !has_quorum(&agent).await? {
-            return not("isolated", "no majority of the voters is in reach");
+            let has_voters = node.view().await?.is_some();
+            return not(
+                "isolated",
+                if has_voters {
+                    "no majority of the voters is in reach"
+                } else {
+                    "there are no voters, so no majority is in reach"
+                },
+            );
+        }
+    } else {
+        let metadata = own_metadata(node).await?;
+        if metadata.is_draining() {
+            return not("draining", "this member is draining: `gossipd undrain` ends that");
+        }
+        if !metadata.is_ready() {
+            return not(
+                "not_ready",
+                "this member is not ready for work: `gossipd set-ready true` changes that",
+            );
         }
     }
     Ok("ready\n")

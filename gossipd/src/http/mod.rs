@@ -9,6 +9,7 @@ pub(crate) mod leases;
 mod limits;
 mod members;
 mod overview;
+mod pool;
 mod request;
 mod routes;
 pub(crate) mod serve;

@@ -17,7 +17,11 @@ use crate::answer::{LeaseHolder, Peer, Peers, Problem};
 type Pairs = Vec<(String, String)>;
 
 /// `meta.KEY=VALUE` any number of times, `zone=ZONE`, `include-unready`; `watch` and `keepalive`.
-pub(super) async fn pool(ToRead(agent): ToRead, Params(mut params): Params<Pairs>, watcher: Watcher) -> Result<Response, Problem> {
+pub(super) async fn pool(
+    ToRead(agent): ToRead,
+    Params(mut params): Params<Pairs>,
+    watcher: Watcher,
+) -> Result<Response, Problem> {
     let (watch, keepalive) = (take_flag(&mut params, "watch")?, take_flag(&mut params, "keepalive")?);
     let filter = filter(params, "watch, keepalive")?;
     require_joined(agent.node()).await?;
@@ -32,7 +36,9 @@ pub(super) async fn pool(ToRead(agent): ToRead, Params(mut params): Params<Pairs
         // The pool of a stopped node is empty, but the other members are still there: the stream ends without saying so.
         while pool.node().identity().await.is_ok() {
             out.send(format.item(&peers(pool.node(), members.iter()))).await;
-            let changed = pool.wait_for(|all| !all.iter().filter(|peer| filter.matches(peer.metadata())).eq(members.iter()));
+            let changed = pool.wait_for(|all| {
+                !all.iter().filter(|peer| filter.matches(peer.metadata())).eq(members.iter())
+            });
             let Ok(all) = changed.await else { return };
             members = select(&all, &filter);
         }
@@ -40,10 +46,16 @@ pub(super) async fn pool(ToRead(agent): ToRead, Params(mut params): Params<Pairs
 }
 
 /// `key=KEY`, `replicas=COUNT`, `across-zones`, and the filter of [`pool()`].
-pub(super) async fn placement(ToRead(agent): ToRead, Params(mut params): Params<Pairs>) -> Result<Json<Peers>, Problem> {
-    let key = take(&mut params, "key")?.ok_or_else(|| Problem::invalid("the parameter key is missing: write ?key=KEY"))?;
+pub(super) async fn placement(
+    ToRead(agent): ToRead,
+    Params(mut params): Params<Pairs>,
+) -> Result<Json<Peers>, Problem> {
+    let key = take(&mut params, "key")?
+        .ok_or_else(|| Problem::invalid("the parameter key is missing: write ?key=KEY"))?;
     let count = take(&mut params, "replicas")?.map_or(Ok(NonZeroUsize::MIN), |count| {
-        count.parse().map_err(|_| Problem::invalid(format!("replicas is {count:?}: write a whole number from 1")))
+        count
+            .parse()
+            .map_err(|_| Problem::invalid(format!("replicas is {count:?}: write a whole number from 1")))
     })?;
     let across_zones = take_flag(&mut params, "across-zones")?;
     let filter = filter(params, "key=KEY, replicas=COUNT, across-zones")?;
@@ -71,9 +83,13 @@ pub(super) async fn holder(
     Params(params): Params<HolderParams>,
     watcher: Watcher,
 ) -> Result<Response, Problem> {
-    let lease = LeaseName::new(&name).map_err(|error| Problem::invalid(format!("the name of the lease: {error}")))?;
+    let lease =
+        LeaseName::new(&name).map_err(|error| Problem::invalid(format!("the name of the lease: {error}")))?;
     require_joined(agent.node()).await?;
-    let describe = move |holder: Option<gossip::Holder>| LeaseHolder { lease: lease.clone(), holder: holder.map(Into::into) };
+    let describe = move |holder: Option<gossip::Holder>| LeaseHolder {
+        lease: lease.clone(),
+        holder: holder.map(Into::into),
+    };
     if !params.watch.0 {
         return Ok(Json(describe(agent.node().holder(&name).await?)).into_response());
     }

@@ -9,7 +9,7 @@ use gossip_page::{FILES, STREAM};
 use super::overview::{self, Overviews};
 use super::request::REQUEST_MAX;
 use super::watch::Watcher;
-use super::{about, changes, events, health, leases, members, state};
+use super::{about, changes, events, health, leases, members, pool, state};
 use crate::access::{AppState, ToRead};
 use crate::answer::Problem;
 
@@ -20,6 +20,9 @@ fn table() -> Vec<(String, MethodRouter<AppState>)> {
         ("v1/members", get(members::members)),
         ("v1/members/{name}", get(about::about)),
         ("v1/suspicions", get(members::suspicions)),
+        ("v1/pool", get(pool::pool)),
+        ("v1/placement", get(pool::placement)),
+        ("v1/holders/{*name}", get(pool::holder)),
         ("v1/self", get(state::own)),
         ("v1/view", get(state::view)),
         ("v1/votes", get(state::votes)),
@@ -32,6 +35,8 @@ fn table() -> Vec<(String, MethodRouter<AppState>)> {
         // Names of leases may contain slashes.
         ("v1/leases/{*name}", get(leases::lease).post(leases::hold).delete(leases::give_back)),
         ("v1/metadata/{key}", put(changes::set_metadata).delete(changes::remove_metadata)),
+        ("v1/ready", put(changes::set_ready).delete(changes::set_ready)),
+        ("v1/drain", put(changes::set_draining).delete(changes::set_draining)),
         ("v1/voters", put(changes::change_voters)),
         ("v1/lease-length", put(changes::change_lease_length)),
         ("v1/level", get(changes::level).put(changes::raise_level)),

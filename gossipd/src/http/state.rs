@@ -2,7 +2,7 @@
 
 use axum::Json;
 use gossip::report::{Report, View};
-use gossip::{Node, Standing, Stopped, VoterCondition};
+use gossip::{Metadata, Node, Standing, Stopped, VoterCondition};
 use tokio::time::timeout;
 
 use crate::access::ToRead;
@@ -13,6 +13,7 @@ use crate::settings::Settings;
 pub(super) async fn own(ToRead(agent): ToRead) -> Result<Json<Own>, Problem> {
     let node = agent.node();
     let identity = node.identity().await?;
+    let metadata = own_metadata(node).await?;
     let seconds = |[least, most]: [i64; 2]| [least as f64 / 1e6, most as f64 / 1e6];
     Ok(Json(Own {
         cluster: agent.settings().value("cluster").unwrap_or_default().to_owned(),
@@ -22,6 +23,8 @@ pub(super) async fn own(ToRead(agent): ToRead) -> Result<Json<Own>, Problem> {
         addr: node.addr(),
         uptime: agent.started().elapsed().as_secs_f64(),
         ready: is_ready(node).await?,
+        not_ready: !metadata.is_ready(),
+        draining: metadata.is_draining(),
         leaving: agent.is_leaving(),
         standing: node.standing().into(),
         quorum: has_quorum(&agent).await?,
@@ -31,6 +34,10 @@ pub(super) async fn own(ToRead(agent): ToRead) -> Result<Json<Own>, Problem> {
         clock_ahead: node.clock().ahead().map(|ahead| seconds([ahead.at_least, ahead.at_most])),
         node: identity.id,
     }))
+}
+
+pub(super) async fn own_metadata(node: &Node) -> Result<Metadata, Stopped> {
+    Ok(node.member(node.id()).await?.map(|member| member.record.metadata.clone()).unwrap_or_default())
 }
 
 /// Whether the member has caught up with the cluster since it was started.

@@ -3,12 +3,18 @@
 mod table;
 pub(crate) mod time;
 
+use std::collections::BTreeMap;
 use std::io::{self, ErrorKind, Write as _};
 
 pub(crate) use table::Table;
 
 pub(crate) use crate::escape::plain;
 use crate::failure::Failure;
+
+/// Metadata as `KEY=VALUE KEY=VALUE`.
+pub(crate) fn pairs(metadata: &BTreeMap<String, String>) -> String {
+    metadata.iter().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join(" ")
+}
 
 /// Writes on standard output, with a line break.
 pub(crate) fn line(text: impl AsRef<[u8]>) -> Result<(), Failure> {

@@ -2,7 +2,7 @@
 
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::os::unix::net::UnixStream;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Output, Stdio};
 use std::sync::mpsc::{RecvTimeoutError, channel};
 use std::time::{Duration, Instant};
@@ -29,7 +29,7 @@ pub(crate) fn gossipd() -> Command {
 pub(crate) struct Agent {
     pub(crate) process: Child,
     pub(crate) socket: PathBuf,
-    _dir: TempDir,
+    dir: TempDir,
 }
 
 impl Agent {
@@ -43,22 +43,55 @@ impl Agent {
     pub(crate) fn launch(name: &str, seed: Option<&Self>, more: &[&str]) -> Self {
         let dir = tempfile::tempdir().expect("a directory");
         let socket = dir.path().join("api.sock");
+        let process =
+            Self::command_to_run(dir.path(), name, seed, more).spawn().expect("gossipd can be started");
+        Self { process, socket, dir }
+    }
+
+    pub(crate) fn command_to_run(dir: &Path, name: &str, seed: Option<&Self>, more: &[&str]) -> Command {
         let mut run = gossipd();
-        run.arg("--socket").arg(&socket).args([
-            "run",
-            "--cluster",
-            "test",
-            "--bind",
-            "127.0.0.1:0",
-            "--name",
-            name,
-        ]);
-        run.arg("--data").arg(dir.path().join("data")).args(more);
+        run.arg("--socket").arg(dir.join("api.sock"));
+        run.args(["run", "--cluster", "test", "--bind", "127.0.0.1:0", "--name", name]);
+        run.arg("--data").arg(dir.join("data")).args(more).stderr(Stdio::null());
         if let Some(seed) = seed {
             run.arg("--seeds").arg(seed.addr());
         }
-        let process = run.stderr(Stdio::null()).spawn().expect("gossipd can be started");
-        Self { process, socket, _dir: dir }
+        run
+    }
+
+    /// The directory with the agent's socket and its `data`.
+    pub(crate) fn dir(&self) -> &Path {
+        self.dir.path()
+    }
+
+    pub(crate) fn kill(&mut self) {
+        // It may have ended by itself.
+        _ = self.process.kill();
+        _ = self.process.wait();
+    }
+
+    /// Kills the agent, and starts it with the same directory and no seed.
+    pub(crate) fn restart(&mut self, name: &str, more: &[&str]) {
+        self.kill();
+        self.process =
+            Self::command_to_run(self.dir(), name, None, more).spawn().expect("gossipd can be started");
+        self.ask(&["wait", "ready", "--timeout", SOON]);
+    }
+
+    /// The address that `--http` has bound.
+    pub(crate) fn http_addr(&self) -> String {
+        let settings = self.get("/v1/settings");
+        let http =
+            settings["settings"].as_array().and_then(|all| all.iter().find(|one| one["name"] == "http"));
+        http.and_then(|http| http["value"].as_str()).expect("an address").to_owned()
+    }
+
+    /// The status of a request without a body, and the `error` of its answer.
+    pub(crate) fn status(&self, method: &str, path: &str) -> (u16, String) {
+        let answer = self.send(format!("{method} {path} HTTP/1.0\r\nHost: localhost\r\n\r\n").as_bytes());
+        let status = answer.split(' ').nth(1).and_then(|status| status.parse().ok()).expect("a status");
+        let error = if status < 400 { None } else { body(&answer)["error"].as_str().map(str::to_owned) };
+        (status, error.unwrap_or_default())
     }
 
     /// Three voters that have met.
@@ -145,6 +178,15 @@ impl Agent {
     }
 }
 
+/// Polls until a condition holds, for at most a minute.
+pub(crate) fn eventually(what: &str, mut condition: impl FnMut() -> bool) {
+    let start = Instant::now();
+    while !condition() {
+        assert!(start.elapsed() < Duration::from_secs(60), "not within a minute: {what}");
+        std::thread::sleep(Duration::from_millis(20));
+    }
+}
+
 /// The lines that a process writes. Waiting for one that never comes fails the test.
 pub(crate) fn lines_of(process: &mut Child) -> impl Iterator<Item = String> + use<> {
     let (output, (tell, told)) = (process.stdout.take().expect("it is piped"), channel());
@@ -168,8 +210,6 @@ pub(crate) fn body(answer: &str) -> Value {
 
 impl Drop for Agent {
     fn drop(&mut self) {
-        // It may have ended by itself.
-        _ = self.process.kill();
-        _ = self.process.wait();
+        self.kill();
     }
 }

@@ -68,4 +68,8 @@ fn the_doctor_tells_why_a_seed_does_not_help() {
     assert_eq!(friend.about("keys"), ["good: only members can join, read or speak"]);
     let voters = friend.about("voters");
     assert!(voters.len() == 1 && voters[0].starts_with("note: none"), "{voters:?}");
+    // The CPU check depends on the machine's load.
+    let wrong =
+        friend.0.iter().find(|finding| finding["state"] == "wrong" && finding["check"] != "processor");
+    assert_eq!(wrong, None, "a cluster without voters is healthy");
 }

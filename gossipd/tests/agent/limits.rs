@@ -5,7 +5,7 @@ use std::net::TcpStream;
 use std::os::unix::net::UnixStream;
 use std::time::{Duration, Instant};
 
-use crate::agents::{Agent, body};
+use crate::agents::{Agent, body, eventually};
 
 const EVENTS: &[u8] = b"GET /v1/events HTTP/1.1\r\nHost: localhost\r\n\r\n";
 
@@ -29,6 +29,14 @@ fn what_goes_too_far_is_refused_quickly_and_clearly() {
         (request("GET", "/v1/members?colour=red", "", ""), 400, "invalid"),
         (request("GET", "/v1/events?colour=red", "", ""), 400, "invalid"),
         (request("GET", "/v1/events?after=yesterday", "", ""), 400, "invalid"),
+        (request("GET", "/v1/pool?colour=red", "", ""), 400, "invalid"),
+        (request("GET", "/v1/pool?meta.=x", "", ""), 400, "invalid"),
+        (request("GET", "/v1/pool?zone=a&zone=b", "", ""), 400, "invalid"),
+        (request("GET", "/v1/placement", "", ""), 400, "invalid"),
+        (request("GET", "/v1/placement?key=a&replicas=0", "", ""), 400, "invalid"),
+        (request("GET", "/v1/holders/%01", "", ""), 400, "invalid"),
+        (request("PUT", "/v1/metadata/gossip.weight", "", "heavy"), 400, "invalid"),
+        (request("PUT", "/v1/metadata/gossip.draining", "", "yes"), 400, "invalid"),
         (request("GET", "/v1/members/%01", "", ""), 400, "invalid"),
         (request("GET", "/v1/members/%ff", "", ""), 400, "invalid"),
         (request("PUT", "/v1/metadata/a", "", &long), 413, "invalid"),
@@ -58,9 +66,7 @@ fn what_goes_too_far_is_refused_quickly_and_clearly() {
     assert!(agent.send(b"\x16\x03\x01 this is not HTTP\r\n\r\n").starts_with("HTTP/1.1 400 "));
 
     // By the other door, everything can be read and nothing changed.
-    let settings = agent.get("/v1/settings");
-    let http = settings["settings"].as_array().and_then(|all| all.iter().find(|one| one["name"] == "http"));
-    let addr = http.and_then(|http| http["value"].as_str()).expect("an address").to_owned();
+    let addr = agent.http_addr();
     let ask = |request: &[u8]| {
         let mut stream = TcpStream::connect(&addr).expect("the agent listens");
         stream.write_all(request).expect("it reads");
@@ -71,7 +77,9 @@ fn what_goes_too_far_is_refused_quickly_and_clearly() {
     for path in ["/v1/members", "/v1/self", "/metrics", "/livez", "/readyz"] {
         assert!(ask(&request("GET", path, "", "")).starts_with("HTTP/1.1 200 "), "{path}");
     }
-    for (method, path) in [("PUT", "/v1/metadata/a"), ("DELETE", "/v1/metadata/a"), ("POST", "/v1/leave")] {
+    for (method, path) in
+        [("PUT", "/v1/metadata/a"), ("DELETE", "/v1/metadata/a"), ("PUT", "/v1/drain"), ("POST", "/v1/leave")]
+    {
         let answer = ask(&request(method, path, "", "x"));
         assert!(answer.starts_with("HTTP/1.1 403 ") && body(&answer)["error"] == "door", "{path}: {answer}");
     }
@@ -90,7 +98,7 @@ fn open(agent: &Agent) -> (String, BufReader<UnixStream>) {
 #[test]
 fn a_hundred_readers_hold_up_neither_heartbeats_nor_each_other() {
     let often = ["--interval", "50ms"];
-    let n1 = Agent::start("n1", None, &often);
+    let n1 = Agent::start("n1", None, &["--interval", "50ms", "--http", "127.0.0.1:0"]);
     let n2 = Agent::start("n2", Some(&n1), &often);
     n2.ask(&["wait", "member", "n1", "--timeout", "60s"]);
     // Half of them read nothing but the first line until later.
@@ -118,14 +126,67 @@ fn a_hundred_readers_hold_up_neither_heartbeats_nor_each_other() {
     readers.extend((0..28).map(|_| open(&n1)));
     let refused = n1.send(&request("GET", "/v1/events", "", ""));
     assert!(refused.starts_with("HTTP/1.1 503 ") && body(&refused)["error"] == "streams", "{refused}");
-    // More connections too.
-    let idle: Vec<_> = (0..256 - readers.len()).map(|_| n1.connect()).collect();
-    let refused = n1.send(&request("GET", "/v1/members", "", ""));
-    assert!(refused.starts_with("HTTP/1.1 503 ") && body(&refused)["error"] == "connections", "{refused}");
-    // The agent closes its side once it has noticed.
-    for mut stream in idle {
-        _ = stream.shutdown(std::net::Shutdown::Write);
-        _ = stream.read_to_end(&mut Vec::new());
-    }
-    n1.ask(&["members"]);
+    // They keep neither `wait` from checking, nor readers over TCP from reading, nor an operator from learning an outcome.
+    n1.ask(&["wait", "ready", "--timeout", "0"]);
+    let mut other = TcpStream::connect(n1.http_addr()).expect("the agent listens");
+    other.write_all(EVENTS).expect("the agent reads");
+    assert!(
+        BufReader::new(other)
+            .lines()
+            .next()
+            .is_some_and(|status| status.is_ok_and(|status| status.contains(" 200 ")))
+    );
+    assert_eq!(n1.ask(&["leave"]), "n1 has left\n");
+}
+
+#[test]
+fn too_many_connections_over_tcp_are_refused_and_leave_the_socket_alone() {
+    let agent = Agent::start("n1", None, &["--http", "127.0.0.1:0"]);
+    let addr = agent.http_addr();
+    let connect = || TcpStream::connect(&addr).expect("the agent listens");
+    let ask = || {
+        let (mut stream, mut answer) = (connect(), String::new());
+        stream.write_all(&request("GET", "/livez", "", "")).expect("the agent reads");
+        stream.read_to_string(&mut answer).expect("the agent answers");
+        answer
+    };
+    // The agent accepts in order, so an answer shows that its backlog is empty. A full one would delay connections by seconds.
+    let batch = |_| (Vec::from_iter((0..64).map(|_| connect())), ask());
+    let (idle, answers): (Vec<_>, Vec<_>) = (0..4).map(batch).unzip();
+    assert!(
+        answers[3].starts_with("HTTP/1.1 503 ") && body(&answers[3])["error"] == "connections",
+        "{answers:?}"
+    );
+    agent.ask(&["members"]);
+    drop(idle);
+    eventually("there is room again", || ask().starts_with("HTTP/1.1 200 "));
+}
+
+#[test]
+fn clients_that_wait_for_one_lease_lock_out_neither_holders_nor_operators() {
+    let agent = Agent::start("n1", None, &["--voters", "n1", "--lease-length", "30s"]);
+    agent.ask(&["wait", "quorum", "--timeout", "60s"]);
+    let post = |path: &str| {
+        let mut stream = agent.connect();
+        stream.write_all(&request("POST", path, "", "")).expect("the agent reads");
+        stream
+    };
+    let hold = |path: &str| {
+        let mut answer = BufReader::new(post(path));
+        assert!(answer.by_ref().lines().map_while(Result::ok).any(|line| line.contains("held")), "{path}");
+        answer
+    };
+    let _busy = hold("/v1/leases/busy?id=mine");
+    let waiters: Vec<_> = (0..300).map(|_| post("/v1/leases/busy")).collect();
+    let another = || agent.status("POST", "/v1/leases/busy?wait=0");
+    eventually("further waiters are refused", || another() == (503, "connections".to_owned()));
+
+    let _other = hold("/v1/leases/other?id=mine");
+    agent.ask(&["lease", "check", "other"]);
+    agent.ask(&["members"]);
+    assert_eq!(agent.status("DELETE", "/v1/leases/busy?wait=0").0, 202, "the holder is asked to finish");
+    assert_eq!(agent.status("DELETE", "/v1/leases/other?id=mine").0, 200);
+
+    drop(waiters);
+    eventually("waiters that have gone make room", || another() == (409, "late".to_owned()));
 }

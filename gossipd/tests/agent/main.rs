@@ -10,3 +10,6 @@ mod events;
 mod hostile;
 mod idle;
 mod limits;
+mod metadata;
+mod pool;
+mod proxies;

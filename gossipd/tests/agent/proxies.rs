@@ -47,7 +47,9 @@ fn nginx_serves_the_page_under_a_path_and_does_not_buffer_events() {
     let agent = Agent::start("n1", None, &HTTP);
     let upstream = agent.http_addr();
     let Some(nginx) = Proxy::start("nginx", &["-e", "stderr", "-p", ".", "-c"], |socket| {
-        let temp = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map(|kind| format!("{kind}_temp_path .;")).concat();
+        let temp = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"]
+            .map(|kind| format!("{kind}_temp_path .;"))
+            .concat();
         format!(
             "daemon off; master_process off; pid nginx.pid; events {{}}
              http {{ access_log off; {temp} server {{ listen unix:{socket};
@@ -106,7 +108,8 @@ impl Proxy {
         let Some(program) = dirs.map(|dir| dir.join(name)).find(|program| program.exists()) else {
             assert!(!env::var("CI").is_ok_and(|ci| ci == "true"), "{name} is missing: run .ci/tools");
             // Not with a macro, whose output tests capture.
-            _ = std::io::stderr().write_all(format!("\nSKIPPED: {name} is missing. Run .ci/tools.\n").as_bytes());
+            _ = std::io::stderr()
+                .write_all(format!("\nSKIPPED: {name} is missing. Run .ci/tools.\n").as_bytes());
             return None;
         };
         let dir = tempfile::tempdir().expect("a directory");
@@ -127,7 +130,8 @@ impl Proxy {
     fn get(&self, path: &str) -> impl Iterator<Item = String> + use<> {
         let mut stream = UnixStream::connect(&self.socket).expect("the proxy listens");
         stream.set_read_timeout(Some(Duration::from_secs(10))).expect("a timeout");
-        let request = format!("GET {path} HTTP/1.1\r\nHost: gossip.example\r\nAccept: text/event-stream\r\n\r\n");
+        let request =
+            format!("GET {path} HTTP/1.1\r\nHost: gossip.example\r\nAccept: text/event-stream\r\n\r\n");
         stream.write_all(request.as_bytes()).expect("the proxy reads");
         BufReader::new(stream).lines().map(|line| line.expect("the proxy answers in time"))
     }

@@ -11,6 +11,7 @@ const RECENT: f64 = 600.0;
 
 pub(super) fn check(state: &AgentState) -> Vec<Finding> {
     let mut findings = vec![standing(state), voters(state), clock(state), keys(state)];
+    findings.extend(readiness(state));
     findings.extend(leases(state));
     findings.extend(list_of_founders(state));
     findings.extend(events(state));
@@ -34,6 +35,15 @@ fn standing(state: &AgentState) -> Finding {
         Standing::InQuorum => Finding::good(CHECK, "a majority of the voters vouches for this member"),
         _ => Finding::good(CHECK, "this member knows the cluster"),
     }
+}
+
+fn readiness(state: &AgentState) -> Option<Finding> {
+    let message = match (state.own.draining, state.own.not_ready) {
+        (true, _) => "this member is draining, and gets no work until `gossipd undrain`",
+        (false, true) => "this member is not ready, and gets no work until `gossipd set-ready true`",
+        (false, false) => return None,
+    };
+    Some(Finding::note("readiness", message))
 }
 
 fn voters(state: &AgentState) -> Finding {
@@ -79,7 +89,8 @@ fn founders(state: &AgentState) -> Finding {
         }
         (None, None) => Finding::note(
             CHECK,
-            "none, so no lease is granted and nobody is declared dead: start some members with --voters",
+            "none. Membership and pools need none, but only voters grant leases and declare members dead: for that, start 1, 3 or 5 \
+             members with --data and the same --voters",
         ),
     }
 }
@@ -120,6 +131,9 @@ fn clock(state: &AgentState) -> Finding {
         ),
         Some([least, most]) => {
             Finding::good(CHECK, format!("this host's is {least:+.3} to {most:+.3} s off the voters' median"))
+        }
+        None if state.view.is_none() => {
+            Finding::note(CHECK, "not checked: the cluster's time is that of its voters")
         }
         None => Finding::note(
             CHECK,

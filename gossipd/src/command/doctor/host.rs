@@ -56,7 +56,9 @@ fn disk(state: &AgentState) -> Option<Finding> {
     let unknown = |error: io::Error| {
         Finding::note(CHECK, format!("{dir} cannot be tried: {error}: run this as the agent's user"))
     };
-    Some(match (kind(dir), free_bytes(Path::new(dir)), sync_time(Path::new(dir))) {
+    // Without voters, the directory holds nothing that safety depends on.
+    let kind = kind(dir).filter(|_| state.view.is_some() || state.setting("voters").is_some());
+    Some(match (kind, free_bytes(Path::new(dir)), sync_time(Path::new(dir))) {
         (Some(kind), ..) if REMOTE.contains(&&*kind) => {
             let message = format!(
                 "{dir} is on a network file system ({kind}), where promises may get lost: use a local disk"

@@ -1,0 +1,85 @@
+//! Metadata that is set at run time survives a restart.
+
+use std::fs;
+use std::process::Stdio;
+
+use serde_json::{Value, json};
+
+use crate::agents::Agent;
+
+fn metadata(agent: &Agent) -> Value {
+    agent.get("/v1/members/n1")["metadata"].clone()
+}
+
+#[test]
+fn a_change_survives_restarts_until_its_option_is_edited() {
+    let options = ["--meta", "role=web,version=1,old=x"];
+    let mut agent = Agent::start("n1", None, &options);
+    for change in [
+        &["meta", "set", "role", "db"][..],
+        &["meta", "set", "rack", "7"],
+        &["meta", "remove", "old"],
+        &["drain"],
+    ] {
+        agent.ask(change);
+    }
+    agent.restart("n1", &["--meta", "role=web,version=2,old=x"]);
+    assert_eq!(
+        metadata(&agent),
+        json!({"role": "db", "version": "2", "rack": "7", "gossip.draining": "true"})
+    );
+
+    agent.restart("n1", &["--meta", "role=cache,old=x"]);
+    assert_eq!(metadata(&agent)["role"], "cache");
+    agent.ask(&["undrain"]);
+    agent.restart("n1", &options);
+    assert_eq!(metadata(&agent), json!({"role": "web", "version": "1", "rack": "7"}));
+}
+
+#[test]
+fn a_restart_never_makes_a_member_ready() {
+    let mut agent = Agent::start("n1", None, &["--not-ready"]);
+    agent.ask(&["set-ready", "true"]);
+    assert_eq!(agent.status("GET", "/readyz").0, 200);
+    agent.restart("n1", &["--not-ready"]);
+    assert_eq!(agent.status("GET", "/readyz").1, "not_ready");
+
+    agent.restart("n1", &[]);
+    agent.ask(&["set-ready", "false"]);
+    agent.restart("n1", &[]);
+    assert_eq!(agent.status("GET", "/readyz").1, "not_ready");
+}
+
+#[test]
+fn stored_entries_that_no_longer_fit_do_not_prevent_a_start() {
+    let long = "x".repeat(240);
+    let mut agent = Agent::start("n1", None, &[]);
+    agent.ask(&["meta", "set", "a", &long]);
+    agent.ask(&["drain"]);
+    agent.restart("n1", &["--meta", &format!("b={long},c=0123456789012345")]);
+    assert_eq!(metadata(&agent), json!({"b": long, "c": "0123456789012345", "gossip.draining": "true"}));
+}
+
+#[test]
+fn a_file_that_cannot_be_written_or_read_is_reported() {
+    let mut agent = Agent::start("n1", None, &[]);
+    let (file, temporary) = (agent.dir().join("data/metadata.json"), agent.dir().join("data/metadata.tmp"));
+    fs::create_dir(&temporary).expect("writable");
+    assert_eq!(agent.status("PUT", "/v1/drain"), (500, "storage".to_owned()));
+    assert_eq!(agent.status("GET", "/readyz").1, "draining", "it is in effect anyway");
+    fs::remove_dir(&temporary).expect("writable");
+    agent.ask(&["drain"]);
+    assert!(
+        fs::read_to_string(&file).is_ok_and(|text| text.contains("gossip.draining")),
+        "a repetition stores it"
+    );
+
+    agent.kill();
+    fs::write(&file, "{").expect("writable");
+    let output = Agent::command_to_run(agent.dir(), "n1", None, &[])
+        .stderr(Stdio::piped())
+        .output()
+        .expect("it starts");
+    assert_eq!(output.status.code(), Some(1));
+    assert!(String::from_utf8_lossy(&output.stderr).contains("metadata.json"), "{output:?}");
+}
