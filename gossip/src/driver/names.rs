@@ -1,38 +1,47 @@
-//! Looks names up, on a few threads of its own.
+//! Resolves host names on a few dedicated threads.
 //!
-//! The system's resolver cannot be interrupted, and may take half a minute if its servers are silent. A runtime that ends would
-//! wait for tokio's own threads that long, and tokio panics if the system refuses one.
+//! The system's resolver cannot be interrupted, and may take half a minute if its servers are silent. A runtime that shuts down would
+//! wait that long for tokio's blocking threads, and tokio panics if the system refuses to start one.
+//!
+//! There is no timeout here. The resolver has its own (by default 5 s for each name server, after which it asks the next), and its
+//! answer is published however late it comes.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::net::{SocketAddr, ToSocketAddrs as _};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread;
-use std::time::Duration;
 
-use tokio::sync::oneshot;
-use tokio::time::timeout;
+use tokio::sync::watch;
 
-/// A lookup that takes longer counts as failed, and is repeated later.
-const LOOKUP_TIMEOUT: Duration = Duration::from_secs(5);
-/// How many lookups of one node can be under way. Others wait their turn.
+/// How many lookups of one node can run at once. Others wait in a queue.
 const THREADS_MAX: usize = 8;
 
 type LookUp = fn(&str) -> Vec<SocketAddr>;
 
-/// All lookups of one node. A name is looked up once at a time, however many ask for it.
-#[derive(Debug)]
+/// The result of the latest finished lookup of each name. A failed lookup has no addresses.
+pub(super) type Answers = BTreeMap<String, Vec<SocketAddr>>;
+
+/// The lookups of one node. Once all clones are dropped, queued names are no longer looked up.
+#[derive(Debug, Clone)]
 pub(super) struct Names {
+    shared: Arc<Shared>,
+    answers: watch::Receiver<Answers>,
+}
+
+#[derive(Debug)]
+struct Shared {
     look_up: LookUp,
     queue: Mutex<Queue>,
+    answers: watch::Sender<Answers>,
 }
 
 #[derive(Debug, Default)]
 struct Queue {
     threads: usize,
-    /// Names that no thread has begun with yet.
+    /// Names that no thread has taken yet.
     waiting: VecDeque<String>,
-    /// Who has asked for each name that waits or is being looked up.
-    asked: BTreeMap<String, Vec<oneshot::Sender<Vec<SocketAddr>>>>,
+    /// Names that are waiting or being looked up.
+    unfinished: BTreeSet<String>,
 }
 
 impl Default for Names {
@@ -42,59 +51,46 @@ impl Default for Names {
 }
 
 impl Names {
-    fn with(look_up: LookUp) -> Self {
-        Self { look_up, queue: Mutex::default() }
+    pub(super) fn with(look_up: LookUp) -> Self {
+        let (sender, answers) = watch::channel(Answers::new());
+        Self { shared: Arc::new(Shared { look_up, queue: Mutex::default(), answers: sender }), answers }
     }
 
-    /// The addresses of `HOST:PORT`. Empty if there are none, or if it takes too long.
-    pub(super) async fn find(self: &Arc<Self>, name: &str) -> Vec<SocketAddr> {
-        let (answer, answered) = oneshot::channel();
-        self.ask(name, answer);
-        timeout(LOOKUP_TIMEOUT, answered).await.ok().and_then(Result::ok).unwrap_or_default()
+    /// The answers so far, and a way to wait for more.
+    pub(super) fn answers(&self) -> watch::Receiver<Answers> {
+        self.answers.clone()
     }
 
-    fn ask(self: &Arc<Self>, name: &str, answer: oneshot::Sender<Vec<SocketAddr>>) {
-        let mut queue = self.lock();
-        if let Some(askers) = queue.asked.get_mut(name) {
-            askers.retain(|asker| !asker.is_closed());
-            askers.push(answer);
-            return;
+    /// Starts a lookup of `HOST:PORT`, unless one is unfinished.
+    pub(super) fn request(&self, name: &str) {
+        let mut queue = self.shared.lock();
+        if queue.unfinished.insert(name.to_owned()) {
+            queue.waiting.push_back(name.to_owned());
         }
-        queue.asked.insert(name.to_owned(), vec![answer]);
-        queue.waiting.push_back(name.to_owned());
-        if queue.threads < THREADS_MAX {
-            let names = self.clone();
-            match thread::Builder::new().name("gossip-names".to_owned()).spawn(move || names.work()) {
+        if queue.threads < queue.unfinished.len().min(THREADS_MAX) {
+            let shared = self.shared.clone();
+            match thread::Builder::new().name("gossip-names".to_owned()).spawn(move || shared.work()) {
                 Ok(_) => queue.threads += 1,
-                // Those who ask are told that there is no answer, and ask again later.
-                Err(_) if queue.threads == 0 => *queue = Queue::default(),
-                Err(_) => {}
+                // The name stays in the queue, for a running thread or for the next request.
+                Err(error) => tracing::warn!(%error, name, "gossip.lookup_thread_refused"),
             }
         }
     }
+}
 
-    /// Looks up one name after another until none is left.
+impl Shared {
+    /// Looks up queued names until none is left.
     fn work(&self) {
-        while let Some(name) = self.next() {
-            let found = (self.look_up)(&name);
-            for asker in self.lock().asked.remove(&name).unwrap_or_default() {
-                // It may have stopped waiting.
-                _ = asker.send(found.clone());
-            }
-        }
-    }
-
-    /// The next name that somebody still waits for. If there is none, the thread that asks must end.
-    fn next(&self) -> Option<String> {
         let mut queue = self.lock();
-        while let Some(name) = queue.waiting.pop_front() {
-            if queue.asked.get(&name).is_some_and(|askers| askers.iter().any(|asker| !asker.is_closed())) {
-                return Some(name);
-            }
-            queue.asked.remove(&name);
+        while let Some(name) = queue.waiting.pop_front().filter(|_| !self.answers.is_closed()) {
+            drop(queue);
+            let addrs = (self.look_up)(&name);
+            // Under the lock, so that a request made in reaction to this answer starts a new lookup.
+            queue = self.lock();
+            queue.unfinished.remove(&name);
+            self.answers.send_modify(|answers| _ = answers.insert(name, addrs));
         }
         queue.threads -= 1;
-        None
     }
 
     fn lock(&self) -> MutexGuard<'_, Queue> {
@@ -105,63 +101,47 @@ impl Names {
 
 #[cfg(test)]
 mod tests {
-    use std::sync::mpsc;
+    use std::sync::atomic::{AtomicUsize, Ordering};
 
     use super::*;
 
-    /// A resolver that answers nobody until the test allows it.
-    static SILENT: Mutex<()> = Mutex::new(());
-
     fn found(name: &str) -> Vec<SocketAddr> {
-        vec![SocketAddr::from(([10, 0, 0, 1], name.len() as u16))]
+        vec![SocketAddr::from(([127, 0, 0, 1], name.len() as u16))]
     }
 
-    /// Nobody has to wait for a silent resolver: neither the runtime that ends, nor the memory of a process that goes on asking.
     #[test]
-    fn a_silent_resolver_holds_up_no_runtime_and_takes_up_few_threads() {
+    fn a_silent_resolver_takes_few_threads_and_they_end_with_the_node() {
+        static SILENT: Mutex<()> = Mutex::new(());
+        static LOOKUPS: AtomicUsize = AtomicUsize::new(0);
         let silent = SILENT.lock().expect("no panic");
-        let names = Arc::new(Names::with(|name| {
+        let names = Names::with(|name| {
+            LOOKUPS.fetch_add(1, Ordering::SeqCst);
             drop(SILENT.lock());
             found(name)
-        }));
-        let (tell, ended) = mpsc::channel();
-        let asking = names.clone();
-        let runtime = thread::spawn(move || {
-            let runtime =
-                tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
-            for _ in 0..10 {
-                for name in 0..20 {
-                    let (asking, name) = (asking.clone(), "x".repeat(name));
-                    runtime.spawn(async move { asking.find(&name).await });
-                }
-                let begun = || {
-                    let queue = asking.lock();
-                    queue.asked.len() == 20 && queue.waiting.len() == 20 - THREADS_MAX
-                };
-                while !begun() {
-                    runtime.block_on(tokio::task::yield_now());
-                }
-            }
-            drop(runtime);
-            tell.send(()).expect("listens");
         });
-        ended
-            .recv_timeout(Duration::from_secs(30))
-            .expect("the runtime has ended although the resolver is silent");
-        runtime.join().expect("no panic");
-        assert_eq!(names.lock().threads, THREADS_MAX);
-        drop(silent);
-        // Names that nobody waits for any more are not looked up, and the threads end.
-        while names.lock().threads > 0 {
+        for length in (0..20).cycle().take(200) {
+            names.request(&"x".repeat(length));
+        }
+        while LOOKUPS.load(Ordering::SeqCst) < THREADS_MAX {
             thread::yield_now();
         }
-        assert!(names.lock().asked.is_empty());
+        let shared = names.shared.clone();
+        assert_eq!(shared.lock().threads, THREADS_MAX);
+        assert_eq!(shared.lock().waiting.len(), 20 - THREADS_MAX, "each name is queued once");
+        drop(names);
+        drop(silent);
+        while shared.lock().threads > 0 {
+            thread::yield_now();
+        }
+        assert_eq!(LOOKUPS.load(Ordering::SeqCst), THREADS_MAX, "queued names are not looked up");
     }
 
     #[tokio::test]
-    async fn all_who_ask_are_answered() {
-        let names = Arc::new(Names::with(found));
-        let answers = tokio::join!(names.find("ab"), names.find("ab"), names.find("abc"));
-        assert_eq!(answers, (found("ab"), found("ab"), found("abc")));
+    async fn more_names_than_threads_are_all_answered() {
+        let names = Names::with(found);
+        let wanted: Answers = (0..30).map(|n| "x".repeat(n)).map(|x| (x.clone(), found(&x))).collect();
+        wanted.keys().for_each(|name| names.request(name));
+        let mut answers = names.answers();
+        assert_eq!(*answers.wait_for(|all| all.len() == wanted.len()).await.expect("open"), wanted);
     }
 }

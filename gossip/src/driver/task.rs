@@ -160,6 +160,11 @@ pub(crate) fn start(
     };
     let leases = Leases::new(launch.board, handles.commander.clone()).inherit(&core);
     status.send_modify(|s| s.incarnation = Some(core.identity().incarnation));
+    let seed_changes = launch.seeds.can_change().then(|| {
+        let forward =
+            launch.seeds.clone().forward_changes(launch.resolved.clone(), handles.commander.clone());
+        tokio::spawn(forward)
+    });
     let task = Task {
         clocks,
         link,
@@ -182,7 +187,7 @@ pub(crate) fn start(
         status,
         seen_revision: 0,
         receive_errors: 0,
-        lookup: None,
+        seed_changes,
         lookup_due: LOOKUP_EVERY,
         outgoing: Box::new([0; DATAGRAM_MAX]),
         incoming: Batch::new(),
@@ -221,7 +226,8 @@ struct Task {
     status: watch::Sender<Status>,
     seen_revision: u64,
     receive_errors: u32,
-    lookup: Option<JoinHandle<()>>,
+    /// Sends new addresses of the seeds as commands, if any seed is a name.
+    seed_changes: Option<JoinHandle<()>>,
     /// On the `boot` clock, as all times here.
     lookup_due: Duration,
     outgoing: Box<[u8; DATAGRAM_MAX]>,
@@ -242,12 +248,12 @@ impl Task {
         let reason = self.live().await;
         tracing::info!(%reason, "gossip.stopped");
         // The handles of leases must be dead before anything else ends.
-        let Self { link, mut keeper, status, lookup, leases, feeds, core, handles, .. } = self;
+        let Self { link, mut keeper, status, seed_changes, leases, feeds, core, handles, .. } = self;
         drop(leases);
         // A disk may hang. Nobody who waits for the address, or for the end of a lease, is to wait for the disk too.
         drop((feeds, link, handles));
-        if let Some(lookup) = lookup {
-            lookup.abort();
+        if let Some(seed_changes) = seed_changes {
+            seed_changes.abort();
         }
         if core.is_rewound() {
             // Whatever ended the process, its next start must not take this disk for what it was (I3).
@@ -514,23 +520,10 @@ impl Task {
         }
     }
 
-    /// Looks all names up again, unless a lookup is under way. The core gets the answer as a command.
+    /// Looks all names up again. The core gets each change as a command.
     fn look_up(&mut self) {
         self.lookup_due = self.clocks.boot() + LOOKUP_EVERY;
-        if self.lookup.as_ref().is_some_and(|lookup| !lookup.is_finished()) {
-            return;
-        }
-        let (seeds, commander) = (self.seeds.clone(), self.handles.commander.clone());
-        self.lookup = Some(tokio::spawn(async move {
-            let resolved = seeds.resolve().await;
-            resolved.warn();
-            // A name that many nodes share may, for once, resolve to this node only. That is no reason to forget the others.
-            if !resolved.others.is_empty()
-                && let Some(commander) = commander.upgrade()
-            {
-                _ = commander.send(Command::Seeds(resolved.others)).await;
-            }
-        }));
+        self.seeds.look_up();
     }
 
     /// Begins another life above the incarnation that others have seen. The last one was evicted or began too low, for example
