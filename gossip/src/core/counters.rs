@@ -41,6 +41,11 @@ pub struct Counters {
     pub news_dropped: u64,
     /// Datagrams dropped because they were not polled in time.
     pub sends_dropped: u64,
+    /// Datagrams that the operating system refused to send: its buffer was full, it had no route, or a firewall forbade it. `sent`
+    /// includes them.
+    pub send_errors: u64,
+    /// Datagrams for silent hosts that were dropped to keep room in the send buffer for live hosts. `sent` includes them.
+    pub sends_throttled: u64,
     /// How often this node has begun to suspect another.
     pub suspicions: u64,
     /// How often this node was declared dead.

@@ -98,7 +98,6 @@ impl Batch {
     }
 
     /// All datagrams, in order.
-    #[cfg(any(test, target_os = "linux"))]
     pub(super) fn iter(&self) -> impl Iterator<Item = (Received, &[u8])> {
         self.received.iter().map(|&(at, received)| (received, &self.buffers[at][..received.len]))
     }

@@ -33,6 +33,7 @@ pub(crate) mod sorter;
 mod stamp;
 pub(crate) mod storage;
 mod task;
+mod throttle;
 pub(crate) mod udp;
 pub(crate) mod worker;
 mod wrong_clock;

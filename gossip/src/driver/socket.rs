@@ -70,7 +70,7 @@ fn largest(bytes: usize, set: impl Fn(usize) -> io::Result<()>) -> io::Result<()
     }
 }
 
-/// How many datagrams fit in a receive buffer. That depends on their size and on what the system adds to each.
+/// How many datagrams fit in a socket's buffer. That depends on their size and on what the system adds to each.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Room {
     /// If all are as large as they can be.
@@ -91,6 +91,11 @@ impl Room {
         Self::in_bytes(SockRef::from(socket).recv_buffer_size().unwrap_or(BUFFER_MIN))
     }
 
+    /// The room in the socket's send buffer.
+    pub(super) fn to_send(socket: &Socket) -> Self {
+        Self::in_bytes(socket.send_buffer_size().unwrap_or(BUFFER_MIN))
+    }
+
     fn in_bytes(bytes: usize) -> Self {
         // A datagram is taken as long as the buffer is not full, however large it is.
         Self { least: bytes / Self::DATAGRAM_MAX + 1, most: bytes / Self::DATAGRAM_MIN + 1 }
@@ -107,6 +112,15 @@ fn set_dscp(socket: &Socket, addr: SocketAddr, dscp: u8) -> io::Result<()> {
     return socket.set_tclass_v6(byte);
     #[cfg(not(any(target_os = "linux", target_os = "android", target_os = "macos", target_os = "freebsd")))]
     Err(io::ErrorKind::Unsupported.into())
+}
+
+/// Gives a second socket the send buffer size and the traffic class of the first.
+#[cfg(target_os = "linux")]
+pub(super) fn copy_send_options(first: &UdpSocket, second: &Socket) -> io::Result<()> {
+    let (ipv4, first) = (first.local_addr()?.is_ipv4(), SockRef::from(first));
+    // Linux grants twice what it is asked for.
+    second.set_send_buffer_size(first.send_buffer_size()? / 2)?;
+    if ipv4 { second.set_tos_v4(first.tos_v4()?) } else { second.set_tclass_v6(first.tclass_v6()?) }
 }
 
 /// Whether datagrams sent to `addr` arrive at the socket that is bound to `bound`.
@@ -232,6 +246,17 @@ mod tests {
         let addr = first.local_addr().expect("bound");
         let error = open(&options(&addr.to_string())).expect_err("taken");
         assert_eq!(error.to_string(), format!("cannot bind a UDP socket on {addr}"));
+    }
+
+    #[cfg(target_os = "linux")]
+    #[test]
+    fn the_spare_socket_sends_like_the_first() {
+        let options = SocketOptions { dscp: Some(46), buffer: 50_000, ..options("127.0.0.1:0") };
+        let first = open(&options).expect("a socket");
+        let spare = crate::driver::sorter::heartbeats_of(&first).expect("a second socket");
+        let spare = SockRef::from(&spare);
+        assert_eq!(spare.tos_v4().expect("readable"), 46 << 2);
+        assert_eq!(spare.send_buffer_size().expect("readable"), 100_000);
     }
 
     #[test]

@@ -45,6 +45,7 @@ mod system {
         }
         // Linux grants twice what it is asked for.
         second.set_recv_buffer_size(SockRef::from(first).recv_buffer_size()? / 2)?;
+        crate::driver::socket::copy_send_options(first, &second)?;
         second.set_nonblocking(true)?;
         second.set_reuse_port(true)?;
         second.bind(&addr.into())?;

@@ -127,7 +127,7 @@ pub(crate) fn start(
     let alarm = alarm.map_err(|source| StartError::Socket { action: "set a timer for the", addr, source })?;
     let rng_seed = getrandom::u64().map_err(|e| StartError::Random(e.into()))?;
     #[cfg_attr(not(feature = "faults"), expect(unused_mut, reason = "only faults change it"))]
-    let mut link = Link::new(launch.socket, launch.heartbeats);
+    let mut link = Link::new(launch.socket, launch.heartbeats, launch.config.watch_interval);
     #[cfg(feature = "faults")]
     link.set_emulator(launch.faults.map(super::faults::Emulator::new));
     let mut sealing = match launch.keys {
@@ -462,6 +462,7 @@ impl Task {
         }
         self.sealing.iter_mut().for_each(Sealing::answered);
         self.link.flush();
+        self.link.update_counters(self.core.counters_mut());
         self.feeds.refresh(&self.core, || self.clocks.boot());
         self.no_voters.check(&self.core, || self.clocks.now());
         while let Some(event) = self.core.poll_event() {

@@ -12,11 +12,13 @@ mod system {
     use std::sync::Arc;
     use std::task::{Context, Poll};
 
+    use socket2::SockRef;
     use tokio::io::Interest;
     use tokio::io::unix::AsyncFd;
 
     use super::super::batch::Batch;
     use super::super::readable;
+    use super::super::socket::Room;
     use super::super::stamp::Stamps;
 
     #[derive(Debug)]
@@ -69,6 +71,27 @@ mod system {
         /// Sends one datagram; `WouldBlock` if there is no room.
         pub(in super::super) fn send(&self, to: SocketAddr, bytes: &[u8]) -> io::Result<usize> {
             self.socket.send_to(bytes, to)
+        }
+
+        /// How many datagrams of the largest size fit in the send buffer.
+        pub(in super::super) fn send_capacity(&self) -> usize {
+            Room::to_send(&SockRef::from(&self.socket)).least
+        }
+
+        /// Whether at least half of the send buffer is in use. Linux reports a UDP socket as writable only below that.
+        #[cfg(target_os = "linux")]
+        pub(in super::super) fn is_half_full(&self) -> bool {
+            use std::os::fd::AsFd as _;
+
+            use nix::poll::{PollFd, PollFlags, PollTimeout, poll};
+
+            poll(&mut [PollFd::new(self.socket.as_fd(), PollFlags::POLLOUT)], PollTimeout::ZERO) == Ok(0)
+        }
+
+        /// Only Linux is asked.
+        #[cfg(not(target_os = "linux"))]
+        pub(in super::super) fn is_half_full(&self) -> bool {
+            false
         }
     }
 
@@ -132,9 +155,11 @@ mod system {
     use std::net::SocketAddr;
     use std::task::{Context, Poll};
 
+    use socket2::SockRef;
     use tokio::net::UdpSocket;
 
     use super::super::batch::Batch;
+    use super::super::socket::Room;
 
     #[derive(Debug)]
     pub(crate) struct Udp(UdpSocket);
@@ -161,6 +186,16 @@ mod system {
 
         pub(in super::super) fn send(&self, to: SocketAddr, bytes: &[u8]) -> io::Result<usize> {
             self.0.try_send_to(bytes, to)
+        }
+
+        /// How many datagrams of the largest size fit in the send buffer.
+        pub(in super::super) fn send_capacity(&self) -> usize {
+            Room::to_send(&SockRef::from(&self.0)).least
+        }
+
+        /// Only Linux is asked.
+        pub(in super::super) fn is_half_full(&self) -> bool {
+            false
         }
     }
 }

@@ -10,7 +10,7 @@ use crate::{Counters, Now, Standing, StorageState, VoterCondition, report};
 /// Counts that become a figure without labels.
 type Counted = (&'static str, &'static str, fn(&Counters) -> u64);
 
-const COUNTED: [Counted; 14] = [
+const COUNTED: [Counted; 16] = [
     ("gossip_suspicions_total", "How often this node has begun to suspect another", |c| c.suspicions),
     ("gossip_evictions_total", "How often this node was declared dead though it ran", |c| c.evictions),
     ("gossip_leases_lost_total", "Leases that ran out or were lost here", |c| c.leases_lost),
@@ -25,6 +25,8 @@ const COUNTED: [Counted; 14] = [
     ("gossip_probes_total", "Rounds of questions about a silent neighbour", |c| c.probes),
     ("gossip_news_dropped_total", "News for which there was no room", |c| c.news_dropped),
     ("gossip_sends_dropped_total", "Datagrams that were not sent in time", |c| c.sends_dropped),
+    ("gossip_send_errors_total", "Datagrams that the operating system refused to send", |c| c.send_errors),
+    ("gossip_sends_throttled_total", "Datagrams dropped to spare the send buffer", |c| c.sends_throttled),
 ];
 
 const DATAGRAMS: (&str, &str) = ("gossip_datagrams_total", "Datagrams");

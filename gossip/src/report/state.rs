@@ -184,6 +184,12 @@ pub struct Counters {
     /// Leases of this node that ran out, or that were lost.
     #[serde(skip_serializing_if = "is_zero")]
     pub leases_lost: u64,
+    /// Datagrams that the operating system refused to send.
+    #[serde(skip_serializing_if = "is_zero")]
+    pub send_errors: u64,
+    /// Datagrams for silent hosts that were dropped to keep room in the send buffer for live hosts.
+    #[serde(skip_serializing_if = "is_zero")]
+    pub sends_throttled: u64,
 }
 
 #[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
@@ -214,6 +220,8 @@ impl From<&crate::Counters> for Counters {
             suspicions: counters.suspicions,
             evictions: counters.evictions,
             leases_lost: counters.leases_lost,
+            send_errors: counters.send_errors,
+            sends_throttled: counters.sends_throttled,
         }
     }
 }
