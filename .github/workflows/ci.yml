@@ -1,0 +1,53 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: true
+
+env:
+  # The oldest supported version: `rust-version` in Cargo.toml.
+  RUSTUP_TOOLCHAIN: "1.95"
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  linux:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+    - uses: actions/checkout@v5
+      with:
+        # Compatibility tests build earlier releases from the history.
+        fetch-depth: 0
+        persist-credentials: false
+    - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --component clippy,rustfmt
+    # It fetches programs for tests only as root.
+    - run: sudo .ci/tools && sudo chown -R "$USER" .
+    - run: .ci/run
+
+  # The two commands of the README.
+  other-systems:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    steps:
+    - uses: actions/checkout@v5
+      with:
+        fetch-depth: 0
+        persist-credentials: false
+    - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
+    - run: cargo run --locked --release --example cluster -- --help
+    - run: cargo test --locked --workspace --no-fail-fast
