@@ -1,6 +1,6 @@
-# The image that the other files here call `gossipd`. In the root of the repository:
+# The image that the other files here use. In the root of the repository:
 #
-#     docker build --tag gossipd --file gossipd/deploy/Dockerfile .
+#     docker build --tag localhost/gossipd:0.3.0 --file gossipd/deploy/Dockerfile .
 FROM rust:1.95-slim-bookworm AS build
 WORKDIR /src
 COPY . .

@@ -1,11 +1,12 @@
-# Three voters on one machine. They need a key:
+# Three voters on one machine. They need the image of the Dockerfile, and a key:
 #
 #     (umask 077; gossipd keys new > ring)
 #     docker compose up --detach
 #     docker compose exec n1 gossipd members
 name: orders
 x-voter: &voter
-  image: gossipd
+  image: localhost/gossipd:0.3.0
+  pull_policy: never
   command: [run]
   restart: unless-stopped
   # Time to end the commands that hold leases, and to leave.

@@ -15,10 +15,17 @@ spec:
     spec:
       enableServiceLinks: false
       # Both are in one group, so that the service may use the socket. Only the member's own user may change the cluster.
-      securityContext: {runAsNonRoot: true, runAsUser: 65532, runAsGroup: 65532, fsGroup: 65532}
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 65532
+        runAsGroup: 65532
+        fsGroup: 65532
+        seccompProfile: {type: RuntimeDefault}
       initContainers:
       - name: gossipd
-        image: gossipd
+        # Built from the Dockerfile, and loaded into the nodes. Or push it to your registry, and write that name here.
+        image: localhost/gossipd:0.3.0
+        imagePullPolicy: IfNotPresent
         # It starts before the service, and ends after it.
         restartPolicy: Always
         args: [run]
@@ -52,7 +59,11 @@ spec:
       containers:
       - name: web
         # Your service.
-        image: web
+        image: localhost/web:1.0.0
+        imagePullPolicy: IfNotPresent
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities: {drop: [ALL]}
         volumeMounts:
         - {name: run, mountPath: /run/gossipd}
       volumes:

@@ -4,6 +4,8 @@
 #     kubectl create secret generic gossip-keys --from-file ring
 #     kubectl apply --filename voters.yaml
 #     kubectl exec gossip-voters-0 -- gossipd voters
+#
+# After a change to the pods, `kubectl apply` restarts nothing: run update-voters.sh.
 apiVersion: v1
 kind: Service
 metadata:
@@ -23,6 +25,8 @@ metadata:
   name: gossip-voters
 spec:
   maxUnavailable: 1
+  # Evicting a voter that is not ready takes nothing from the majority.
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: {app: gossip-voters}
 ---
@@ -35,6 +39,8 @@ spec:
   replicas: 3
   # All at once: in turns, the first would wait for the second, and the second for the first.
   podManagementPolicy: Parallel
+  # With Parallel, a rolling update can stop one voter while another is down. update-voters.sh does not.
+  updateStrategy: {type: OnDelete}
   # An update waits so long after each voter, so that all others hear it again before the next one stops.
   minReadySeconds: 5
   selector:
@@ -46,16 +52,27 @@ spec:
       # The variables of a service called gossip would look like settings.
       enableServiceLinks: false
       terminationGracePeriodSeconds: 30
-      securityContext: {runAsNonRoot: true, runAsUser: 65532, runAsGroup: 65532, fsGroup: 65532}
+      automountServiceAccountToken: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 65532
+        runAsGroup: 65532
+        fsGroup: 65532
+        seccompProfile: {type: RuntimeDefault}
       topologySpreadConstraints:
       - maxSkew: 1
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: DoNotSchedule
+        # Otherwise a tainted node, such as the control plane's, counts as an empty one, and voters wait for it forever. With fewer
+        # than three usable nodes, voters share a node.
+        nodeTaintsPolicy: Honor
         labelSelector:
           matchLabels: {app: gossip-voters}
       containers:
       - name: gossipd
-        image: gossipd
+        # Built from the Dockerfile, and loaded into the nodes. Or push it to your registry, and write that name here.
+        image: localhost/gossipd:0.3.0
+        imagePullPolicy: IfNotPresent
         args: [run]
         env:
         - {name: GOSSIP_CLUSTER, value: orders}
@@ -87,7 +104,7 @@ spec:
           httpGet: {path: "/readyz?quorum", port: http}
           periodSeconds: 2
           failureThreshold: 2
-        # No limit of the processor: a starved member is a dead one to the others.
+        # No CPU limit: the others cannot tell a throttled member from a dead one.
         resources:
           requests: {cpu: 50m, memory: 32Mi}
           limits: {memory: 64Mi}
@@ -109,6 +126,8 @@ spec:
   - metadata:
       name: data
     spec:
-      accessModes: [ReadWriteOncePod]
+      # ReadWriteOncePod needs a CSI driver. The agent locks its directory, so a second pod cannot use it.
+      accessModes: [ReadWriteOnce]
       resources:
-        requests: {storage: 16Mi}
+        # A voter writes a few kilobytes. `gossipd doctor` wants 16 MiB free, and many providers offer no less than this.
+        requests: {storage: 1Gi}

@@ -6,6 +6,7 @@
 //!     cargo test -p gossipd --test deploy -- --ignored
 //!
 //! What only a real engine shows is not tested: images, the order of containers in a pod, volumes that arrive late.
+//! `.ci/manifests` applies the files to a Kubernetes control plane.
 #![cfg(target_os = "linux")]
 #![allow(clippy::unwrap_used, clippy::expect_used, reason = "helpers of tests may panic as tests do")]
 
@@ -30,6 +31,7 @@ use tempfile::TempDir;
 const VOTERS: &str = include_str!("../../deploy/voters.yaml");
 const SIDECAR: &str = include_str!("../../deploy/sidecar.yaml");
 const COMPOSE: &str = include_str!("../../deploy/compose.yaml");
+const DOCKERFILE: &str = include_str!("../../deploy/Dockerfile");
 const UNIT: &str = include_str!("../../deploy/gossipd.service");
 const SETTINGS: &str = include_str!("../../deploy/gossipd.env");
 
@@ -141,6 +143,37 @@ fn services_of_the_compose_file_form_a_cluster() {
     pods.iter_mut().for_each(|pod| pod.start(&net));
     pods.iter().for_each(|pod| pod.await_ready(&net));
     pods[0].ask(&["wait", "quorum", "--timeout", "20s"]);
+}
+
+/// An engine pulls an image without a tag on every start, and one without a registry from a public registry.
+#[test]
+fn images_are_local_and_tagged_with_this_version() {
+    let own = concat!("localhost/gossipd:", env!("CARGO_PKG_VERSION"));
+    assert!(DOCKERFILE.contains(&format!("--tag {own} ")), "the Dockerfile does not name {own}");
+    for file in [VOTERS, SIDECAR, COMPOSE] {
+        let images: Vec<_> = file.lines().filter_map(|line| line.trim().strip_prefix("image: ")).collect();
+        assert!(images.contains(&own), "{images:?} lacks {own}");
+        assert!(
+            images.iter().all(|image| image.starts_with("localhost/") && image.contains(':')),
+            "{images:?}"
+        );
+    }
+}
+
+#[test]
+fn the_key_file_stays_out_of_commits_and_images() {
+    let file = COMPOSE.split_once("{file: ./").unwrap().1.split_once('}').unwrap().0;
+    let path = format!("gossipd/deploy/{file}");
+    for rules in [include_str!("../../../.gitignore"), include_str!("../../../.dockerignore")] {
+        assert!(rules.lines().any(|rule| rule.trim_start_matches('/') == path), "{path} is not in:\n{rules}");
+    }
+}
+
+/// `gossipd doctor` reports a disk with less than 16 MiB free, and a file system takes a part of its volume.
+#[test]
+fn the_volume_of_a_voter_is_large_enough_for_the_doctor() {
+    let size = VOTERS.split_once("{storage: ").unwrap().1.split_once('}').unwrap().0;
+    assert!(size.strip_suffix("Gi").is_some_and(|count| count.parse::<u32>().unwrap() >= 1), "{size}");
 }
 
 #[test]

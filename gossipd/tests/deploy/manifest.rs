@@ -55,7 +55,7 @@ pub(crate) fn kubernetes(manifest: &str) -> Pods {
     let (name, spec) = (text(&document["metadata"]["name"]), &document["spec"]);
     let pod = &spec["template"]["spec"];
     let mut containers = list(&pod["initContainers"]).chain(list(&pod["containers"]));
-    let container = containers.find(|container| container["image"] == "gossipd").expect("gossipd is in it");
+    let container = containers.find(|container| container["name"] == "gossipd").expect("gossipd is in it");
     let env = list(&container["env"]).map(|variable| {
         let source = match &variable["valueFrom"]["fieldRef"]["fieldPath"] {
             Value::Null => Source::Text(text(&variable["value"])),
