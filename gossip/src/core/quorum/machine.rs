@@ -204,7 +204,7 @@ impl<R: Register> Quorum<R> {
             }
             Message::Misfounded { ref names } => self.bootstrap.on_conflict(cx, from, names),
             Message::Register { base, hash, ref message } => {
-                self.on_register(sender, from, base, hash, message)
+                self.on_register(sender, from, base, hash, message);
             }
             Message::Ask { question, ref subject } => {
                 self.eviction.on_query(cx, evidence, (sender, question), from, subject);
@@ -213,7 +213,7 @@ impl<R: Register> Quorum<R> {
                 self.eviction.on_answer(cx, from, question, subject, opinion);
             }
             Message::Certificate { ref subject, since } => {
-                self.eviction.on_certificate(cx, from, subject, since)
+                self.eviction.on_certificate(cx, from, subject, since);
             }
             Message::Inquire { question, ref subject } => evidence.answer_poll(cx, sender, question, subject),
             Message::Testimony { question, opinion, silent_ms } => {
