@@ -1,7 +1,6 @@
-//! Who may do what. That depends on nothing but the caller through which somebody comes in: there are no passwords and no tokens.
+//! Access control. Permissions depend only on the listener and the peer's user id: there are no passwords and no tokens.
 //!
-//! A handler says what it is going to do, and gets the agent in return: [`ToRead`], [`ToUse`], [`ToManage`]. There is no other way to
-//! the agent, so no route can forget to ask.
+//! A handler gets the agent only through an extractor that checks a permission: [`ToProbe`], [`ToRead`], [`ToUse`], [`ToManage`].
 
 use std::net::{IpAddr, SocketAddr};
 use std::sync::{Arc, OnceLock};
@@ -13,7 +12,7 @@ use axum::http::{HeaderMap, Method, StatusCode, header};
 use crate::agent::Agent;
 use crate::answer::Problem;
 
-/// Where a request came in.
+/// The kind of client that sent a request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Caller {
     /// The Unix socket, from root or from the agent's own user.
@@ -26,7 +25,7 @@ pub(crate) enum Caller {
     Outside,
 }
 
-/// What a request is going to do, the least first.
+/// What a request may do. Each permission includes those before it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Permission {
     /// Ask for health and metrics.
@@ -74,7 +73,7 @@ impl Caller {
     }
 }
 
-/// Where requests wait until the member has started.
+/// The router's state: the agent, once its member has started. Until then requests get status 503.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct AppState(Arc<OnceLock<Agent>>);
 
@@ -95,7 +94,7 @@ impl AppState {
     }
 
     fn admit(&self, parts: &Parts, permission: Permission) -> Result<Agent, Problem> {
-        // Whoever comes from nowhere may do the least.
+        // An unknown caller gets the lowest permission.
         let caller = parts.extensions.get().copied().unwrap_or(Caller::Outside);
         caller.admit(permission)?;
         check_origin(permission, &parts.method, &parts.headers)?;
@@ -120,7 +119,7 @@ macro_rules! permissions {
 }
 
 permissions! {
-    /// The agent, for health and metrics. All doors lead there.
+    /// The agent, for health and metrics. Every caller may use it.
     ToProbe: Permission::Probe,
     /// The agent, for reading.
     ToRead: Permission::Read,
@@ -166,7 +165,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_door_opens_what_the_one_before_opens_and_more() {
+    fn each_caller_has_its_permission_and_all_lower_ones() {
         use Permission::{Manage, Probe, Read, Use};
         for (caller, opens) in [
             (Caller::Outside, &[Probe][..]),
@@ -195,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn a_browser_is_not_led_here_by_a_foreign_name_or_page() {
+    fn dns_rebinding_and_cross_site_changes_are_refused() {
         for host in
             ["localhost", "LOCALHOST:7002", "127.0.0.1", "127.0.0.1:7002", "[::1]:7002", "[::1]", "10.0.0.1"]
         {

@@ -15,7 +15,7 @@ use crate::settings::Settings;
 
 /// A running agent. Clones are handles to the same one.
 ///
-/// A request gets it only through `access`, by saying what it is going to do.
+/// A request gets it only through the permission checks of `access`.
 #[derive(Debug, Clone)]
 pub(crate) struct Agent(Arc<Parts>);
 
@@ -55,7 +55,7 @@ impl Agent {
         agent
     }
 
-    /// The member itself. It lives on a thread of its own, so nothing that is done here holds it up.
+    /// The member itself. It runs on its own thread, so requests cannot delay its heartbeats.
     pub(crate) fn node(&self) -> &Node {
         &self.0.node
     }
@@ -106,13 +106,13 @@ impl Agent {
         *self.0.leaving.borrow()
     }
 
-    /// Waits until it is asked to. Whoever holds a lease then ends what depends on it.
+    /// Waits until it is asked to. Holders of leases must then finish their work.
     pub(crate) async fn left(&self) {
         // The sender lives as long as this agent.
         _ = self.0.leaving.subscribe().wait_for(|leaving| *leaving).await;
     }
 
-    /// Refuses what makes no sense any more.
+    /// Fails once the agent is leaving.
     pub(crate) fn refuse_if_leaving(&self) -> Result<(), Problem> {
         if self.is_leaving() { Err(Problem::leaving()) } else { Ok(()) }
     }

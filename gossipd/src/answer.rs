@@ -23,7 +23,7 @@ pub(crate) use lease::{Held, HeldState, Lease, Leases, Released};
 pub(crate) use own::Own;
 pub(crate) use pool::{LeaseHolder, Peer, Peers};
 
-/// Why a request was refused: a word for programs, and what to do for people.
+/// Why a request was refused: an error code for programs, and advice for people.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Problem {
     pub(crate) error: String,
@@ -73,7 +73,7 @@ impl Problem {
     }
 
     pub(crate) fn leaving() -> Self {
-        let message = "this agent is leaving the cluster: ask again once it has been started anew";
+        let message = "this agent is leaving the cluster: ask again after its restart";
         Self::new(StatusCode::SERVICE_UNAVAILABLE, "leaving", message)
     }
 }
@@ -106,7 +106,7 @@ impl From<NodeError> for Problem {
     }
 }
 
-/// Which event it is: of which process, and the how manieth.
+/// The id of an event: its process, and its sequence number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct EventId {
     pub(crate) boot: u64,
@@ -144,7 +144,7 @@ impl<'de> Deserialize<'de> for EventId {
     }
 }
 
-/// An event, as it stands in the stream.
+/// An event with its id and time.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct EventRecord {
     pub(crate) id: EventId,
@@ -181,14 +181,14 @@ pub(crate) struct Changed {
     pub(crate) changed: bool,
 }
 
-/// Who shall vote.
+/// The new voter configuration.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Voters {
     pub(crate) voters: Vec<String>,
 }
 
-/// A length of time, with its unit: `{"length":"15s"}`.
+/// A duration, with its unit: `{"length":"15s"}`.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Length {

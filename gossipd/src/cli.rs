@@ -42,7 +42,7 @@ pub(crate) struct Common {
 pub(crate) enum Command {
     /// Run a member of a cluster
     Run(Box<Run>),
-    /// Print what `run` goes by, and where each value comes from
+    /// Print the settings of `run`, and where each value comes from
     Settings(Box<command::settings::Of>),
     /// List the members
     Members(members::Members),
@@ -52,18 +52,18 @@ pub(crate) enum Command {
     Place(pool::Place),
     /// Print the name of the member that holds a lease, to send requests there. Status 1 if the lease is free
     Holder(pool::Holder),
-    /// Explain what is thought of a node and what was decided about it: who suspects it, since when and how strongly
+    /// Explain a node's state: its verdict, and who suspects it, since when and how strongly
     Why(why::Why),
-    /// Look for what is wrong, and say what to do about it: seeds, voters, disk, processor, clocks, keys. Status 1 if anything is
+    /// Check seeds, voters, disk, CPU, clocks and keys, and say how to fix problems. Status 1 if there are any
     Doctor,
     /// Print events as they happen
     Watch(watch::Watch),
-    /// Wait until something is so, for scripts
+    /// Wait for a condition, for scripts
     Wait(wait::Wait),
     /// Hold a lease, or see who does
     #[command(subcommand)]
     Lease(lease::Lease),
-    /// Show how the voters are, or name other ones
+    /// Show the health of the voters, or change them
     Voters(voters::Voters),
     /// Make a key for the cluster, or see who uses which
     #[command(subcommand)]
@@ -87,7 +87,7 @@ pub(crate) enum Command {
     Resume,
     /// Leave the cluster, and end the agent. Commands that hold leases here are ended first
     Leave,
-    /// Show who keeps the voters from relying on this release
+    /// Show the cluster version, and the members that keep it from rising
     Level {
         #[command(subcommand)]
         raise: Option<voters::Level>,
@@ -99,7 +99,7 @@ pub(crate) fn command() -> clap::Command {
     let host = rustix::system::uname().nodename().to_string_lossy().into_owned();
     let run = |command: clap::Command| {
         let named = |name: Arg| name.required(false).default_value(host.clone());
-        // Whoever wraps this command can add to it.
+        // A wrapper script can override an option by repeating it.
         command.args_override_self(true).mut_arg("name", named).mut_args(with_variable)
     };
     // Without any options, this is a question to the agent.

@@ -50,7 +50,7 @@ impl Answer {
     }
 }
 
-/// Writes a name so that it can stand between the slashes of a path.
+/// Percent-encodes a path segment or a query value.
 pub(crate) fn in_path(name: &str) -> impl std::fmt::Display {
     utf8_percent_encode(name, NON_ALPHANUMERIC)
 }

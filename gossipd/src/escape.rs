@@ -20,7 +20,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_others_have_written_stays_text() {
+    fn control_characters_are_escaped() {
         assert_eq!(plain("n1 it's \"ok\""), "n1 it's \"ok\"");
         assert_eq!(plain("a\u{1b}[2Jb\u{202e}c\u{200b}\n"), r"a\u{1b}[2Jb\u{202e}c\u{200b}\n");
         assert_eq!(plain("żółć 日本"), "żółć 日本");

@@ -1,6 +1,6 @@
-//! The latest events, for whoever reads them now or comes back later.
+//! A bounded log of the latest events, from which a reader can resume.
 //!
-//! Readers have a place in the event log and no queue of their own, so a slow one costs nothing, and a hundred cost hardly more than one.
+//! Each reader has a position in the log and no queue, so a slow reader uses no memory.
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -44,12 +44,12 @@ struct Progress {
     over: bool,
 }
 
-/// Something that has happened.
+/// An event in the log.
 #[derive(Debug)]
 pub(crate) struct Entry {
     /// The event, with its time.
     pub(crate) record: EventRecord,
-    /// The same in words, for people. Names in it are escaped.
+    /// Its text, for people. Names in it are escaped.
     pub(crate) text: String,
     /// The same as JSON, on one line.
     pub(crate) json: Bytes,
@@ -73,7 +73,7 @@ impl EventLog {
         Self(Arc::new(Shared { boot, kept: Mutex::default(), progress: watch::Sender::default() }))
     }
 
-    /// Notes all events of a node, until it has stopped.
+    /// Records all events of a node, until it has stopped.
     pub(crate) fn follow(node: &Node) -> Self {
         let event_log = Self::new();
         tokio::spawn(event_log.clone().append_all(node.clone()));
@@ -141,7 +141,7 @@ impl EventLog {
     }
 }
 
-/// Whom an event is about, if it is about one node.
+/// The node that an event concerns, if there is exactly one.
 pub(crate) fn subject(report: &Report) -> Option<&NodeId> {
     match report {
         Report::Started { node, .. }
@@ -172,12 +172,12 @@ pub(crate) fn subject(report: &Report) -> Option<&NodeId> {
     }
 }
 
-/// A place in the event log.
+/// A position in the event log.
 #[derive(Debug)]
 pub(crate) struct Reader {
     event_log: EventLog,
     progress: watch::Receiver<Progress>,
-    /// The number of the next event. 0 if there are events that nobody can number, since they happened to another process.
+    /// The number of the next event. 0 if the reader resumes from an event of another process.
     next: u64,
 }
 
@@ -186,7 +186,7 @@ pub(crate) struct Reader {
 pub(crate) enum Read {
     /// The next event.
     Event(Arc<Entry>),
-    /// So many events are no longer kept, or 0 if nobody knows how many. The next one has this id.
+    /// This many events are no longer kept; 0 if the number is unknown. The next one has this id.
     Lost { count: u64, before: EventId },
 }
 
@@ -211,7 +211,7 @@ impl Reader {
     }
 }
 
-/// Logs what whoever runs a cluster wants to find in the log. The library itself warns of what is wrong.
+/// Logs an event, at the level `info` if it matters to an operator. The library logs its own warnings.
 fn log(event: &Event) {
     let quiet = match event {
         Event::Opinion { .. }
@@ -263,7 +263,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn whoever_comes_back_gets_what_he_has_missed_once_or_is_told_that_it_is_gone() {
+    async fn a_reader_that_resumes_gets_each_missed_event_once_or_a_gap() {
         const LOST: u64 = 1000 * 1000;
         let event_log = EventLog::new();
         append(&event_log, 5, "");

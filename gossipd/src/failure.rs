@@ -22,7 +22,7 @@ pub(crate) enum Failure {
     /// The arguments, or variables, make no sense.
     #[error("{0}")]
     Arguments(String),
-    /// Nobody answers at the agent's socket.
+    /// No process listens on the agent's socket.
     #[error(
         "no agent answers at {}: start one with `gossipd run`, or name the socket of yours with --socket",
         socket.display()
@@ -43,8 +43,8 @@ pub(crate) enum Failure {
     /// The given time has run out.
     #[error("{0}")]
     Late(String),
-    /// Whoever read the output has closed it, and wants no more.
-    #[error("nobody reads the output")]
+    /// The reader of standard output has closed it.
+    #[error("standard output is closed")]
     Unread,
 }
 

@@ -17,7 +17,7 @@ const PREFIX: &str = "GOSSIP_";
 /// Set for the commands that hold leases, which may run `gossipd` themselves.
 const HELD: [&str; 3] = ["GOSSIP_LEASE", "GOSSIP_TOKEN", "GOSSIP_GENESIS"];
 
-/// All values that a command goes by, and where each comes from.
+/// All settings of a command, and where each comes from.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Settings {
     pub(crate) settings: Vec<Setting>,
@@ -45,7 +45,7 @@ fn variable(option: &str) -> String {
 
 pub(crate) fn with_variable(arg: Arg) -> Arg {
     let Some(variable) = arg.get_long().map(variable) else { return arg };
-    // Whoever passes on a variable that he does not have, as compose files do, means none.
+    // An empty variable counts as unset: compose files pass on unset variables that way.
     if env::var_os(&variable).is_some_and(|value| value.is_empty()) {
         return arg;
     }
@@ -81,18 +81,18 @@ impl Settings {
         self.settings.iter().find(|setting| setting.name == name)?.value.as_deref()
     }
 
-    /// Notes what the system has chosen.
+    /// Records a value that the system has chosen, such as a port.
     pub(crate) fn set(&mut self, name: &str, value: &impl ToString) {
         self.settings.iter_mut().filter(|setting| setting.name == name).for_each(|setting| {
             setting.value = Some(value.to_string());
         });
     }
 
-    /// Adds what follows from other values, so that all are there that the member goes by.
+    /// Fills in the settings that follow from others.
     pub(crate) fn complete(&mut self, config: &Config, socket: &Path) {
         let config = serde_json::to_value(config).unwrap_or_default();
         for setting in &mut self.settings {
-            // Whoever reads this may be in another directory.
+            // The client may have another working directory.
             if let (Some(path), "data" | "keys" | "socket") = (&setting.value, &*setting.name) {
                 setting.value = absolute(path).ok().map(|path| path.display().to_string());
             }

@@ -9,16 +9,16 @@ use serde::{Deserialize, Serialize};
 
 use super::EventRecord;
 
-/// A member, or somebody who was one. Has all fields of a member in a list.
+/// A present or former member. Has all fields of a member in a list.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct About {
     pub(crate) node: NodeId,
     pub(crate) verdict: Verdict,
-    /// The view that has decided the verdict. Null for a reading of the agent's own.
+    /// The view that has decided the verdict. Null if the agent has derived it locally.
     pub(crate) epoch: Option<Epoch>,
-    /// Of the life that the verdict is on.
+    /// The incarnation that the verdict concerns.
     pub(crate) incarnation: Option<Incarnation>,
-    /// Null for whoever is no member.
+    /// Null for a former member.
     pub(crate) addr: Option<SocketAddr>,
     pub(crate) status: Option<Status>,
     pub(crate) opinion: Option<Opinion>,
@@ -48,7 +48,7 @@ pub(crate) struct ObserverOpinion {
     pub(crate) since: Option<f64>,
 }
 
-/// An event, with words for people.
+/// An event with its text.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct DescribedEvent {
     #[serde(flatten)]

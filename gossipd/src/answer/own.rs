@@ -6,7 +6,7 @@ use gossip::report::{Standing, Storage};
 use gossip::{Epoch, Incarnation, NodeId};
 use serde::{Deserialize, Serialize};
 
-/// How the member itself is.
+/// The status of the agent's own member.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Own {
     pub(crate) node: NodeId,

@@ -1,4 +1,4 @@
-//! What `gossipd run` goes by. Each option is also a variable: see `settings`.
+//! The options of `gossipd run`. Each option is also a variable: see `settings`.
 
 use std::net::SocketAddr;
 use std::path::PathBuf;
@@ -10,7 +10,7 @@ use gossip::{Builder, Config, ConfigBuilder, GenesisId, Metadata, Node, OnEvicti
 use super::value::{addr, duration, duration_or_never, names, pair, part};
 use crate::failure::Failure;
 
-/// Each option can be a variable instead: --lease-length is GOSSIP_LEASE_LENGTH. Options go before variables
+/// Each option can be a variable instead: --lease-length is GOSSIP_LEASE_LENGTH. Options override variables
 #[derive(Debug, clap::Args)]
 pub(crate) struct Run {
     /// Name of the cluster. Nodes ignore datagrams from clusters with another name
@@ -26,17 +26,17 @@ pub(crate) struct Run {
     /// Address that other members send to, if it differs from --bind, for example behind NAT
     #[arg(long, value_name = "IP:PORT", value_parser = addr)]
     advertise: Option<SocketAddr>,
-    /// Members to call when joining, the same list for all. The first member needs none
+    /// Members to contact when joining, the same list for all. The first member needs none
     #[arg(long, visible_alias = "seed", value_name = "HOST:PORT,...", value_delimiter = ',', value_parser = part)]
     seeds: Vec<String>,
-    /// Names of the first voters, who decide who is dead and who holds a lease: 3 or 5, the same list for all of them. Later, use
+    /// Names of the initial voters, which declare members dead and grant leases: 3 or 5, the same list for all of them. Later, use
     /// `gossipd voters`
     #[arg(long, visible_alias = "founders", value_name = "NAMES", value_delimiter = ',', value_parser = part)]
     voters: Vec<String>,
     /// Directory for this member's state, and for changes of its metadata. Voters need one, on a local disk that outlives the process
     #[arg(long, value_name = "DIR")]
     pub(crate) data: Option<PathBuf>,
-    /// File with the keys of the cluster, the same for all: only who has one can join, read or speak. `gossipd keys new` makes one
+    /// File with the keys of the cluster, the same for all: only nodes with a key can join, read or send. `gossipd keys new` makes one
     #[arg(long, value_name = "FILE")]
     keys: Option<PathBuf>,
     /// Allow a --bind address that other hosts can reach without --keys. Only on a network that you trust
@@ -57,7 +57,7 @@ pub(crate) struct Run {
     /// Take no work until `gossipd set-ready true`
     #[arg(long)]
     not_ready: bool,
-    /// How long leases last without a word from the voters, the same for all founders. Later, use `gossipd lease length` [default:
+    /// How long a lease lasts unless the voters renew it, the same for all initial voters. Later, use `gossipd lease length` [default:
     /// 10 intervals]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     lease_length: Option<Duration>,
@@ -67,7 +67,7 @@ pub(crate) struct Run {
     /// Longest time between two heartbeats on which no lease depends, 1 to 4 intervals [default: 4 intervals, at most 400ms]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     watch_interval: Option<Duration>,
-    /// Save traffic and processor time, and find failures later
+    /// Save traffic and CPU time, and detect failures later
     #[arg(long)]
     economy: bool,
     /// Notice failures in half the time, for twice the traffic. Leases still last a second
@@ -77,7 +77,7 @@ pub(crate) struct Run {
     /// slower
     #[arg(long, value_name = "PHI", default_value_t = 5.0)]
     threshold: f64,
-    /// How many others are asked to reach a silent member before this one suspects it. 0 asks nobody
+    /// How many members probe a silent member indirectly before this one suspects it. 0 turns indirect probes off
     #[arg(long, value_name = "COUNT", default_value_t = 3)]
     probe_relays: usize,
     /// What to do when this member learns that it was declared dead, for example after a long pause
@@ -95,10 +95,10 @@ pub(crate) struct Run {
     /// How long all members must run this release before the voters rely on it. Until then each can go back to the one before
     #[arg(long, value_name = "DURATION|never", value_parser = duration_or_never, default_value = "1h")]
     raise_after: Duration,
-    /// Abandon a founding that can never complete. Give it to every founder, for one start only
+    /// Abandon a bootstrap that can never complete. Give it to every initial voter, for one start only
     #[arg(long, requires = "data")]
     abandon_founding: bool,
-    /// Give up a history of which most voters' disks are lost. Stop all members first, and give this to all of them
+    /// Give up the cluster with this id after most voters have lost their disks. Stop all members first, and give this to all of them
     #[arg(long, value_name = "GENESIS")]
     abandon_history: Option<GenesisId>,
     /// Priority mark (DSCP, 0 to 63) of the datagrams that this member sends [default: unmarked]
@@ -159,7 +159,7 @@ impl Run {
 
     /// Checks the values that concern the protocol.
     pub(crate) fn config(&self) -> Result<Config, Failure> {
-        // Not left to the parser, for which a variable that says "no" is given too.
+        // The parser cannot check this: it counts a variable that is "false" as given.
         if self.fast && self.economy {
             return Err(Failure::Arguments("--fast and --economy are both set: choose one profile".into()));
         }

@@ -55,7 +55,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_wrong_is_answered_with_what_to_write() {
+    fn errors_say_what_to_write() {
         assert_eq!(duration("1.5s"), Ok(Duration::from_millis(1500)));
         assert_eq!(duration("0"), Ok(Duration::ZERO));
         assert_eq!(duration_or_never("never"), Ok(Duration::MAX));

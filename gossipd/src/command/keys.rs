@@ -11,7 +11,7 @@ use crate::print::{self, Table, plain};
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Keys {
-    /// Print a new key, as a line of the file that --keys names. Nobody else knows it
+    /// Print a new key, as a line of the file that --keys names
     New,
     /// Show who uses which key. Ask every member before you remove one from the files
     Status,

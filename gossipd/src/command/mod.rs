@@ -32,16 +32,16 @@ impl Shell {
         Client::connect(&self.socket).await
     }
 
-    /// Prints an answer as it is, or in words.
+    /// Prints an answer as JSON or as text.
     pub(crate) fn print<T: serde::de::DeserializeOwned>(
         &self,
         answer: &Answer,
-        in_words: impl FnOnce(T) -> String,
+        as_text: impl FnOnce(T) -> String,
     ) -> Result<(), Failure> {
-        if self.json { print::line(&answer.0) } else { print::line(in_words(answer.parse()?)) }
+        if self.json { print::line(&answer.0) } else { print::line(as_text(answer.parse()?)) }
     }
 
-    /// Prints an answer that says nothing to people but that it is done.
+    /// Prints an answer that has no text form, if JSON is wanted.
     pub(crate) fn done(&self, answer: &Answer) -> Result<(), Failure> {
         if self.json { print::line(&answer.0) } else { Ok(()) }
     }

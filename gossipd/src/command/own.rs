@@ -1,4 +1,4 @@
-//! What the agent's own member does and says of itself: `meta`, `set-ready`, `drain`, `pause`, `resume`, `leave`.
+//! Commands that change the agent's own member: `meta`, `set-ready`, `drain`, `pause`, `resume`, `leave`.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! `gossipd voters`: how the voters are, and other ones.
+//! `gossipd voters`: the health of the voters, and reconfiguration.
 
 use std::time::Duration;
 
@@ -13,13 +13,13 @@ use crate::client::Lines;
 use crate::failure::Failure;
 use crate::print::{Table, plain};
 
-/// How often to look whether new voters are heard, and how long to wait in between.
+/// How many times to poll for heartbeats of new voters, and at which interval.
 const POLLS_MAX: u32 = 40;
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Voters {
-    /// Who shall vote from now on: 1 to 9 members, each with --data. Without names, this shows how the voters are
+    /// The new voters: 1 to 9 members, each with --data. Without names, this shows the health of the voters
     #[arg(value_delimiter = ',', value_parser = part)]
     names: Vec<String>,
 }
@@ -58,7 +58,7 @@ async fn change(shell: &Shell, mut voters: Vec<String>) -> Result<(), Failure> {
     outcome(events, &voters, same).await
 }
 
-/// What was heard of the voters is forgotten with each change. Waits a little for news of them, so as not to report an outage.
+/// A reconfiguration resets the voters' health. Waits briefly for their heartbeats, so as not to report an outage.
 async fn wait_until_heard(shell: &Shell) -> Result<(), Failure> {
     for _ in 0..POLLS_MAX {
         match shell.agent().await?.get("/v1/votes").await?.parse()? {

@@ -1,4 +1,4 @@
-//! `gossipd wait`, for scripts: returns when something is so.
+//! `gossipd wait`, for scripts: returns when a condition holds.
 
 use std::time::Duration;
 
@@ -11,7 +11,7 @@ use crate::args::value::duration;
 use crate::client::{Answer, Client, Deadline, in_path};
 use crate::failure::Failure;
 
-/// How often to look again though nothing has happened: what this member only reads from others comes without an event.
+/// How often to check without an event: some conditions change without one.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// The command also waits for the agent itself, so it can be started before that.
@@ -30,9 +30,9 @@ enum Until {
     Ready,
     /// Until a majority of the voters is in reach, so that leases can be granted here
     Quorum,
-    /// Until somebody is a member that may be sent work
+    /// Until this node is a member that may be sent work
     Member { name: String },
-    /// Until somebody is dead or has left
+    /// Until this node is dead, has left, or is forgotten
     Gone { name: String },
 }
 
@@ -64,7 +64,7 @@ impl Wait {
 }
 
 impl Until {
-    /// What is so as long as the agent answers and this command waits.
+    /// Why the condition does not hold.
     fn missing(&self) -> String {
         match self {
             Self::Ready => "this member has not met the cluster yet: see `gossipd doctor`".to_owned(),

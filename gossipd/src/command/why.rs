@@ -98,7 +98,7 @@ fn why_unusable(about: &About) -> String {
     }
 }
 
-/// Whoever doubts comes first.
+/// Observers that do not trust the node come first.
 fn opinions(suspicions: &[ObserverOpinion]) -> Table {
     let mut table = Table::new(&["observer", "opinion", "φ", "since"]);
     let mut sorted: Vec<&ObserverOpinion> = suspicions.iter().collect();
@@ -118,7 +118,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn of_the_dead_is_told_who_decided_it_and_who_saw_it() {
+    fn a_dead_node_is_shown_with_its_view_and_its_observers() {
         let about = About {
             node: NodeId::new("<b>db</b>\u{202e}").expect("a name"),
             verdict: Verdict::Dead,

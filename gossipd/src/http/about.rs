@@ -13,7 +13,7 @@ use crate::access::ToRead;
 use crate::answer::{About, DescribedEvent, ObserverOpinion, Problem};
 use crate::event_log::{Entry, subject};
 
-/// How many events are told at most.
+/// The largest number of events in an answer.
 const EVENTS_MAX: usize = 20;
 
 pub(super) async fn about(ToRead(agent): ToRead, Named(name): Named) -> Result<Json<About>, Problem> {
@@ -24,7 +24,7 @@ pub(super) async fn about(ToRead(agent): ToRead, Named(name): Named) -> Result<J
     entries.retain(|entry| subject(&entry.record.line.report) == Some(&id));
     if member.is_none() && entries.is_empty() && verdict == Verdict::Undecided {
         return Err(Problem::not_found(format!(
-            "this agent knows of nobody called \"{}\"",
+            "this agent knows no node called \"{}\"",
             crate::print::plain(&name)
         )));
     }
@@ -77,7 +77,7 @@ fn described(entry: &Entry) -> DescribedEvent {
     DescribedEvent { record: entry.record.clone(), text: entry.text.clone() }
 }
 
-/// The last life of a former member that is on record.
+/// The last incarnation of a former member that is on record.
 fn last_incarnation(view: &View, id: &NodeId) -> Option<Incarnation> {
     let view = report::View::from(view);
     view.dead.iter().chain(&view.left).find(|life| life.node == *id).map(|life| life.incarnation)

@@ -1,4 +1,4 @@
-//! Whatever changes something, except leases. The outcome of what the voters decide is an event.
+//! Requests that change something, except leases. The outcome of what the voters decide is an event.
 
 use std::collections::BTreeSet;
 use std::time::Duration;

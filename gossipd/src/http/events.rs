@@ -1,4 +1,4 @@
-//! What happens, as it happens: server-sent events, JSON lines, or words.
+//! The stream of events: server-sent events, JSON lines, or text.
 
 use axum::body::Bytes;
 use axum::http::{HeaderMap, header};
@@ -69,11 +69,11 @@ fn is_opinion(entry: &Entry) -> bool {
     matches!(entry.record.line.report, Report::Opinion { .. })
 }
 
-/// Stands for events that are no longer kept. Whoever comes back with its id gets the next one.
+/// Stands for events that are no longer kept. A reader that resumes from its id gets the oldest event that is kept.
 fn lost(count: u64, before: EventId) -> Entry {
     let id = EventId { number: before.number - 1, ..before };
     let text = match count {
-        0 => "this agent was started anew, so events may be missing here".to_owned(),
+        0 => "this agent has restarted, so events may be missing here".to_owned(),
         _ => format!("{count} events are missing here, as they are no longer kept"),
     };
     let line = Line::new(std::time::Duration::ZERO, Report::lagged(count));

@@ -1,7 +1,6 @@
-//! For whoever watches the agent: metrics and probes.
+//! Metrics and health probes.
 //!
-//! A lost majority is no reason to restart anybody: that would take away the voters that are left. So no probe fails for it, unless it
-//! asks for `?quorum`.
+//! No probe fails for a lost majority unless it asks for `?quorum`: restarts would take away the voters that are left.
 
 use axum::http::{StatusCode, header};
 use axum::response::IntoResponse;
@@ -20,19 +19,19 @@ pub(super) async fn metrics(ToProbe(agent): ToProbe) -> Result<impl IntoResponse
 
 /// Fails when the thread of the member has not answered for some seconds: only a restart helps then.
 pub(super) async fn live(agent: Result<ToProbe, Problem>) -> Result<&'static str, Problem> {
-    // A member that waits for DNS is well.
+    // A member that waits for DNS is healthy.
     let Ok(ToProbe(agent)) = agent else { return Ok("starting\n") };
     if agent.pulse().beats(agent.node()).await {
         return Ok("alive\n");
     }
-    let message = "the member does not answer: its process has to be started anew";
+    let message = "the member does not answer: restart its process";
     Err(Problem::new(StatusCode::SERVICE_UNAVAILABLE, "stuck", message))
 }
 
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Demands {
-    /// Also whether leases can be held here. For voters, of whom a rolling update is to stop one at a time.
+    /// Also whether leases can be held here. It makes a rolling update stop one voter at a time.
     /// It ignores draining and readiness: a drained voter still votes, and must not hold up the update.
     #[serde(default)]
     quorum: Flag,

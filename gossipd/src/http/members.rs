@@ -1,4 +1,4 @@
-//! Who is there, and what is thought of them.
+//! Members and suspicions.
 
 use axum::Json;
 use gossip::report::Report;
@@ -8,7 +8,7 @@ use super::request::Params;
 use crate::access::ToRead;
 use crate::answer::{Member, Members, Problem};
 
-/// Up to so many members, all opinions are told; beyond that only what is not trust, and of so many members at most. The node does
+/// Up to this many members, all opinions are listed; beyond that only suspicions, of at most this many members. The node does
 /// nothing else while it collects them.
 const MATRIX_MAX: usize = 64;
 

@@ -1,6 +1,6 @@
 //! The page, and the overviews of the cluster that it draws.
 //!
-//! Overviews are made only while somebody looks, and once for all who do.
+//! Overviews are made only while there are subscribers, and once for all of them.
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use std::time::Duration;
@@ -31,7 +31,7 @@ pub(super) fn serve(file: &'static File) -> impl IntoResponse {
     (AppendHeaders(HEADERS), [(header::CONTENT_TYPE, file.media_type)], file.text)
 }
 
-/// The newest overview, for all who look.
+/// The newest overview, shared by all subscribers.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Overviews(Arc<Mutex<Weak<watch::Sender<Bytes>>>>);
 
@@ -48,7 +48,7 @@ impl Overviews {
         })
     }
 
-    /// Gives the overviews that are made from now on, and the newest one, if there is one. Begins to make them if nobody has looked before.
+    /// Subscribes to the newest overview and all later ones. The first subscriber starts the producer.
     fn subscribe(&self, agent: &Agent) -> watch::Receiver<Bytes> {
         let mut producer = self.producer();
         if let Some(overviews) = producer.upgrade() {
@@ -73,11 +73,11 @@ impl Overviews {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Makes overviews until nobody looks any more.
+    /// Makes overviews until there are no subscribers.
     async fn produce(&self, agent: &Agent, overviews: &watch::Sender<Bytes>) -> Result<(), Stopped> {
         let node = agent.node();
         let mut story = Story::new(cluster(agent), node.id().clone());
-        // What happened before anybody looked.
+        // Events from before the first subscriber.
         let past = agent.event_log().entries();
         for entry in &past {
             story.hear(since_start(entry.record.line.t), &entry.record.line.report);
@@ -108,7 +108,7 @@ impl Overviews {
                     },
                     () = overviews.closed() => {
                         let mut producer = self.producer();
-                        // Nobody can begin to look while this is locked.
+                        // The lock keeps new subscribers out.
                         if overviews.receiver_count() == 0 {
                             *producer = Weak::new();
                             return Ok(());

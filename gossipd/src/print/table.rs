@@ -1,4 +1,4 @@
-//! Tables with as much room as their cells need.
+//! Tables whose columns are as wide as their cells.
 
 use std::fmt::{self, Display};
 
@@ -15,7 +15,7 @@ impl Table {
         Self { rows: vec![headings.iter().map(ToString::to_string).collect()] }
     }
 
-    /// Adds a row. Its cells are escaped here, so that nobody can forget it.
+    /// Adds a row. Its cells are escaped here, so that no caller can forget to.
     pub(crate) fn row(&mut self, cells: impl IntoIterator<Item = impl ToString>) {
         self.rows.push(cells.into_iter().map(|cell| plain(&cell.to_string())).collect());
     }

@@ -13,7 +13,7 @@ use tempfile::TempDir;
 /// Far longer than anything here takes, even on a busy machine.
 const SOON: &str = "60s";
 
-/// `gossipd` without the variables of whoever runs the tests.
+/// `gossipd` without the `GOSSIP_` variables of the test's environment.
 pub(crate) fn gossipd() -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_gossipd"));
     for (name, _) in std::env::vars_os() {
@@ -96,7 +96,7 @@ impl Agent {
 
     /// Three voters that have met.
     pub(crate) fn three() -> [Self; 3] {
-        // On a busy machine, shorter leases would end lives.
+        // On a busy machine, shorter leases would cause evictions.
         let voters = ["--voters", "n1 n2,n3", "--lease-length", "3s"];
         let first = Self::start("n1", None, &voters);
         let others = ["n2", "n3"].map(|name| Self::launch(name, Some(&first), &voters));
@@ -123,7 +123,7 @@ impl Agent {
         String::from_utf8(output.stdout).expect("UTF-8")
     }
 
-    /// Asks until the answer says so: news takes a few heartbeats.
+    /// Repeats a command until its output contains a text: updates take a few heartbeats to spread.
     pub(crate) fn until(&self, args: &[&str], says: &str) {
         let began = Instant::now();
         loop {

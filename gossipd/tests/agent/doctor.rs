@@ -65,7 +65,7 @@ fn the_doctor_tells_why_a_seed_does_not_help() {
     let friend = Findings::of(&Agent::start("n2", Some(&sealed), &keys));
     let well = format!("good: {} answers, also to datagrams of 1200 bytes", sealed.addr());
     assert_eq!(friend.about("seeds"), [well]);
-    assert_eq!(friend.about("keys"), ["good: only members can join, read or speak"]);
+    assert_eq!(friend.about("keys"), ["good: only members can join, read or send"]);
     let voters = friend.about("voters");
     assert!(voters.len() == 1 && voters[0].starts_with("note: none"), "{voters:?}");
     // The CPU check depends on the machine's load.

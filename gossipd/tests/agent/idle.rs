@@ -1,4 +1,4 @@
-//! Who asks an agent nothing pays for nothing.
+//! An agent without clients uses no CPU beyond its member's.
 
 use std::fs;
 use std::io::{BufRead as _, BufReader};
@@ -78,7 +78,7 @@ impl Drop for Nodes {
     }
 }
 
-/// The processor time of all threads of some processes, in nanoseconds.
+/// The CPU time of all threads of some processes, in nanoseconds.
 fn work(pids: &[u32]) -> f64 {
     let threads = pids.iter().flat_map(|pid| fs::read_dir(format!("/proc/{pid}/task")).expect("it runs"));
     let time = |thread: fs::DirEntry| {
@@ -112,7 +112,7 @@ fn an_idle_agent_costs_what_its_member_costs() {
     ratios.sort_by(f64::total_cmp);
     let median = (ratios[4] + ratios[5]) / 2.0;
     let more = memory(agents[0]) - memory(nodes[0]);
-    println!("processor time: {median:.2} times that of the `node` program; {more:.1} MB more memory");
+    println!("CPU time: {median:.2} times that of the `node` program; {more:.1} MB more memory");
     assert!(median < 1.05, "{ratios:?}");
     assert!(more < 3.0);
 }

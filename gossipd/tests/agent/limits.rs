@@ -60,12 +60,12 @@ fn what_goes_too_far_is_refused_quickly_and_clearly() {
         assert!(body(&answer)["message"].as_str().is_some_and(|message| !message.is_empty()), "{shown}");
         assert!(sent.elapsed() < Duration::from_secs(4), "{shown}");
     }
-    // Nobody reads a head to its end that is too long.
+    // The agent stops reading a head that is too long.
     let endless = request("GET", "/v1/members", &format!("X: {long}\r\n"), "");
     assert!(agent.send(&endless).starts_with("HTTP/1.1 431 "));
     assert!(agent.send(b"\x16\x03\x01 this is not HTTP\r\n\r\n").starts_with("HTTP/1.1 400 "));
 
-    // By the other door, everything can be read and nothing changed.
+    // Over TCP, everything can be read and nothing changed.
     let addr = agent.http_addr();
     let ask = |request: &[u8]| {
         let mut stream = TcpStream::connect(&addr).expect("the agent listens");

@@ -1,4 +1,4 @@
-//! What the cluster makes of its voters, leases, clocks and keys.
+//! Checks of the cluster: voters, leases, clocks and keys.
 
 use gossip::report::{Report, Standing, VoterCondition};
 
@@ -6,7 +6,7 @@ use super::finding::Finding;
 use super::state::AgentState;
 use crate::print::time;
 
-/// Events are reported for so many seconds: what is older may have been mended.
+/// The age in seconds up to which events are reported. Older problems may have been fixed.
 const RECENT: f64 = 600.0;
 
 pub(super) fn check(state: &AgentState) -> Vec<Finding> {
@@ -61,10 +61,10 @@ fn voters(state: &AgentState) -> Finding {
             let fewer = count - 1;
             Finding::note(
                 CHECK,
-                format!("{count} voters stand no more failures than {fewer}: add one, or take one away"),
+                format!("{count} voters tolerate no more failures than {fewer}: add one, or take one away"),
             )
         }
-        (Some(may_fail), _) => Finding::good(CHECK, format!("all are well, and {may_fail} may fail")),
+        (Some(may_fail), _) => Finding::good(CHECK, format!("all are healthy, and {may_fail} may fail")),
     }
 }
 
@@ -95,11 +95,11 @@ fn founders(state: &AgentState) -> Finding {
     }
 }
 
-/// The list that is dangerous once it has served.
+/// `--voters` is a risk once the bootstrap is over.
 fn list_of_founders(state: &AgentState) -> Option<Finding> {
     state.view.as_ref()?;
     state.setting("voters")?;
-    let advice = "the cluster is founded: take --voters out of the start scripts. With it, founders that lose all their disks begin a second history";
+    let advice = "the bootstrap is over: take --voters out of the start scripts. With it, voters that lose all their disks start a second cluster";
     Some(Finding::note("settings", advice))
 }
 
@@ -135,10 +135,7 @@ fn clock(state: &AgentState) -> Finding {
         None if state.view.is_none() => {
             Finding::note(CHECK, "not checked: the cluster's time is that of its voters")
         }
-        None => Finding::note(
-            CHECK,
-            "nobody can tell whether this host's is right before most of the voters are heard",
-        ),
+        None => Finding::note(CHECK, "not checked until a majority of the voters is heard"),
     }
 }
 
@@ -153,16 +150,16 @@ fn keys(state: &AgentState) -> Finding {
             );
             Finding::note(CHECK, message)
         }
-        Some(_) => Finding::good(CHECK, "only members can join, read or speak"),
+        Some(_) => Finding::good(CHECK, "only members can join, read or send"),
         None if state.own.addr.ip().is_loopback() => Finding::good(CHECK, "none are needed on loopback"),
         None => Finding::note(
             CHECK,
-            "none, so whoever reaches the port can join and forge: `gossipd keys new` makes one for --keys",
+            "none, so any host that reaches the port can join and forge datagrams: `gossipd keys new` makes one for --keys",
         ),
     }
 }
 
-/// What somebody has to mend, and has not been said yet.
+/// Recent problems that no other check reports.
 fn events(state: &AgentState) -> Vec<Finding> {
     let recent = state.events.iter().filter(|event| time::now() - event.time < RECENT);
     let recent = recent.filter(|event| {
@@ -183,7 +180,7 @@ fn events(state: &AgentState) -> Vec<Finding> {
             }
             Report::ClocksDisagree { message, .. } => message.clone(),
             Report::StorageFailed { .. } => {
-                "the disk has failed: mend it, and start the agent anew".to_owned()
+                "the disk has failed: repair it, and restart the agent".to_owned()
             }
             _ => return None,
         };

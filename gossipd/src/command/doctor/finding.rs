@@ -8,7 +8,7 @@ pub(super) struct Finding {
     pub(super) state: State,
     /// What was looked at.
     pub(super) check: &'static str,
-    /// What is so, and what to do about it.
+    /// The result, and what to do about it.
     pub(super) message: String,
 }
 

@@ -1,4 +1,4 @@
-//! What the host gives the agent: processor, disk, and room for datagrams.
+//! Checks of the host: CPU, disk, and socket buffers.
 
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Write as _};
@@ -10,7 +10,7 @@ use rustix::fs::statvfs;
 use super::finding::Finding;
 use super::state::AgentState;
 
-/// Longer than this share of the time, a process that is to run does not.
+/// The largest acceptable share of its uptime for which the agent was stalled.
 const PAUSED_MAX: f64 = 0.01;
 /// A voter writes a few kilobytes at a time. Below this, something else will soon fill the disk.
 const FREE_BYTES_MIN: u64 = 16 << 20;
@@ -34,11 +34,11 @@ fn cpu(state: &AgentState) -> Finding {
         ),
         _ if share > PAUSED_MAX => {
             let message = format!(
-                "the agent did not run for {paused:.1} s in all: the host is too busy, give it priority (Nice=-10)"
+                "the agent was stalled for {paused:.1} s in all: the host is too busy, give it priority (Nice=-10)"
             );
             Finding::wrong(CHECK, message)
         }
-        _ => Finding::good(CHECK, format!("the agent did not run when it had to for {paused:.1} s in all")),
+        _ => Finding::good(CHECK, format!("the agent was stalled for {paused:.1} s in all")),
     }
 }
 
@@ -67,9 +67,7 @@ fn disk(state: &AgentState) -> Option<Finding> {
         }
         (Some(kind), ..) if kind == "tmpfs" => Finding::wrong(
             CHECK,
-            format!(
-                "{dir} is in memory, and a voter that forgets is a danger: use a disk that outlives the host"
-            ),
+            format!("{dir} is in memory, and a voter must not lose its state: use persistent storage"),
         ),
         (_, Ok(free_bytes), _) if free_bytes < FREE_BYTES_MIN => {
             Finding::wrong(CHECK, format!("{dir} has {} MB left: free some space", free_bytes >> 20))
@@ -134,11 +132,11 @@ fn datagrams(state: &AgentState) -> Option<Finding> {
     let buffer = state.setting("socket-buffer").unwrap_or("4194304");
     Some(if lost > 0 {
         let message = format!(
-            "{lost} were lost as the socket's buffer was full: `sysctl net.core.rmem_max={buffer}`, and start the agent anew"
+            "{lost} were lost as the socket's buffer was full: `sysctl net.core.rmem_max={buffer}`, and restart the agent"
         );
         Finding::wrong(CHECK, message)
     } else {
-        Finding::good(CHECK, "none was lost for lack of room")
+        Finding::good(CHECK, "none was dropped by a full receive buffer")
     })
 }
 

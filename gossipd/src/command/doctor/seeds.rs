@@ -1,5 +1,4 @@
-//! Calls each seed as a stranger would, with a heartbeat from a life that nobody knows. A member asks in return who that is, by the
-//! shortest datagram that there is, and remembers nothing.
+//! Probes each seed with a heartbeat from an unknown incarnation. A member answers with its shortest datagram, and stores nothing.
 
 use std::fs;
 use std::io::ErrorKind;
@@ -22,7 +21,7 @@ use super::finding::Finding;
 use super::state::AgentState;
 
 const CHECK: &str = "seeds";
-/// How often a seed is called, and how long it has each time: a datagram may get lost.
+/// How many probes a seed gets, and the timeout of each: a datagram may be lost.
 const ATTEMPTS: usize = 3;
 const ANSWER_TIMEOUT: Duration = Duration::from_millis(700);
 
@@ -47,7 +46,7 @@ pub(crate) async fn check(state: &AgentState) -> Vec<Finding> {
     probes.join_all().await.into_iter().flatten().collect()
 }
 
-/// Speaks as a node of the cluster that nobody has met.
+/// Sends probes as an unknown node of the cluster.
 struct Prober {
     /// Where the agent's own member listens.
     own: SocketAddr,
@@ -55,7 +54,7 @@ struct Prober {
     keys: Option<Keys>,
 }
 
-/// What a seed makes of a call.
+/// The result of a probe.
 #[derive(Debug, PartialEq)]
 enum Answer {
     Member,
@@ -151,7 +150,7 @@ impl Prober {
         socket.connect(addr).await.map_err(explain)?;
         let mut answer = Answer::Timeout;
         for _ in 0..ATTEMPTS {
-            // Nobody is asked twice by the same member in an interval, so each call is from another life.
+            // A member answers an incarnation once in an interval, so each probe has a new identity.
             let (mut sealer, datagrams) = self.write(large)?;
             for datagram in &datagrams {
                 if let Err(error) = socket.send(datagram).await {
@@ -224,7 +223,7 @@ impl Prober {
     }
 }
 
-/// A life that nobody has met.
+/// An identity that no member knows.
 fn random_identity() -> Result<Identity, String> {
     let mut random = [0; 11];
     getrandom(&mut random, GetRandomFlags::empty()).map_err(|error| error.to_string())?;
