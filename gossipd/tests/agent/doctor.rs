@@ -1,6 +1,7 @@
 //! What the doctor finds, on a cluster of our own with faults of our own.
 
 use std::net::UdpSocket;
+use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
@@ -72,4 +73,23 @@ fn the_doctor_tells_why_a_seed_does_not_help() {
     let wrong =
         friend.0.iter().find(|finding| finding["state"] == "wrong" && finding["check"] != "processor");
     assert_eq!(wrong, None, "a cluster without voters is healthy");
+}
+
+#[test]
+fn send_errors_reach_the_counters_the_metrics_and_the_doctor() {
+    // The broadcast address of loopback: a socket without `SO_BROADCAST` may not send there.
+    let agent = Agent::launch("n1", None, &["--seeds", "127.255.255.255:7001"]);
+    let deadline = Instant::now() + Duration::from_secs(60);
+    loop {
+        let doctor = agent.run(&["doctor"]);
+        if String::from_utf8_lossy(&doctor.stdout).contains("✕ sends: the system refused to send") {
+            break;
+        }
+        assert!(Instant::now() < deadline, "{doctor:?}");
+        std::thread::sleep(Duration::from_millis(20));
+    }
+    assert!(agent.get("/v1/counters")["send_errors"].as_u64().is_some_and(|count| count > 0));
+    let metrics = agent.send(b"GET /metrics HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
+    let count = metrics.lines().find_map(|line| line.strip_prefix("gossip_send_errors_total "));
+    assert!(count.is_some_and(|count| count != "0"), "{metrics}");
 }

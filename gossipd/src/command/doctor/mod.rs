@@ -4,6 +4,7 @@ mod cluster;
 mod finding;
 mod host;
 mod seeds;
+mod sends;
 mod state;
 
 use std::process::ExitCode;
@@ -20,6 +21,7 @@ pub(crate) async fn run(shell: &Shell) -> Result<ExitCode, Failure> {
     let state = AgentState::read(&mut agent).await?;
     let mut findings = seeds::check(&state).await;
     findings.extend(host::check(&state));
+    findings.push(sends::check(&state));
     findings.extend(cluster::check(&state));
     findings.sort_by_key(|finding| finding.state);
     if shell.json {
