@@ -10,8 +10,7 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use gossip::{
-    Builder, Event, Events, Farewell, Incarnation, Node, NodeError, NodeId, Opinion, Refusal, StartError,
-    StopReason,
+    Builder, Event, Events, Farewell, Incarnation, Node, NodeError, NodeId, Opinion, StartError, StopReason,
 };
 
 /// Waits for at most 30 s, far longer than anything here takes, even on a busy machine.
@@ -342,9 +341,10 @@ async fn a_node_whose_next_life_hangs_can_be_stopped() {
         let hung = Hung::new(disk.path());
         let (addr, mut events) = (back.addr(), back.events());
         soon("a refusal", async {
-            while !matches!(events.next().await, Some(Event::Refused { reason: Refusal::Rewound { .. }, .. }))
-            {
-            }
+            while !matches!(
+                events.next().await,
+                Some(Event::Refused { reason: gossip::Refusal::Rewound { .. }, .. })
+            ) {}
         })
         .await;
         // The question waits for the next life, and so is never answered.
