@@ -34,16 +34,14 @@
 //!   the token in the same transaction as the write.
 //! - **Reads must pass the gate too** (rule T3 of `docs/protocol.md`). A new holder must pass it once before it reads anything
 //!   that it will act on. Otherwise the old holder can still write after that read, and the new one acts on stale data.
-//! - **Use one gate per resource and lease**, and put it at the resource. A check in the client does not help, because the client
-//!   is the process that may be paused.
+//! - **Use one gate per resource and lease**, at the resource. A check in the client does not help, since the client may be paused.
 //!
 //! # Guarantees and limits
 //!
 //! - Once the gate has admitted a token, it admits no lower one. With the feature `std`, `PersistentGate` guarantees this across
 //!   crashes and restarts, as long as its file is neither removed nor restored from a backup.
 //! - The gate rejects tokens of another cluster id or another lease, because their numbers are not comparable with its own.
-//! - It does **not** reject a holder whose lease has expired until a later holder has passed the gate. Until then there is no
-//!   conflict.
+//! - It does **not** reject an expired holder until a later holder has passed the gate, since until then there is no conflict.
 //! - It does **not** check that a token was ever granted. It assumes honest callers, so authenticate them by other means.
 //! - It does **not** order the requests of one holder, or ensure that an admitted write succeeds.
 //!

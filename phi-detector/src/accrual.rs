@@ -28,8 +28,7 @@ pub trait AccrualDetector {
 
     /// The earliest instant at which [`phi`](Self::phi) is at least `threshold`, unless a heartbeat arrives first.
     ///
-    /// [`Duration::MAX`] if no heartbeat has arrived yet, if `threshold` is NaN, or if the deadline would lie beyond
-    /// the 584 years of 64-bit nanoseconds.
+    /// [`Duration::MAX`] before the first heartbeat, if `threshold` is NaN, or if the deadline is beyond 2^64 ns (584 years).
     fn deadline(&self, threshold: f64) -> Duration;
 }
 

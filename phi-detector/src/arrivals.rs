@@ -23,8 +23,7 @@ pub(crate) enum Step {
     Stale,
     /// It is the first heartbeat ever.
     First,
-    /// It is the newest heartbeat, and arrived `elapsed_ns` after the previous one. Its number is higher by `steps`, which is 1
-    /// if no heartbeat was lost.
+    /// It is the newest, `elapsed_ns` after the previous one. Its number is higher by `steps`, which is 1 if none was lost.
     After { elapsed_ns: u64, steps: u64 },
 }
 

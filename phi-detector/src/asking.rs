@@ -156,8 +156,7 @@ impl AskingDetector {
         self.arrive(now, |heartbeats| heartbeats.heartbeat(seq, now))
     }
 
-    /// Records that the heartbeat numbered `seq` was sent at `sent`, on the sender's clock, and arrived at `now`.
-    /// See [`PhiDetector::heartbeat_sent`].
+    /// Records a heartbeat that carries its send time on the sender's clock. See [`PhiDetector::heartbeat_sent`].
     pub fn heartbeat_sent(&mut self, seq: u64, sent: Duration, now: Duration) -> Arrival {
         self.arrive(now, |heartbeats| heartbeats.heartbeat_sent(seq, sent, now))
     }
@@ -188,8 +187,7 @@ impl AskingDetector {
 
     /// Records that a probe was sent to the peer at `now`.
     ///
-    /// Only the first probe of a silence counts, and the level continues from its value at that moment. A probe before the first
-    /// heartbeat changes nothing.
+    /// Only the first probe of a silence counts, and the level continues from its value then. Probes before any heartbeat are ignored.
     pub fn asked(&mut self, now: Duration) {
         if let Some(newest_ns) = self.newest_ns()
             && self.probe.is_none()

@@ -2,8 +2,7 @@
 
 /// How often heartbeats arrived above each suspicion level.
 ///
-/// A level of k predicts that one in 10^k heartbeats of a live peer arrives above it. The detector counts how many actually do,
-/// so that you can compare the two numbers:
+/// A level of k predicts that one in 10^k heartbeats of a live peer arrives above it. The detector counts how many actually do:
 ///
 /// ```
 /// use core::time::Duration;

@@ -39,14 +39,12 @@ pub(crate) const FIRST_INTERVALS_MAX: u32 = 170;
 impl Config {
     /// Settings for heartbeats that are sent every `interval`: 1 µs to 365 days.
     ///
-    /// The interval need not be exact. It only sets the scale on which lateness is measured, and the detector compensates for an
-    /// error of about a factor of two.
+    /// The interval only sets the scale on which lateness is measured, so the detector tolerates an error of about a factor of two.
     pub const fn new(interval: Duration) -> Self {
         Self { interval: Some(interval), ..Self::learning() }
     }
 
-    /// Settings for heartbeats whose interval is unknown, so that the detector learns it. Prefer [`new`](Self::new)
-    /// where you know the interval.
+    /// Settings with which the detector learns the interval. Prefer [`new`](Self::new) where you know it.
     ///
     /// The detector estimates the interval from the first 16 gaps. If the interval later changes lastingly by more than a factor
     /// of three, the detector estimates it again and discards what it has learnt about lateness.

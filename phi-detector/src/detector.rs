@@ -65,8 +65,7 @@ pub struct PhiDetector {
     first_interval_ns: u64,
 }
 
-/// The shortest provisional interval, unless the user has set `first_interval`. The first heartbeats may have waited in a queue
-/// and arrive all at once.
+/// The shortest provisional interval if `first_interval` is not set, since the first heartbeats may arrive in a burst from a queue.
 const PROVISIONAL_MIN: Duration = Duration::from_secs(1);
 
 impl PhiDetector {
@@ -106,8 +105,7 @@ impl PhiDetector {
         Self::start(config, config.interval, prior.slow.at_most(PRIOR_HEARTBEATS_MAX))
     }
 
-    /// Creates a detector from the saved state of another one, perhaps of an earlier process. Only the last sequence number and
-    /// arrival time are reset.
+    /// Creates a detector from another one's state, perhaps from an earlier process. Only the last heartbeat is forgotten.
     ///
     /// Also use it whenever the peer restarts. A detector from [`new`](Self::new) has long timeouts until it has received a few
     /// hundred heartbeats, so it never detects the crash of a peer that keeps restarting sooner than that.
@@ -193,8 +191,7 @@ impl PhiDetector {
 
     /// Records that the heartbeat numbered `seq` was sent at `sent`, on the sender's clock, and arrived at `now`.
     ///
-    /// This is like [`heartbeat`](Self::heartbeat), except that a detector that learns the interval learns it from the
-    /// send times, free of the network's jitter.
+    /// Unlike with [`heartbeat`](Self::heartbeat), a detector that learns the interval uses the send times, which have no network jitter.
     ///
     /// The two clocks need not agree, because `sent` is only compared with other send times. A sender with a broken clock can at
     /// worst distort the learnt interval for a while: the detector uses arrival times while that clock stands still or runs
@@ -250,9 +247,8 @@ impl PhiDetector {
         was_settled
     }
 
-    /// Resets the estimator for a new interval, to which lateness measured with the old one does not apply. If `forget` is set,
-    /// the slow table and the calibration counts are cleared too. Otherwise the slow table holds only a prior, which applies to
-    /// any interval, and is kept.
+    /// Resets the estimator for a new interval, to which lateness measured with the old one does not apply. `forget` also clears the slow
+    /// table and the calibration counts. Without it, the slow table is kept, since it holds only a prior that suits any interval.
     fn restart(&mut self, interval: Duration, forget: bool) {
         self.scale = Scale::new(interval);
         let first_interval = (self.first_interval_ns > 0).then(|| from_ns(self.first_interval_ns));
@@ -266,8 +262,7 @@ impl PhiDetector {
 
     /// The suspicion level at `now`: -log10 of the probability that a live peer is silent this long.
     ///
-    /// The level is finite and never negative, and does not decrease between two heartbeats. It is 0.0 until the first heartbeat,
-    /// and for one interval after each.
+    /// It is finite, non-negative, and never decreases between heartbeats. It is 0.0 before the first, and for one interval after each.
     #[inline]
     pub fn phi(&self, now: Duration) -> f64 {
         self.arrivals.silence_ns(now).map_or(0.0, |silence_ns| self.phi_after(silence_ns))
@@ -279,8 +274,7 @@ impl PhiDetector {
         self.estimator.phi(self.scale.position(silence_ns.saturating_sub(self.stalled_ns)))
     }
 
-    /// The earliest time at which the level is at least `threshold`, unless a heartbeat arrives first. Sleep until then instead
-    /// of polling.
+    /// The earliest time at which the level reaches `threshold`, unless a heartbeat arrives first. Sleep until then instead of polling.
     ///
     /// The deadline is exact: at the deadline, `phi` is at least `threshold`; one nanosecond earlier, it is not. For a
     /// threshold of zero or less, the deadline is the newest arrival.
@@ -309,11 +303,9 @@ impl PhiDetector {
         self.stalled_ns
     }
 
-    /// Reports a local pause: since the newest heartbeat, the observer did not run for this long, or its clock jumped by this
-    /// much.
+    /// Reports a local pause: since the newest heartbeat, the observer was stopped, or its clock jumped, for `length`.
     ///
-    /// Until the next heartbeat, the detector subtracts `length` from the silence, and it does not learn from that heartbeat's
-    /// lateness. Several calls add up.
+    /// The detector subtracts `length` from the current silence, and does not learn from the heartbeat that ends it. Calls add up.
     ///
     /// Call this for every peer when the observer resumes, *before* you pass in the queued heartbeats, because the first of those
     /// ends the silence that the pause caused. A later call would shorten the peer's next silence instead. (If you use the

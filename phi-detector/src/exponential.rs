@@ -8,12 +8,10 @@ use core::time::Duration;
 
 /// A detector that assumes exponentially distributed inter-arrival times: φ = elapsed/(mean · ln 10).
 ///
-/// It uses only the mean of the last `WINDOW` inter-arrival times. Apache Cassandra computes its φ like this, and so do
-/// several systems that follow it. The same threshold means different things in these systems, so do not copy it from
-/// one to another:
+/// It uses only the mean of the last `WINDOW` inter-arrival times, like Apache Cassandra and several systems that follow it. The same
+/// threshold means different things in these systems, so do not copy it from one to another:
 ///
-/// - Here, φ is in decades, -log10 P. A φ of 8 means 10⁻⁸ under this distribution, and is reached after 18.4 mean
-///   intervals.
+/// - Here, φ is in decades, -log10 P. A φ of 8 means 10⁻⁸ under this distribution, or 18.4 mean intervals.
 /// - Where elapsed/mean itself is called φ, it is in nats, -ln P. A φ of 8 there means e⁻⁸, or 1/2981, and is reached
 ///   after 8 mean intervals. Here, that is a φ of 3.47. Where elapsed/mean is compared with a threshold times ln 10, as
 ///   in Cassandra, the threshold is in decades again.

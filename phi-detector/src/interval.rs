@@ -110,14 +110,12 @@ impl IntervalLearner {
         }
     }
 
-    /// The interval to use before there is an estimate. It is the longest gap, so that a peer whose heartbeats arrived in a burst
-    /// is not suspected immediately.
+    /// The interval to use before there is an estimate: the longest gap, so that an initial burst does not cause a suspicion.
     pub(crate) fn provisional(&self) -> Duration {
         Duration::from_nanos(self.block.longest_ns).clamp(INTERVAL_MIN, INTERVAL_MAX)
     }
 
-    /// Records that `steps` sequence numbers, at least one, took `elapsed_ns`. Returns the interval when it has been estimated
-    /// for the first time, or has changed.
+    /// Records that `steps` sequence numbers, at least one, took `elapsed_ns`. Returns the estimate if it is new or has changed.
     pub(crate) fn record(&mut self, elapsed_ns: u64, steps: u64) -> Option<Duration> {
         self.block.add(elapsed_ns, steps);
         let estimate_ns = if self.is_settled() { self.changed_estimate() } else { self.first_estimate() }?;

@@ -8,8 +8,7 @@ use core::time::Duration;
 
 /// What an [`AskingDetector`](crate::AskingDetector) has learnt about how quickly a live peer replies to a probe.
 ///
-/// Save it beside [`Learnt`](crate::Learnt), which is what the same detector has learnt about heartbeats. With the feature
-/// `serde`, it can be serialised.
+/// Save it with the [`Learnt`](crate::Learnt) of the same detector, which covers heartbeats. The feature `serde` makes it serialisable.
 ///
 /// ```
 /// use core::time::Duration;

@@ -209,16 +209,14 @@ impl NormalConfig {
     /// Sets the smallest standard deviation that the detector assumes. Default a tenth of `first_interval`, as in Akka
     /// (100 ms for 1 s); 1 ns to 365 days.
     ///
-    /// Without a minimum, the first slightly late heartbeat after a very regular period would cause a suspicion. The paper has no
-    /// minimum.
+    /// The paper has no minimum. Without one, the first slightly late heartbeat after a very regular period causes a suspicion.
     #[must_use]
     pub const fn min_std_dev(mut self, min_std_dev: Duration) -> Self {
         self.min_std_dev = min_std_dev;
         self
     }
 
-    /// Sets how much longer than usual a silence may be without suspicion. Default zero, as in the paper; up to
-    /// 365 days.
+    /// Sets how much longer than usual a silence may be without suspicion: up to 365 days. Default zero, as in the paper.
     ///
     /// This is added to the mean.
     #[must_use]

@@ -10,9 +10,8 @@ pub(crate) const SAMPLE_MAX_NS: u64 = (1 << 56) - 1;
 
 /// A ring of the last `N` samples, in nanoseconds, with running sums.
 ///
-/// The sums are integers, so removing a sample exactly undoes adding it, and the statistics depend only on the current window
-/// even after years. A floating-point running sum would drift, and the textbook difference of squares would lose its digits to
-/// cancellation.
+/// The sums are integers, so removing a sample exactly undoes adding it, and the statistics depend only on the current window. A
+/// floating-point running sum would drift, and the textbook difference of squares would lose its digits to cancellation.
 #[derive(Clone)]
 pub(crate) struct Window<const N: usize> {
     samples_ns: [u64; N],
@@ -53,8 +52,7 @@ impl<const N: usize> Window<N> {
         if self.len == 0 { 0.0 } else { self.sum as f64 / self.len as f64 }
     }
 
-    /// The standard deviation in nanoseconds, of the samples themselves (divided by their number, not by one less);
-    /// zero if there is no sample.
+    /// The population standard deviation in nanoseconds (divided by n, not n - 1), or zero if there is no sample.
     pub(crate) fn std_dev_ns(&self) -> f64 {
         if self.len == 0 {
             return 0.0;

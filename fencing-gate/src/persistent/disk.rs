@@ -24,8 +24,7 @@ pub(super) trait Disk {
     fn sync_directory(&mut self) -> Result<(), GateError>;
 }
 
-/// Replaces the file. In this order, the file's name never refers to bytes that are not durable, and the call succeeds only once
-/// the rename is durable too.
+/// Replaces the file. In this order, its name only ever refers to durable bytes, and success means that the rename is durable too.
 pub(super) fn replace(disk: &mut impl Disk, bytes: &[u8]) -> Result<(), GateError> {
     disk.write_temporary(bytes)?;
     disk.sync_temporary()?;

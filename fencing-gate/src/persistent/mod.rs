@@ -1,7 +1,6 @@
 //! A gate that remembers its highest token across restarts.
 //!
-//! This module ensures that a higher token is durable before it is admitted. `format` has the layout of the file, and `disk`
-//! replaces it atomically.
+//! A higher token is made durable before it is admitted. `format` has the layout of the file, and `disk` replaces it atomically.
 
 mod disk;
 mod error;
@@ -18,9 +17,8 @@ use crate::{FencingGate, Token};
 
 /// A [`FencingGate`] that keeps its state in a file, and survives a crash at any moment.
 ///
-/// The file is locked for as long as this value lives, and must be on a local file system. The gate creates two more files next
-/// to it: `.lock` and, during a write, `.tmp`. The path may contain symbolic links. Do not create hard links to the file, because
-/// the gate cannot detect them.
+/// The file is locked while this value lives, and must be on a local file system. Next to it are a `.lock` file and, during a write, a
+/// `.tmp` file. The path may contain symbolic links. Do not create hard links to the file, because the gate cannot detect them.
 ///
 /// Admitting a higher token blocks for a write and fsync. That happens once per grant of the lease, and further calls with the
 /// same token write nothing. An async program should therefore call [`admit`](Self::admit) on a thread that may block (in tokio,

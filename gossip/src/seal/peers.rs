@@ -9,7 +9,7 @@ use crate::wire::{Minor, Tag};
 
 /// What a datagram reveals about its sender's keys and protocol version.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct PeerKeys {
+pub(super) struct KeyOffer {
     /// The entry that the datagram was sent with.
     pub(super) used: Entry,
     /// A newer entry that the datagram advertises.
@@ -20,8 +20,8 @@ pub(super) struct PeerKeys {
 #[derive(Debug, Clone)]
 pub(super) struct Peer {
     /// What the latest datagram addressed to this incarnation revealed, and its count.
-    pub(super) peer_keys: PeerKeys,
-    latest_count: u64,
+    pub(super) offer: KeyOffer,
+    latest: u64,
     seen: ReplayWindow,
     /// When the peer last sent a datagram, on a logical clock that advances with each datagram received.
     heard: u64,
@@ -30,7 +30,7 @@ pub(super) struct Peer {
 /// The peers that have addressed this node's current incarnation. Replaying traffic between other nodes adds no entry.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Peers {
-    by_instance: BTreeMap<u64, Peer>,
+    by_id: BTreeMap<u64, Peer>,
     heard: u64,
     /// The highest count that the previous process of this incarnation had from each peer. All counts up to it are replays.
     pub(super) floors: BTreeMap<u64, u64>,
@@ -41,69 +41,64 @@ impl Peers {
     /// be replayed. A node has at most 192 peers at a time.
     pub(super) const MAX: usize = 4096;
 
-    pub(super) fn is_new(&self, instance: Life, count: u64) -> bool {
-        count > self.floors.get(&instance.0).copied().unwrap_or_default()
-            && self.by_instance.get(&instance.0).is_none_or(|peer| peer.seen.is_new(count))
+    pub(super) fn is_new(&self, id: Life, count: u64) -> bool {
+        count > self.floors.get(&id.0).copied().unwrap_or_default()
+            && self.by_id.get(&id.0).is_none_or(|peer| peer.seen.is_new(count))
     }
 
     /// The floors for the next process.
     #[cfg(feature = "tokio")]
     pub(super) fn next_floors(&self) -> BTreeMap<u64, u64> {
-        let mut floors: BTreeMap<_, _> =
-            self.by_instance.iter().map(|(&instance, peer)| (instance, peer.latest_count)).collect();
-        for (&instance, &floor) in &self.floors {
-            if floors.len() < Self::MAX || floors.contains_key(&instance) {
-                floors
-                    .entry(instance)
-                    .and_modify(|latest_count| *latest_count = floor.max(*latest_count))
-                    .or_insert(floor);
+        let mut floors: BTreeMap<_, _> = self.by_id.iter().map(|(&id, peer)| (id, peer.latest)).collect();
+        for (&id, &floor) in &self.floors {
+            if floors.len() < Self::MAX || floors.contains_key(&id) {
+                floors.entry(id).and_modify(|latest| *latest = floor.max(*latest)).or_insert(floor);
             }
         }
         floors
     }
 
     /// Records a datagram addressed to this node's current incarnation. A plaintext datagram has no count.
-    pub(super) fn record(&mut self, instance: Life, peer_keys: PeerKeys, count: Option<u64>) {
-        if self.by_instance.len() >= Self::MAX && !self.by_instance.contains_key(&instance.0) {
+    pub(super) fn record(&mut self, id: Life, offer: KeyOffer, count: Option<u64>) {
+        if self.by_id.len() >= Self::MAX && !self.by_id.contains_key(&id.0) {
             self.evict_least_recent();
         }
         self.heard += 1;
         let heard = self.heard;
-        let new = || Peer { peer_keys, latest_count: 0, seen: ReplayWindow::new(), heard };
-        let peer = self.by_instance.entry(instance.0).or_insert_with(new);
+        let new = || Peer { offer, latest: 0, seen: ReplayWindow::new(), heard };
+        let peer = self.by_id.entry(id.0).or_insert_with(new);
         peer.heard = heard;
         // A reordered datagram must not overwrite what a newer one revealed.
-        if count.is_none_or(|count| count > peer.latest_count) {
-            (peer.peer_keys, peer.latest_count) = (peer_keys, count.unwrap_or(peer.latest_count));
+        if count.is_none_or(|count| count > peer.latest) {
+            (peer.offer, peer.latest) = (offer, count.unwrap_or(peer.latest));
         }
         count.into_iter().for_each(|count| peer.seen.mark(count));
     }
 
     /// Records a datagram that a known peer addressed to a different incarnation or node.
-    pub(super) fn record_misaddressed(&mut self, instance: Life, count: u64) {
-        if let Some(peer) = self.by_instance.get_mut(&instance.0) {
+    pub(super) fn record_misaddressed(&mut self, id: Life, count: u64) {
+        if let Some(peer) = self.by_id.get_mut(&id.0) {
             peer.seen.mark(count);
         }
     }
 
     /// The peer whose instance id has this tag.
     pub(super) fn by_tag(&self, tag: Tag) -> Option<&Peer> {
-        by_tag(&self.by_instance, tag)
+        by_tag(&self.by_id, tag)
     }
 
     pub(super) fn iter(&self) -> impl Iterator<Item = (Life, &Peer)> {
-        self.by_instance.iter().map(|(&instance, peer)| (Life(instance), peer))
+        self.by_id.iter().map(|(&id, peer)| (Life(id), peer))
     }
 
     fn evict_least_recent(&mut self) {
-        let oldest =
-            self.by_instance.iter().min_by_key(|(_, peer)| peer.heard).map(|(&instance, _)| instance);
-        oldest.and_then(|instance| self.by_instance.remove(&instance));
+        let oldest = self.by_id.iter().min_by_key(|(_, peer)| peer.heard).map(|(&id, _)| id);
+        oldest.and_then(|id| self.by_id.remove(&id));
     }
 }
 
 /// Looks up an instance id by its tag, which is its upper 32 bits.
-pub(super) fn by_tag<T>(by_instance: &BTreeMap<u64, T>, tag: Tag) -> Option<&T> {
+pub(super) fn by_tag<T>(by_id: &BTreeMap<u64, T>, tag: Tag) -> Option<&T> {
     let first = u64::from(tag.0) << 32;
-    by_instance.range(first..=first | u64::from(u32::MAX)).next().map(|(_, value)| value)
+    by_id.range(first..=first | u64::from(u32::MAX)).next().map(|(_, value)| value)
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::entry::Entry;
 use super::frame::{self, COUNT_MAX, Header};
 use super::keys::{Keys, Listed};
-use super::peers::{PeerKeys, Peers, by_tag};
+use super::peers::{KeyOffer, Peers, by_tag};
 use crate::config::{Cluster, Config};
 use crate::core::identity::Life;
 use crate::wire::{self, Minor, Reject, Tag};
@@ -94,7 +94,7 @@ impl Sealer {
 
     /// The entry that each peer last used in a datagram to this incarnation.
     pub fn heard(&self) -> impl Iterator<Item = (Life, Entry)> {
-        self.peers.iter().map(|(life, peer)| (life, peer.peer_keys.used))
+        self.peers.iter().map(|(life, peer)| (life, peer.offer.used))
     }
 
     /// The entry that a datagram's header claims, without authenticating it. `None` if the header is invalid.
@@ -149,23 +149,23 @@ impl Sealer {
             }
             (datagram.len(), Entry::Plain, frame::advertised(&header, datagram))
         };
-        let peer_keys = PeerKeys { used, advertised, reads: header.reads };
+        let offer = KeyOffer { used, advertised, reads: header.reads };
         let count = header.sealed.then_some(header.count);
-        self.record_sender(header.from, frame::receiver(datagram), peer_keys, count);
+        self.record_sender(header.from, frame::receiver(datagram), offer, count);
         Ok(len)
     }
 
-    fn record_sender(&mut self, from: Life, to: Tag, peer_keys: PeerKeys, count: Option<u64>) {
+    fn record_sender(&mut self, from: Life, to: Tag, offer: KeyOffer, count: Option<u64>) {
         if from == self.life {
             return;
         }
         if to == self.life.tag() {
-            self.peers.record(from, peer_keys, count);
+            self.peers.record(from, offer, count);
             return;
         }
         count.into_iter().for_each(|count| self.peers.record_misaddressed(from, count));
         if self.requesters.len() < Self::REQUESTERS_MAX {
-            self.requesters.insert(from.0, peer_keys.used);
+            self.requesters.insert(from.0, offer.used);
         }
     }
 }
@@ -205,7 +205,7 @@ impl Sealer {
             let full = self.requesters.len() >= Self::REQUESTERS_MAX;
             return if full { Choice::One { index: 0, advertises: None } } else { Choice::Each };
         };
-        let PeerKeys { used, advertised, reads } = peer.peer_keys;
+        let KeyOffer { used, advertised, reads } = peer.offer;
         let Some(index) = index_of(used).into_iter().chain(advertised.and_then(index_of)).min() else {
             return Choice::Each;
         };

@@ -125,8 +125,7 @@ impl Correction {
             self.offsets[index] = (self.offsets[index] + STEPS[index]).min(UP_MAX);
             index += 1;
         }
-        // The knots that moved stay in order, because no step is smaller than the one below it. The next knot may have to move up
-        // too.
+        // The moved knots stay in order, because no step is smaller than the one below it. The next knot may have to move too.
         self.put_in_order(index.max(1));
     }
 
@@ -135,8 +134,7 @@ impl Correction {
         for (index, offset) in self.offsets.iter_mut().enumerate() {
             *offset = (*offset - heartbeats * DECAYS[index]).clamp(down_max(index), UP_MAX);
         }
-        // The order holds: lower knots decay faster than higher ones, and their floors are at least as far apart as the
-        // knots must be.
+        // The order holds: lower knots decay faster than higher ones, and their floors are at least `GAP_MIN` apart.
     }
 
     /// Lifts every knot to at least its level plus the reserve that applies after this total of `heartbeats`.
@@ -151,8 +149,7 @@ impl Correction {
         const { assert!(RESERVE_MAX + GAP_MIN <= SPACING as f32) };
     }
 
-    /// Pushes the knot `first` and those above it up until each is [`GAP_MIN`] above the one below. Stops at the first knot that
-    /// already is.
+    /// Pushes the knots from `first` upwards until each is [`GAP_MIN`] above the one below. Stops at the first that already is.
     #[inline]
     fn put_in_order(&mut self, first: usize) {
         for index in first..KNOTS {
@@ -195,8 +192,7 @@ mod tests {
         }
     }
 
-    /// Feeds these uncorrected levels to a correction. Returns it, with the share of heartbeats that exceeded each of
-    /// its levels.
+    /// Feeds uncorrected levels to a correction. Returns it, with the share of heartbeats that exceeded each level.
     fn exceeded(levels: impl Iterator<Item = f64>) -> (Correction, [f64; KNOTS]) {
         let (mut correction, mut counts, mut n) = (Correction::none(), [0.0; KNOTS], 0.0);
         for phi in levels {

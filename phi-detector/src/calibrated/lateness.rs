@@ -32,8 +32,7 @@ const F64_EXPONENT_BIAS: u64 = 1023;
 pub(crate) struct Position {
     /// `0..BINS`.
     pub(crate) bin: usize,
-    /// How far into the bin, `0.0..=1.0`, linear in time. In the last bin, how many octaves beyond its lower edge,
-    /// linear within each octave.
+    /// How far into the bin, `0.0..=1.0`, linear in time. In the last bin, the octaves beyond its edge, linear within each.
     pub(crate) part: f64,
 }
 
@@ -55,8 +54,7 @@ impl Scale {
         self.interval_ns
     }
 
-    /// The position of a silence of `silence_ns`. A longer silence never has a lower position, because each operation is exact or
-    /// correctly rounded, and therefore monotone.
+    /// The position of a silence of `silence_ns`. It is monotone, because each operation is exact or correctly rounded.
     #[inline]
     pub(crate) fn position(&self, silence_ns: u64) -> Position {
         let lateness_ns = silence_ns.saturating_sub(self.interval_ns);

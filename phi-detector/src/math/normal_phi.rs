@@ -24,8 +24,7 @@ use core::f64::consts::{FRAC_1_SQRT_2, LOG10_E};
 /// From here on, the continued fraction converges so fast that `erfc` is not worth calling.
 const TAIL_FROM: f64 = 5.0;
 
-/// How many convergents of the continued fraction are taken. At z = 5 the truncation error of `R` is 4e-16, and it
-/// falls with z.
+/// The number of convergents of the continued fraction. The truncation error of `R` is 4e-16 at z = 5, and falls with z.
 const CONVERGENTS: u32 = 22;
 
 /// √(2π)

@@ -5,8 +5,7 @@
 //! descend to the root without ever passing it, and need no bracket: five of them reach the last bits for every `L`
 //! up to 1e300. The lower half follows by symmetry: `Q(-z) = 1 - Q(z)`.
 //!
-//! **Error.** |φ(z) - Φ| is at most 1e-12·Φ for Φ from 1e-300 to 1e40. That is enough to keep the integer search for a
-//! deadline short.
+//! **Error.** |φ(z) - Φ| is at most 1e-12·Φ for Φ from 1e-300 to 1e40, which keeps the integer search for a deadline short.
 
 use super::normal_phi::{hazard, neg_ln_tail};
 use core::f64::consts::{LN_2, LN_10};

@@ -63,12 +63,10 @@ use peers::Peers;
 /// Each watched peer, suspected or not, takes one entry in each of four tables. The monitor allocates this memory when the peer
 /// is first watched, and frees it once most peers have been removed. Heartbeats and polls never allocate.
 ///
-/// Keys are ordered rather than hashed, for three reasons: `alloc` has no hash map, a tree has no worst case that peers
-/// could bring about by their choice of names, and iteration has the same order in every run. Keys are cloned once per
-/// peer and once per suspicion.
+/// Keys are ordered rather than hashed, because `alloc` has no hash map, peers cannot force a worst case on a tree by their choice of
+/// names, and iteration has the same order in every run. Keys are cloned once per peer and once per suspicion.
 ///
-/// Detectors are stored in the monitor's own table, so a big one ([`Normal`](crate::Normal) with a large window) is
-/// moved when the table grows.
+/// Detectors are stored inline, so a large one ([`Normal`](crate::Normal) with a large window) is moved when the table grows.
 #[derive(Debug, Clone)]
 pub struct Monitor<K, D = PhiDetector> {
     threshold: f64,
@@ -168,8 +166,7 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
         self.arrive(peer, |detector| detector.heartbeat(seq, now))
     }
 
-    /// Records a heartbeat of `peer` through a detector method other than [`AccrualDetector::heartbeat`]. Returns `None` if the
-    /// peer is not watched.
+    /// Records a heartbeat through a detector method other than [`AccrualDetector::heartbeat`]. Returns `None` if `peer` is not watched.
     ///
     /// ```
     /// # use core::time::Duration;
@@ -207,8 +204,7 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
 
     /// Returns the next peer that has become suspect by `now`, or `None` if there are no more.
     ///
-    /// Peers come in the order in which they became suspect. Those that became suspect at the same instant come in the
-    /// order of their keys.
+    /// Peers are returned in the order in which they became suspect, and in the order of their keys for equal times.
     pub fn poll(&mut self, now: Duration) -> Option<Suspicion<K>> {
         // A stale deadline is only ever too early. So if the earliest one is not due, none is.
         while let Some((slot, first)) = self.peers.first()
@@ -226,8 +222,7 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
         None
     }
 
-    /// The time at which the next peer will become suspect if no heartbeat arrives before, or `None` if no peer ever
-    /// will.
+    /// When the next peer becomes suspect unless a heartbeat arrives first, or `None` if no peer ever will.
     ///
     /// This time is in the past as long as there is something to [`poll`](Self::poll).
     pub fn next_deadline(&mut self) -> Option<Duration> {
@@ -245,8 +240,7 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
     ///
     /// Use [`arrive`](Self::arrive) for heartbeats, because one that you record here does not end a suspicion.
     ///
-    /// A trusted peer becomes suspect at the modified detector's deadline. A suspected peer stays suspected until its next fresh
-    /// heartbeat.
+    /// A trusted peer becomes suspect at the new deadline. A suspected peer stays suspected until its next fresh heartbeat.
     ///
     /// ```
     /// # use core::time::Duration;

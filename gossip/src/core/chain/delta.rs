@@ -57,8 +57,7 @@ pub enum Delta {
     },
     /// Records the graceful leave of this subject, which is as final as an eviction.
     Leave(Subject),
-    /// Enters a joint configuration with these next voters. From now on, a lease needs vouchers from a majority of both the
-    /// current and the next voters.
+    /// Enters a joint configuration with these next voters. A lease then needs a majority of both the current and the next voters.
     #[doc(alias = "EnterJoint")]
     Seal(Voters),
     /// Aborts the joint configuration. The current voters remain.

@@ -11,8 +11,7 @@ use crate::hash;
 
 /// The initial voters, by storage id and name, and the initial lease length.
 ///
-/// The list has storage ids because names are not enough: after one node's storage was wiped, a majority of the names could
-/// bootstrap a second cluster.
+/// Names alone are not enough: after one node's storage was wiped, a majority of the names could bootstrap a second cluster.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[doc(alias = "InitialVoters", alias = "bootstrap")]
 pub struct Founders {

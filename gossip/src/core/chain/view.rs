@@ -151,8 +151,7 @@ impl View {
 
     /// The highest incarnation of the same name that owns a lease, unless that is `node` itself or an earlier incarnation.
     ///
-    /// A name belongs to one process at a time. If there is such an owner, `node` therefore started without knowing the highest
-    /// incarnation of its name (I2).
+    /// A name belongs to one process at a time, so such an owner shows that `node` started without knowing its last incarnation (I2).
     pub fn outranks(&self, node: &Identity) -> Option<&Identity> {
         let owners = self.leases.iter().map(|(_, grant)| &grant.owner).filter(|owner| owner.id == node.id);
         let highest = owners.max_by_key(|owner| owner.incarnation)?;

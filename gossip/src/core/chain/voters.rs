@@ -37,8 +37,7 @@ impl Electorate {
         self.votes(storage) || self.next.as_ref().is_some_and(|next| next.contains(storage))
     }
 
-    /// Whether `agrees` is true for a majority of the current voters and, in a joint configuration, also for a majority of the
-    /// next voters.
+    /// Whether `agrees` holds for a majority of the current voters and, in a joint configuration, of the next voters too.
     pub fn majority(&self, agrees: impl Fn(&StorageId) -> bool) -> bool {
         majority(&self.voters, &agrees) && self.next.as_ref().is_none_or(|next| majority(next, &agrees))
     }

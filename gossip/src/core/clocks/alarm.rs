@@ -46,8 +46,7 @@ pub(super) enum AlarmChange {
 }
 
 impl OffsetAlarm {
-    /// Checks a clock with this offset from the cluster time. A wrong clock becomes good again only within four fifths of the
-    /// limit, so that it does not flap.
+    /// Checks a clock's offset from the cluster time. To avoid flapping, a wrong clock recovers only within four fifths of the limit.
     pub(super) fn check(&mut self, ahead: Ahead, limit: Duration) -> Option<AlarmChange> {
         if ahead.is_beyond(limit) {
             return self.off.observe().then_some(AlarmChange::Off);

@@ -59,8 +59,7 @@ impl LocalClocks {
         }
     }
 
-    /// Compares the rate of the `boot` clock, which neighbours see, with that of the unslewed `raw` clock. Call it once per
-    /// interval.
+    /// Once per interval, compares the rate of the `boot` clock, which neighbours see, with that of the unslewed `raw` clock.
     pub(super) fn tick(&mut self, now: Moment, drift: f64) {
         self.unsteady = self.unsteady.saturating_sub(1);
         let exceeds_drift = |since: &Moment| {

@@ -7,11 +7,9 @@ use crate::core::chain::VOTERS_MAX;
 const NEG_INFINITY: i64 = i64::MIN;
 const INFINITY: i64 = i64::MAX;
 
-/// Bounds on the median as a function of this node's own clock. The reading clamped to `least` is the lower bound, and clamped to
-/// `most` the upper bound.
+/// Bounds on the median as a function of this node's clock: its reading clamped to `least` (lower bound) and to `most` (upper bound).
 ///
-/// The own clock is supplied at the time of use, so a step just before then is accounted for. If this node is not a voter, both
-/// ends of each range are equal.
+/// That clock is read at the time of use, so a recent step is accounted for. On a non-voter, both ends of each range are equal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Middle {
     least: (i64, i64),

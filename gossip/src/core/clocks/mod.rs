@@ -40,9 +40,9 @@ pub(crate) const READING: i64 = 20;
 /// A wall clock that has jumped by more than this many microseconds counts as stepped.
 const STEP_MIN_US: i64 = 1_000;
 /// How many intervals a neighbour's clock sample, or this node's cluster time, stays valid without an update.
-const VALID_INTERVALS: u32 = 20;
+const SAMPLE_TTL: u32 = 20;
 /// The same for a cluster time that neighbours relay from the voters. It is longer, since each hop takes a few intervals.
-const RELAYED_VALID_INTERVALS: u32 = 60;
+const RELAY_TTL: u32 = 60;
 
 /// A neighbour's wall clock.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -122,32 +122,32 @@ impl Clocks {
 
 /// Heartbeats. This path must not allocate.
 impl Clocks {
-    /// Processes the clock readings in a neighbour's heartbeat, which acknowledges one that this node sent at `acked_sent`.
+    /// Processes the clock readings in a neighbour's heartbeat, which acknowledges one that this node sent at `acked`.
     pub(super) fn hear(
         &mut self,
         cx: &mut Context,
         peer: &mut Peer,
         beat: &Heartbeat,
-        acked_sent: Moment,
+        acked: Moment,
         time: Option<&Time>,
         name: impl Fn() -> Option<NodeId>,
     ) {
         let drift = cx.config.clock_drift_max;
         let held = Duration::from_micros(beat.ack.map_or(0, |ack| u64::from(ack.held)));
-        let Some(send_time) = SendTime::between(acked_sent.raw, held, self.arrived_raw(cx), drift) else {
+        let Some(sent_at) = SendTime::between(acked.raw, held, self.arrived_raw(cx), drift) else {
             peer.clock.forget();
             return;
         };
-        peer.clock.expire(send_time, beat.interval.get());
-        peer.clock.record_heartbeat(beat.sent.get(), send_time, drift);
+        peer.clock.expire(sent_at, beat.interval.get());
+        peer.clock.record_heartbeat(beat.sent.get(), sent_at, drift);
         if let Some(time) = time {
-            self.adopt_relayed_time(cx, send_time, time, beat.interval.get());
+            self.adopt_relayed_time(cx, sent_at, time, beat.interval.get());
         }
         let Some(survey) = &beat.survey else { return };
-        let set = peer.clock.record_wall(survey.wall.map(Duration::from_micros), send_time, drift);
+        let set = peer.clock.record_wall(survey.wall.map(Duration::from_micros), sent_at, drift);
         let stepped = set.and_then(|by| Some(Event::ClockStepped { id: name()?, by }));
         cx.events.extend(stepped);
-        let change = match (peer.clock.wall(send_time.latest, drift), self.clock.raw_offset(cx.now)) {
+        let change = match (peer.clock.wall(sent_at.latest, drift), self.clock.raw_offset(cx.now)) {
             (Some((wall, _)), Some(time)) if self.agree => {
                 let ahead = wall.minus(time);
                 peer.clock.alarm.check(ahead, cx.config.clock_offset_max).map(|change| (change, ahead))
@@ -171,20 +171,18 @@ impl Clocks {
 
     /// Adopts the cluster time that a neighbour relays, if it rests on newer samples than the current one. After a voter's clock
     /// is stepped, the new value thus replaces the old one that nodes keep relaying to each other.
-    fn adopt_relayed_time(&mut self, cx: &Context, send_time: SendTime, time: &Time, interval: Duration) {
-        let Some(age) = time.age.get(interval).filter(|_| time.earliest.abs() <= offset::TIME_MAX_US) else {
+    fn adopt_relayed_time(&mut self, cx: &Context, sent_at: SendTime, time: &Time, interval: Duration) {
+        let Some(age) = time.age.get(interval).filter(|_| time.earliest.abs() <= offset::MAX_US) else {
             return;
         };
-        let as_of = send_time.earliest - offset::micros(age);
+        let as_of = sent_at.earliest - offset::micros(age);
         let known = self.relayed.filter(|relayed| relayed.as_of >= as_of);
-        if known.is_none()
-            && send_time.latest - as_of <= offset::micros(RELAYED_VALID_INTERVALS * cx.config.interval)
-        {
+        if known.is_none() && sent_at.latest - as_of <= offset::micros(RELAY_TTL * cx.config.interval) {
             let ahead = Ahead {
-                at_least: time.earliest - send_time.latest,
-                at_most: time.earliest + i64::from(time.width) - send_time.earliest,
+                at_least: time.earliest - sent_at.latest,
+                at_most: time.earliest + i64::from(time.width) - sent_at.earliest,
             };
-            self.relayed = Some(RelayedTime { ahead, at: send_time.earliest, as_of });
+            self.relayed = Some(RelayedTime { ahead, at: sent_at.earliest, as_of });
         }
     }
 
@@ -212,7 +210,7 @@ impl Clocks {
             at: cx.now.into(),
             as_of: now,
             drift,
-            good_for: VALID_INTERVALS * cx.config.interval,
+            good_for: SAMPLE_TTL * cx.config.interval,
         };
         if let Some(view) = view {
             let votes = view.electorate.votes(&cx.identity.storage);
@@ -223,17 +221,14 @@ impl Clocks {
             }
             // A relayed time may still be based on this voter's own clock from before the step.
             if votes
-                && self.local.was_stepped_within(
-                    (RELAYED_VALID_INTERVALS + VALID_INTERVALS) * cx.config.interval,
-                    cx.now.boot,
-                )
+                && self.local.was_stepped_within((RELAY_TTL + SAMPLE_TTL) * cx.config.interval, cx.now.boot)
             {
                 return clock;
             }
         }
-        let relayed = self.relayed.filter(|relayed| {
-            now - relayed.as_of <= offset::micros(RELAYED_VALID_INTERVALS * cx.config.interval)
-        });
+        let relayed = self
+            .relayed
+            .filter(|relayed| now - relayed.as_of <= offset::micros(RELAY_TTL * cx.config.interval));
         relayed.map_or(clock, |relayed| {
             let ahead = relayed.ahead.widened(offset::max_drift(drift, now - relayed.at));
             Clock { middle: Middle::relayed(ahead), as_of: relayed.as_of, ..clock }
@@ -302,7 +297,7 @@ impl Clocks {
             let (wall, age) = peer.clock.wall(offset::micros(now.raw), cx.config.clock_drift_max)?;
             let id = directory.members.record(peer.key)?.identity.id.clone();
             let off = time.map(|time| wall.minus(time));
-            let is_recent = age <= VALID_INTERVALS * peer.detector.interval();
+            let is_recent = age <= SAMPLE_TTL * peer.detector.interval();
             is_recent.then_some(MemberClock { id, ahead: wall.minus(own), off, age })
         });
         known.collect()
@@ -326,7 +321,7 @@ fn voters<'a>(
 /// How far a peer's wall clock is ahead of this node's `raw` clock, if the peer has sent a recent sample.
 fn wall_offset(cx: &Context, peer: &Peer) -> Option<Ahead> {
     let (wall, age) = peer.clock.wall(offset::micros(cx.now.raw), cx.config.clock_drift_max)?;
-    (age <= VALID_INTERVALS * peer.detector.interval()).then_some(wall)
+    (age <= SAMPLE_TTL * peer.detector.interval()).then_some(wall)
 }
 
 fn alarm_event((change, ahead): (AlarmChange, Ahead), id: NodeId) -> Event {

@@ -5,8 +5,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-/// A clock offset: guaranteed bounds, in microseconds, on how far one clock is ahead of another. Negative values mean that it is
-/// behind.
+/// A clock offset: guaranteed bounds, in microseconds, on how far one clock is ahead of another (behind, if negative).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[doc(alias = "ClockOffset")]
 pub struct Ahead {
@@ -78,11 +77,11 @@ impl fmt::Display for Ahead {
 }
 
 /// The limit to which times are clamped, in microseconds, so that a sum of a few cannot overflow.
-pub(super) const TIME_MAX_US: i64 = 1 << 60;
+pub(super) const MAX_US: i64 = 1 << 60;
 
 /// Whole microseconds, rounded down.
 pub(super) fn micros(time: Duration) -> i64 {
-    i64::try_from(time.as_micros()).unwrap_or(TIME_MAX_US).min(TIME_MAX_US)
+    i64::try_from(time.as_micros()).unwrap_or(MAX_US).min(MAX_US)
 }
 
 /// How far two clocks may drift apart in `elapsed` microseconds, if their rates differ by at most `drift`.
@@ -100,7 +99,7 @@ mod tests {
     #[test]
     fn a_drift_is_rounded_up() {
         for (elapsed, expected) in
-            [(0, 0), (1, 1), (1_000, 1), (1_001, 2), (-2_000, 2), (TIME_MAX_US, TIME_MAX_US / 1_000)]
+            [(0, 0), (1, 1), (1_000, 1), (1_001, 2), (-2_000, 2), (MAX_US, MAX_US / 1_000)]
         {
             let drift = max_drift(1e-3, elapsed);
             assert!((drift - expected).abs() <= expected / 1_000_000, "{elapsed}: {drift}");

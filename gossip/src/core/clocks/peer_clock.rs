@@ -41,17 +41,17 @@ impl Heard {
     /// The `boot` clock is sent in six bytes, so it wraps after nine years.
     const WRAP_US: i64 = 1 << 48;
 
-    /// Drops samples that are too old for a heartbeat with this `send_time` and `interval`. A neighbour that sends its wall clock
+    /// Drops samples that are too old for a heartbeat with this `sent_at` and `interval`. A neighbour that sends its wall clock
     /// guarantees a steady rate only for its last ten intervals, and its clocks may have been slewed before that.
-    pub(super) fn expire(&mut self, send_time: SendTime, interval: Duration) {
-        let oldest = send_time.latest - Self::SAMPLE_INTERVALS_MAX * micros(interval);
+    pub(super) fn expire(&mut self, sent_at: SendTime, interval: Duration) {
+        let oldest = sent_at.latest - Self::SAMPLE_INTERVALS_MAX * micros(interval);
         for sample in &mut self.boot_offset {
             sample.take_if(|sample| sample.at < oldest);
         }
     }
 
-    /// Records a heartbeat that was sent within `send_time`, when the neighbour's `boot` clock showed `sent`.
-    pub(super) fn record_heartbeat(&mut self, sent: Duration, send_time: SendTime, drift: f64) {
+    /// Records a heartbeat that was sent within `sent_at`, when the neighbour's `boot` clock showed `sent`.
+    pub(super) fn record_heartbeat(&mut self, sent: Duration, sent_at: SendTime, drift: f64) {
         let mut sent = micros(sent);
         if let Some(before) = self.sent {
             let wraps = (before - sent + Self::WRAP_US / 2).div_euclid(Self::WRAP_US);
@@ -59,9 +59,9 @@ impl Heard {
         }
         self.sent = Some(sent);
         // The clock is sent in whole microseconds, rounded down.
-        let ahead = Ahead { at_least: sent - send_time.latest, at_most: sent + 1 - send_time.earliest };
-        let new = Sample { ahead, at: send_time.earliest };
-        if self.boot_offset(send_time.latest, drift).is_some_and(|known| known.intersect(ahead).is_none()) {
+        let ahead = Ahead { at_least: sent - sent_at.latest, at_most: sent + 1 - sent_at.earliest };
+        let new = Sample { ahead, at: sent_at.earliest };
+        if self.boot_offset(sent_at.latest, drift).is_some_and(|known| known.intersect(ahead).is_none()) {
             // One of the two clocks was stopped, or exceeded the drift limit.
             self.boot_offset = [None; Self::SAMPLES];
         }
@@ -74,7 +74,7 @@ impl Heard {
     pub(super) fn record_wall(
         &mut self,
         wall: Option<Duration>,
-        send_time: SendTime,
+        sent_at: SendTime,
         drift: f64,
     ) -> Option<i64> {
         let before = self.wall;
@@ -85,10 +85,10 @@ impl Heard {
         let ahead = micros(wall) - sent;
         // Both are truncated to microseconds, and are not read at the same instant.
         let ahead = Ahead { at_least: ahead - 1, at_most: ahead + 1 + super::READING };
-        self.wall = Some(Sample { ahead, at: send_time.earliest });
+        self.wall = Some(Sample { ahead, at: sent_at.earliest });
         let before = before?;
         let by = ahead.at_least - before.ahead.at_least;
-        let step_min = super::STEP_MIN_US.max(2 * max_drift(drift, send_time.latest - before.at));
+        let step_min = super::STEP_MIN_US.max(2 * max_drift(drift, sent_at.latest - before.at));
         (by.abs() > step_min).then_some(by)
     }
 
@@ -123,12 +123,11 @@ mod tests {
 
     /// The neighbour receives a heartbeat after 1 ms and holds it for 50 ms, and its reply takes 3 ms. Its `boot` clock is 2 s
     /// ahead, and its wall clock 1,000 s.
-    fn exchange(heard: &mut Heard, acked_sent: u64, wall: i64) -> Option<i64> {
-        let send_time =
-            SendTime::between(at(acked_sent), at(50), at(acked_sent + 54), DRIFT).expect("consistent times");
-        heard.record_heartbeat(at(acked_sent + 51 + 2_000), send_time, DRIFT);
-        let wall = (acked_sent + 51 + 1_000_000).saturating_add_signed(wall);
-        heard.record_wall(Some(at(wall)), send_time, DRIFT)
+    fn exchange(heard: &mut Heard, acked: u64, wall: i64) -> Option<i64> {
+        let sent_at = SendTime::between(at(acked), at(50), at(acked + 54), DRIFT).expect("valid");
+        heard.record_heartbeat(at(acked + 51 + 2_000), sent_at, DRIFT);
+        let wall = (acked + 51 + 1_000_000).saturating_add_signed(wall);
+        heard.record_wall(Some(at(wall)), sent_at, DRIFT)
     }
 
     #[test]
@@ -136,10 +135,10 @@ mod tests {
         let mut heard = Heard::default();
         exchange(&mut heard, 0, 0);
         // The clock has gained 20 ms since. The reply is so slow that its bounds still overlap the old ones.
-        let send_time = SendTime::between(at(2_000), at(0), at(2_100), DRIFT).expect("consistent times");
-        heard.expire(send_time, at(100));
-        heard.record_heartbeat(at(2_001 + 2_020), send_time, DRIFT);
-        let ahead = heard.boot_offset(2_100_000, DRIFT).expect("there is a sample");
+        let sent_at = SendTime::between(at(2_000), at(0), at(2_100), DRIFT).expect("valid");
+        heard.expire(sent_at, at(100));
+        heard.record_heartbeat(at(2_001 + 2_020), sent_at, DRIFT);
+        let ahead = heard.boot_offset(2_100_000, DRIFT).expect("sampled");
         assert!((ahead.at_least..=ahead.at_most).contains(&2_020_000), "{ahead:?}");
     }
 
@@ -148,7 +147,7 @@ mod tests {
         let mut heard = Heard::default();
         assert_eq!(heard.wall(0, DRIFT), None);
         assert_eq!(exchange(&mut heard, 100, 0), None);
-        let (ahead, age) = heard.wall(micros(at(154)), DRIFT).expect("there is a sample");
+        let (ahead, age) = heard.wall(micros(at(154)), DRIFT).expect("sampled");
         assert!(ahead.at_least <= 1_000_000_000 && ahead.at_most >= 1_000_000_000, "{ahead:?}");
         // The width is the round trip, plus drift, plus the time to read two clocks.
         assert!(ahead.width() >= at(4) && ahead.width() < at(4) + Duration::from_micros(150), "{ahead:?}");
@@ -163,11 +162,11 @@ mod tests {
         exchange(&mut heard, 100, 0);
         assert_eq!(exchange(&mut heard, 200, 0), None);
         assert_eq!(exchange(&mut heard, 300, -1_000), Some(-1_000_000));
-        let (ahead, _) = heard.wall(micros(at(354)), DRIFT).expect("there is a sample");
+        let (ahead, _) = heard.wall(micros(at(354)), DRIFT).expect("sampled");
         assert!(ahead.at_least <= 999_000_000 && ahead.at_most >= 999_000_000);
         assert_eq!(exchange(&mut heard, 400, -1_000), None);
-        let send_time = SendTime::between(at(500), at(0), at(500), DRIFT).expect("consistent times");
-        heard.record_wall(None, send_time, DRIFT);
+        let sent_at = SendTime::between(at(500), at(0), at(500), DRIFT).expect("valid");
+        heard.record_wall(None, sent_at, DRIFT);
         assert_eq!(heard.wall(micros(at(500)), DRIFT), None, "the neighbour sent no wall clock");
     }
 
@@ -176,12 +175,11 @@ mod tests {
     fn a_wrap_of_the_boot_clock_changes_no_offset() {
         let mut heard = Heard::default();
         let wraps = Duration::from_micros(Heard::WRAP_US as u64);
-        for (acked_sent, sent) in [(0, wraps - at(50)), (100, at(50)), (200, at(150))] {
-            let send_time = SendTime::between(at(acked_sent), at(0), at(acked_sent + 1), DRIFT)
-                .expect("consistent times");
-            heard.record_heartbeat(sent, send_time, DRIFT);
-            assert_eq!(heard.record_wall(Some(at(9_000_000 + acked_sent)), send_time, DRIFT), None);
-            let (ahead, _) = heard.wall(micros(at(acked_sent + 1)), DRIFT).expect("there is a sample");
+        for (acked, sent) in [(0, wraps - at(50)), (100, at(50)), (200, at(150))] {
+            let sent_at = SendTime::between(at(acked), at(0), at(acked + 1), DRIFT).expect("valid");
+            heard.record_heartbeat(sent, sent_at, DRIFT);
+            assert_eq!(heard.record_wall(Some(at(9_000_000 + acked)), sent_at, DRIFT), None);
+            let (ahead, _) = heard.wall(micros(at(acked + 1)), DRIFT).expect("sampled");
             assert!(ahead.at_least <= 9_000_000_000 && ahead.at_most >= 9_000_000_000 - 1_000, "{ahead:?}");
         }
     }
@@ -191,9 +189,9 @@ mod tests {
     fn contradicted_samples_are_dropped() {
         let mut heard = Heard::default();
         exchange(&mut heard, 100, 0);
-        let send_time = SendTime::between(at(9_000), at(0), at(9_001), DRIFT).expect("consistent times");
-        heard.record_heartbeat(at(2_300), send_time, DRIFT);
-        let boot_offset = heard.boot_offset(send_time.latest, DRIFT).expect("there is a sample");
+        let sent_at = SendTime::between(at(9_000), at(0), at(9_001), DRIFT).expect("valid");
+        heard.record_heartbeat(at(2_300), sent_at, DRIFT);
+        let boot_offset = heard.boot_offset(sent_at.latest, DRIFT).expect("sampled");
         assert!(boot_offset.at_most <= -6_700_000 + 2_000, "{boot_offset:?}");
         assert_eq!(
             SendTime::between(at(9_000), at(5), at(9_001), DRIFT),

@@ -5,8 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::core::chain::Delta;
 use crate::core::identity::{Incarnation, StorageId};
 
-/// One attempt to decide a view. Ballots are totally ordered, and unique because each contains the storage id and the incarnation
-/// of its proposer (P1).
+/// One attempt to decide a view. Ballots are ordered, and unique because each has its proposer's storage id and incarnation (P1).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Ballot {
     /// The round, which is higher than any that the proposer has seen.
@@ -41,8 +40,7 @@ impl Round {
 
     /// This round, moved towards a higher round `heard` by at most 2¹⁶.
     ///
-    /// A voter that was down while others competed for days catches up in a few steps, while a single corrupt number uses only a
-    /// small part of the range.
+    /// A voter that missed days of ballots catches up in a few steps, while one corrupt number uses only a small part of the range.
     #[must_use]
     pub fn towards(self, heard: Self) -> Self {
         self.max(Self(heard.0.min(self.0 + Self::JUMP_MAX)))

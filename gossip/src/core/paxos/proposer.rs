@@ -130,8 +130,7 @@ impl Paxos {
         }
     }
 
-    /// Counts a promise. Once a majority has promised, proposes the accepted value with the highest ballot, or this voter's own
-    /// if there is none (P3).
+    /// Counts a promise. With a majority, proposes the accepted value with the highest ballot, or else this voter's own value (P3).
     fn on_promise(
         &mut self,
         turn: &mut Turn<'_>,
@@ -176,8 +175,7 @@ impl Paxos {
         }
     }
 
-    /// Abandons a failed ballot and waits before the next. The wait is random and grows with each failure, so that two proposers
-    /// do not preempt each other forever.
+    /// Abandons a failed ballot. The backoff is random and grows with each failure, so that two proposers do not duel forever.
     fn back_off(&mut self, turn: &mut Turn<'_>) {
         self.failed_ballots = (self.failed_ballots + 1).min(6);
         let longest = self.timeout * (1 << self.failed_ballots);
@@ -191,8 +189,7 @@ impl Paxos {
         self.due = None;
     }
 
-    /// If this voter has accepted a value, schedules a ballot of its own to finish it, in case the decision has not arrived by
-    /// then (P4).
+    /// If this voter has accepted a value, schedules a ballot to finish it in case no decision has arrived by then (P4).
     fn schedule_recovery(&mut self, turn: &mut Turn<'_>) {
         if turn.ballots.accepted.is_some() && self.due.is_none() {
             let delay = self.timeout.mul_f64(1.0 + turn.rng.unit());
@@ -246,8 +243,7 @@ impl Paxos {
             RegisterMessage::Prepare { ballot } | RegisterMessage::Accept { ballot, .. }
                 if ballot.round.is_absurd_after(self.highest_round(turn)) =>
             {
-                // Promise nothing, but move this voter's round closer. If the others really are that far ahead, it will then
-                // reply to a later ballot.
+                // Promise nothing, but move the round closer, so that this voter can reply later if the others really are that far ahead.
                 self.round = self.highest_round(turn).towards(ballot.round);
             }
             // Never accept a delta that is invalid for the view. All voters check it against the same view.
