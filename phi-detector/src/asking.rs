@@ -44,7 +44,7 @@ use core::time::Duration;
 /// for seq in 0..2_000_u32 {
 ///     now = second * seq;
 ///     if seq % 50 == 7 {
-/// This heartbeat is lost. The observer probes the peer, which replies.
+///         // This heartbeat is lost. The observer probes the peer, which replies.
 ///         let late = detector.deadline(1.0);
 ///         detector.asked(late);
 ///         detector.answered(late + 2 * ms);
@@ -53,7 +53,7 @@ use core::time::Duration;
 ///     }
 /// }
 ///
-/// The peer crashes. Without a probe, the same level takes two missing heartbeats.
+/// // The peer crashes. Without a probe, the same level takes two missing heartbeats.
 /// let late = detector.deadline(1.0);
 /// assert!(detector.deadline(4.0) > now + 2 * second);
 /// detector.asked(late);

@@ -47,7 +47,7 @@ use core::time::Duration;
 /// assert!(detector.phi(last + interval) < 0.1, "the next heartbeat is not due yet");
 /// assert!(detector.phi(last + interval * 3) > 3.0, "two heartbeats are missing");
 ///
-/// No need to poll: this is when the peer becomes suspect, at one false suspicion in 10,000 heartbeats.
+/// // No need to poll: this is when the peer becomes suspect, at one false suspicion in 10,000 heartbeats.
 /// let deadline = detector.deadline(4.0);
 /// assert!(deadline > last + interval && deadline < last + interval * 20);
 /// # Ok::<(), phi_detector::ConfigError>(())

@@ -18,7 +18,7 @@ use std::time::Instant;
 /// // When a heartbeat arrives:
 /// detector.heartbeat(1, clock.now());
 ///
-/// When to wake up and check for a suspicion:
+/// // When to wake up and check for a suspicion:
 /// let wake_at: Option<Instant> = clock.instant(detector.deadline(4.0));
 /// assert!(wake_at.is_some_and(|at| at > Instant::now()));
 /// # Ok::<(), phi_detector::ConfigError>(())

@@ -11,7 +11,7 @@
 //!
 //! let mut detector = PhiDetector::new(Config::new(Duration::from_millis(100)))?;
 //! for seq in 0..100 {
-//! Use any monotonic clock, but the same one for every call.
+//!     // Use any monotonic clock, but the same one for every call.
 //!     detector.heartbeat(seq, Duration::from_millis(100) * seq as u32);
 //! }
 //! let last = Duration::from_millis(9_900);

@@ -40,14 +40,14 @@ use peers::Peers;
 ///     monitor.heartbeat("bob", seq, second * seq as u32);
 /// }
 ///
-/// Ada keeps sending, and Bob falls silent.
+/// // Ada keeps sending, and Bob falls silent.
 /// monitor.heartbeat("ada", 10, second * 10);
 /// let now = monitor.next_deadline().expect("both peers have sent heartbeats");
 /// let suspicion = monitor.poll(now).expect("a deadline has passed");
 /// assert_eq!((suspicion.peer, suspicion.since), ("bob", now));
 /// assert_eq!(monitor.poll(now), None);
 ///
-/// Bob's next heartbeat ends the suspicion.
+/// // Bob's next heartbeat ends the suspicion.
 /// let heard = monitor.heartbeat("bob", 12, now + second);
 /// assert_eq!(heard, Some(Heard::TrustedAgain { suspected_since: now }));
 /// # Ok::<(), phi_detector::ConfigError>(())
