@@ -40,7 +40,8 @@ const SENT: u64 = 2_500;
 const INTERVAL: Duration = Duration::from_millis(1);
 const SESSION: u64 = 7;
 
-const LIMITS: Limits = Limits { count: None, duration: None, patience: Duration::from_millis(200) };
+const LIMITS: Limits =
+    Limits { count: None, duration: None, late_arrival_timeout: Duration::from_millis(200) };
 
 /// What the relay does to the heartbeat `seq`.
 fn is_dropped(seq: u64) -> bool {
@@ -116,7 +117,7 @@ fn record(log: &mut Log) -> (Recording, Vec<String>) {
         scope.spawn(|| {
             let sent =
                 send(&sender, plan, &stop, &AtomicU64::new(0), |said| panic!("the sender says: {said}"));
-            assert_eq!(sent, Outcome { count: SENT, unheard: false });
+            assert_eq!(sent, Outcome { count: SENT, no_listener: false });
         });
         let tell = |said: &str| told.push(said.to_owned());
         let recording = listen(&listener, LIMITS, log, &stop, &Counts::default(), tell);
@@ -157,7 +158,7 @@ fn a_recording_with_loss_duplicates_and_strangers_is_a_trace() {
     assert_is_what_was_sent(&trace);
     assert!((recording.tally().received as usize) >= RECEIVED_MIN);
     assert!(
-        recording.tally().duplicates >= 20 && recording.tally().overtaken >= 20,
+        recording.tally().duplicates >= 20 && recording.tally().reordered >= 20,
         "{:?}",
         recording.tally()
     );
@@ -201,12 +202,12 @@ fn a_sender_knows_if_nobody_listens() {
     let (listener, closed) = (loopback(), loopback());
     let (open, free) = (listener.local_addr().unwrap(), closed.local_addr().unwrap());
     drop(closed);
-    for (address, unheard) in [(open, false), (free, true)] {
+    for (address, no_listener) in [(open, false), (free, true)] {
         let sender = loopback();
         sender.connect(address).unwrap();
         let plan = Plan { session: SESSION, interval: INTERVAL, count: Some(3), duration: None };
         let outcome = send(&sender, plan, &Stop::default(), &AtomicU64::new(0), |_| ());
-        assert_eq!(outcome, Outcome { count: 3, unheard });
+        assert_eq!(outcome, Outcome { count: 3, no_listener });
     }
 }
 
