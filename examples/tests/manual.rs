@@ -64,6 +64,7 @@ fn setter(name: &str) -> (fn(ConfigBuilder, f64) -> ConfigBuilder, f64) {
         "seed_retry_max" => (|c, v| c.seed_retry_max(time(v)), MS),
         "leave_timeout" => (|c, v| c.leave_timeout(time(v)), MS),
         "left_kept" => (|c, v| c.left_kept(time(v)), MS),
+        "forget_after" => (|c, v| c.forget_after(time(v)), MS),
         "lease" => (|c, v| c.lease(time(v)), MS),
         "clock_drift_max" => (|c, v| c.clock_drift_max(v), 1e-5),
         "clock_offset_max" => (|c, v| c.clock_offset_max(time(v)), MS),

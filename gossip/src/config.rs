@@ -52,6 +52,7 @@ pub struct Config {
     pub(crate) seed_retry_max: Duration,
     pub(crate) leave_timeout: Duration,
     pub(crate) left_kept: Duration,
+    pub(crate) forget_after: Duration,
     pub(crate) founders: Vec<NodeId>,
     pub(crate) lease: VouchFor,
     pub(crate) clock_drift_max: f64,

@@ -142,6 +142,17 @@ pub enum CommandError {
          release that follows it (`level` names those that are in the way)"
     )]
     Behind,
+    /// No other member has this name.
+    #[error("no other member has this name: compare it with the list of members")]
+    NoSuchMember,
+    /// A member cannot be forgotten, because the cluster has voters.
+    #[error(
+        "this cluster has voters, and only they remove a crashed member: start a majority of them, and they will"
+    )]
+    HasVoters,
+    /// A member cannot be forgotten, because another one runs a release that would keep it.
+    #[error("a running member has a release before 0.3.0, which cannot forget members: upgrade it first")]
+    LegacyMember,
 }
 
 /// A message to all members that was not sent.

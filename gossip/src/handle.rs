@@ -224,7 +224,7 @@ impl Node {
     pub async fn workers(&self) -> Result<Vec<Member>, Stopped> {
         let own = self.id().clone();
         let works = move |member: &Member| member.takes_work() && member.record.identity.id != own;
-        self.ask(move |core, _| core.members().filter(works).collect()).await
+        self.ask(move |core, _| core.reachable_members().filter(works).collect()).await
     }
 
     /// The member with this name, if this node knows it.
@@ -412,6 +412,20 @@ impl Node {
     pub async fn remove_metadata(&self, key: impl Into<String>) -> Result<bool, NodeError> {
         let key = key.into();
         Ok(self.ask(move |core, now| core.remove_metadata(now, &key)).await??)
+    }
+
+    /// Forgets a crashed member now, instead of after [`forget_after`](crate::ConfigBuilder::forget_after), and tells the other members
+    /// to do the same ([`Event::Forgotten`]). A member that is alive rejoins by itself.
+    ///
+    /// If you drop the future, the member may or may not have been forgotten.
+    ///
+    /// # Errors
+    ///
+    /// [`NodeError`] if no other member has this name, if the cluster has voters, if a reachable member runs a release before 0.3.0,
+    /// or if the node is leaving or gone. Nothing is changed then.
+    pub async fn forget(&self, name: impl AsRef<str>) -> Result<(), NodeError> {
+        let id = NodeId::new(name)?;
+        Ok(self.ask(move |core, now| core.forget(now, &id)).await??)
     }
 
     /// Sends a small message to all members, as a hint: to drop something from a cache, or to look at a resource now and not in a

@@ -12,9 +12,9 @@ use std::time::Duration;
 use golden::encode;
 use gossip::core::quorum::VouchFor;
 use gossip::wire::{
-    Ack, Age, Bucket, Contact, Count, Doubt, Doubts, Encoder, Frame, Head, Heartbeat, HeartbeatInterval,
-    Item, Key, Level, Life, Micros, Minor, More, Opinions, Pace, Padding, Reject, Stamp, Standing, Sums,
-    Survey, Tag, Time, Voucher, decode, pack, reseal, unpack,
+    Ack, Age, Bucket, Caller, Contact, Count, Doubt, Doubts, Encoder, Frame, Head, Heartbeat,
+    HeartbeatInterval, Item, Key, Level, Life, Micros, Minor, More, Opinions, Pace, Padding, Reach,
+    Reachability, Reject, Stamp, Standing, Sums, Survey, Tag, Time, Voucher, decode, pack, reseal, unpack,
 };
 use gossip::{
     BootId, Config, DATAGRAM_MAX, Epoch, Identity, Incarnation, Metadata, NodeId, Opinion, Pause, Record,
@@ -218,7 +218,7 @@ fn each_reason_is_told_from_the_others() {
     assert_eq!(decoded(&bytes), Err(Reject::Checksum));
     // A newer minor version may contain messages that this one understands, and others that it does not.
     let mut newer = good.clone();
-    newer[2] = 0x12;
+    newer[2] += 1;
     reseal(&config(), &mut newer);
     assert!(decoded(&newer).is_ok());
     newer[20] = 200;
@@ -388,6 +388,30 @@ fn what_was_added_later_is_skipped() {
         reseal(&config, &mut buf[..len]);
         let frame = decode(&config, &buf[..len], &mut read).expect(name);
         assert_eq!((frame.reads, &read[..]), (Minor::OURS, &said[..fitted]), "{name}");
+    }
+}
+
+#[test]
+fn what_minor_version_2_adds_has_these_bytes() {
+    let (key, incarnation) = (Key(0x0807_0605_0403_0201), Incarnation::try_from(9).expect("in range"));
+    let report = |reach| More::Reachability(Reachability { key, incarnation, reach });
+    let cases: [(More, &[u8]); 5] = [
+        (report(Reach::Reachable), &[5, 17, 1, 2, 3, 4, 5, 6, 7, 8, 9, 0, 0, 0, 0, 0, 0, 0, 0]),
+        (report(Reach::Unreachable), &[5, 17, 1, 2, 3, 4, 5, 6, 7, 8, 9, 0, 0, 0, 0, 0, 0, 0, 1]),
+        (report(Reach::Forgotten), &[5, 17, 1, 2, 3, 4, 5, 6, 7, 8, 9, 0, 0, 0, 0, 0, 0, 0, 2]),
+        (More::Caller(Caller { joined: true, addressee: None }), &[6, 9, 0, 0, 0, 0, 0, 0, 0, 0, 1]),
+        (More::Caller(Caller { joined: false, addressee: Some(key) }), &[6, 9, 1, 2, 3, 4, 5, 6, 7, 8, 2]),
+    ];
+    for (more, bytes) in cases {
+        let (config, mut buf, mut read) = (config(), [0; DATAGRAM_MAX], Vec::new());
+        let mut encoder =
+            Encoder::new(&config, &mut buf, Life(1), Tag(2), &Head::Delta).to_reader(Minor::OURS);
+        let item = Item::More(more);
+        assert!(encoder.push(&item));
+        let len = encoder.finish();
+        assert!(buf[..len - 4].ends_with(bytes), "{item:?}");
+        decode(&config, &buf[..len], &mut read).expect("it is valid");
+        assert_eq!(read, [item]);
     }
 }
 

@@ -29,6 +29,7 @@ impl Config {
             seed_retry_max: None,
             leave_timeout: None,
             left_kept: Duration::from_secs(24 * 3600),
+            forget_after: Duration::from_secs(15 * 60),
             founders: Vec::new(),
             lease: None,
             clock_drift_max: 1e-3,
@@ -65,6 +66,7 @@ pub struct ConfigBuilder {
     pub(super) seed_retry_max: Option<Duration>,
     pub(super) leave_timeout: Option<Duration>,
     pub(super) left_kept: Duration,
+    pub(super) forget_after: Duration,
     pub(super) founders: Vec<String>,
     pub(super) lease: Option<Duration>,
     pub(super) clock_drift_max: f64,
@@ -187,7 +189,8 @@ impl ConfigBuilder {
 
     /// Sets the largest number of members that are remembered, this node included. Default 16,384; 2 to 1,000,000.
     ///
-    /// Beyond it, newcomers are refused and counted, so memory stays bounded whatever the network says.
+    /// At the limit, a cluster without voters forgets the member that has been unreachable longest. If there is none, or if the cluster
+    /// has voters, newcomers are refused and counted. So memory stays bounded whatever the network says.
     pub fn members_max(mut self, members: usize) -> Self {
         self.members_max = members;
         self
@@ -246,6 +249,15 @@ impl ConfigBuilder {
     /// come back as ghosts.
     pub fn left_kept(mut self, kept: Duration) -> Self {
         self.left_kept = kept;
+        self
+    }
+
+    /// Sets how long an unreachable member stays listed in a cluster without voters. Default 15 min; 1 s to 30 days.
+    ///
+    /// The member is then forgotten ([`Event::Forgotten`](crate::Event::Forgotten)), and rejoins by itself if it is alive. The
+    /// setting has no effect in a cluster with voters, or while a reachable member runs a release before 0.3.0.
+    pub fn forget_after(mut self, time: Duration) -> Self {
+        self.forget_after = time;
         self
     }
 

@@ -78,6 +78,7 @@ impl ConfigBuilder {
                 hour,
             )?,
             left_kept: duration("left_kept", self.left_kept, Duration::from_secs(60), 720 * hour)?,
+            forget_after: duration("forget_after", self.forget_after, Duration::from_secs(1), 720 * hour)?,
             founders: votes.founders,
             lease: votes.lease,
             clock_drift_max: self.clock_drift_max,

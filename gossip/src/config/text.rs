@@ -64,6 +64,7 @@ settings! {
     seed_retry_max: Time => Time::get,
     leave_timeout: Time => Time::get,
     left_kept: Time => Time::get,
+    forget_after: Time => Time::get,
     #[serde(alias = "voters")]
     founders: Vec<String> => same,
     lease: Time => Time::get,
@@ -134,6 +135,7 @@ impl Serialize for Config {
             seed_retry_max: time(self.seed_retry_max),
             leave_timeout: time(self.leave_timeout),
             left_kept: time(self.left_kept),
+            forget_after: time(self.forget_after),
             founders: Some(self.founders.iter().map(ToString::to_string).collect()),
             lease: time(self.lease.get()),
             clock_drift_max: Some(self.clock_drift_max),

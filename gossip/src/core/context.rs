@@ -13,7 +13,7 @@ use super::outbox::{Outbox, Outgoing};
 use super::rng::Rng;
 use super::timer::Timers;
 use crate::config::Config;
-use crate::wire::{DATAGRAM_MAX, Encoder, Head, Item, Tag};
+use crate::wire::{DATAGRAM_MAX, Encoder, Head, Item, Minor, Tag};
 
 #[derive(Debug, Clone)]
 pub(super) struct Context {
@@ -65,7 +65,14 @@ impl Context {
 
     /// Sends a datagram with as many of these items as fit. Returns how many did.
     pub(super) fn send(&mut self, to: SocketAddr, tag: Tag, head: &Head, items: &[Item]) -> usize {
-        self.write(to, tag, head, |encoder| items.iter().take_while(|item| encoder.push(item)).count())
+        self.write(to, tag, Minor::FIRST, head, |encoder| {
+            items.iter().take_while(|item| encoder.push(item)).count()
+        })
+    }
+
+    /// Like [`send`](Self::send), for a receiver that reads all items of this release.
+    pub(super) fn send_newest(&mut self, to: SocketAddr, tag: Tag, head: &Head, items: &[Item]) {
+        self.write(to, tag, Minor::OURS, head, |encoder| items.iter().all(|item| encoder.push(item)));
     }
 
     /// Sends items in as many datagrams as they need, `max` at most.
@@ -80,16 +87,17 @@ impl Context {
         }
     }
 
-    /// Sends a datagram with this head and what `fill` adds to it.
+    /// Sends a datagram with this head and what `fill` adds to it, leaving out what the receiver cannot read.
     pub(super) fn write<T>(
         &mut self,
         to: SocketAddr,
         tag: Tag,
+        reads: Minor,
         head: &Head,
         fill: impl FnOnce(&mut Encoder<'_>) -> T,
     ) -> T {
         let mut buf = [0; DATAGRAM_MAX];
-        let mut encoder = Encoder::new(&self.config, &mut buf, self.life, tag, head);
+        let mut encoder = Encoder::new(&self.config, &mut buf, self.life, tag, head).to_reader(reads);
         let filled = fill(&mut encoder);
         let len = encoder.finish();
         self.outbox.push(Outgoing::Written(to, buf[..len].into()));

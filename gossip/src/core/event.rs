@@ -76,6 +76,32 @@ pub enum Event {
         /// Its incarnation.
         incarnation: Incarnation,
     },
+    /// A member answers no probe, neither directly nor through other members. It stays listed, but [takes no
+    /// work](crate::Member::takes_work) until it is [`Reachable`](Self::Reachable) again.
+    ///
+    /// This is an observation of this node, not a verdict: the member may be running on the other side of a partition. While a majority
+    /// of the voters is available, a crashed member gets its [`Verdict`](Self::Verdict) first, and this event does not come.
+    Unreachable {
+        /// The member.
+        id: NodeId,
+        /// Its incarnation.
+        incarnation: Incarnation,
+    },
+    /// A member that was [`Unreachable`](Self::Unreachable) answers again.
+    Reachable {
+        /// The member.
+        id: NodeId,
+        /// Its incarnation.
+        incarnation: Incarnation,
+    },
+    /// An unreachable member is no longer listed ([`forget_after`](crate::ConfigBuilder::forget_after)). This happens only in a cluster
+    /// without voters, and is not a verdict: if the member is alive, it [joins](Self::Joined) again in the same incarnation.
+    Forgotten {
+        /// The former member.
+        id: NodeId,
+        /// Its incarnation.
+        incarnation: Incarnation,
+    },
     /// An observer, perhaps this node, changed its opinion of a node.
     Opinion {
         /// The node that holds the opinion.

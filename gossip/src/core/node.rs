@@ -11,10 +11,12 @@ mod heartbeats;
 mod introductions;
 pub(super) mod member;
 mod quorum;
+mod reachability;
 
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use self::reachability::Retries;
 use super::chain::View;
 use super::clock::{Moment, Now};
 use super::clocks::Clocks;
@@ -139,6 +141,7 @@ pub struct Node {
     hints: Hints,
     ascent: Ascent,
     place: Place,
+    retries: Retries,
     clocks: Clocks,
     /// When the last datagram other than a heartbeat came or went.
     conversed: Duration,
@@ -181,6 +184,7 @@ impl Node {
             hints: Hints::default(),
             ascent: Ascent::default(),
             place: Place::new(addr),
+            retries: Retries::default(),
             clocks: Clocks::default(),
             conversed: now.boot,
             scratch: Vec::new(),
@@ -209,6 +213,7 @@ impl Node {
             self.become_ready();
         } else {
             self.quorum.set_waiting(true);
+            self.directory.seeds_awaited_until = now + Seeds::AWAITED_RETRIES * self.cx.config.seed_retry_max;
         }
     }
 
@@ -304,6 +309,7 @@ impl Node {
             self.take_leave();
         }
         self.watch.look_round(&mut self.cx);
+        self.review_reachability();
         if self.watch.has_renewed_for_long() && !self.quorum.relies_on_vouchers() {
             self.pace();
         }
@@ -419,8 +425,9 @@ impl Node {
         let mesh = self.directory.is_full_mesh();
         let pace = self.watch.peers.at(at).pacing.said();
         let surveys = self.watch.beat.surveys(life, pace.map_or(0, Pace::skips));
+        let reads = self.watch.peers.at(at).reads;
         let survey = surveys.then(|| Survey {
-            digest: Tag(self.directory.members.digest()),
+            digest: Tag(self.directory.members.table_for(reads).digest()),
             wall: self.clocks.shown(self.cx.now),
             contact: if mesh { None } else { self.reader.contacts.tell(interval.get(), now) },
         });
@@ -469,8 +476,9 @@ impl Node {
 impl Node {
     /// The quorum, and what the rest of the node observes for it.
     fn quorum_and_sight(&mut self) -> (&mut Quorum, Sight<'_>) {
+        let has_majority = self.directory.members.unreachable().len() > 0 && self.has_majority();
         let Self { cx, directory, watch, quorum, .. } = self;
-        (quorum, Sight { cx, directory, watch })
+        (quorum, Sight { cx, directory, watch, judges_unreachable: has_majority })
     }
 
     /// Whether what an observer says may be up to date: neither this node nor two others doubt it.
@@ -501,7 +509,7 @@ impl Node {
 
     /// Changes who is observed, after members or voters have changed.
     fn meet_neighbours(&mut self) {
-        let wanted = self.directory.neighbours(|| self.needed());
+        let wanted = self.directory.neighbours(self.needed());
         self.watch.observe(&wanted, self.cx.now.boot);
         self.report_opinions();
         for &key in &wanted {

@@ -19,6 +19,8 @@ pub(super) struct Seeds {
     addrs: Vec<SocketAddr>,
     /// Addresses of nodes whose deaths were decided.
     buried: VecDeque<Buried>,
+    /// The latest addresses that were called because a certain member ran there, oldest first.
+    expected: VecDeque<(SocketAddr, Key)>,
     /// Rounds of calls so far.
     calls: u64,
     rounds: u32,
@@ -35,6 +37,7 @@ pub(super) struct Seeds {
 #[derive(Debug, Clone)]
 struct Buried {
     addr: SocketAddr,
+    key: Key,
     called: u32,
     /// The round in which to call it next.
     due: u64,
@@ -49,11 +52,15 @@ impl Seeds {
     const CALLS_TO_BURIED: u32 = 16;
     /// How many of all members call a seed in a round, on average, while no member seems to be gone.
     const CALLERS: usize = 8;
+    /// A new node waits this many times `seed_retry_max` for its seeds. After that it lets any cluster take it in, because its seeds
+    /// may be gone while it is a seed of the others.
+    pub(super) const AWAITED_RETRIES: u32 = 3;
 
     pub(super) fn new(addrs: Vec<SocketAddr>) -> Self {
         let mut seeds = Self {
             addrs: Vec::new(),
             buried: VecDeque::new(),
+            expected: VecDeque::new(),
             calls: 0,
             rounds: 0,
             answered: false,
@@ -67,9 +74,9 @@ impl Seeds {
 
     /// Remembers where a node lived that was declared dead. It may be well, and only cut off. Then it begins another
     /// life there, and may know no node that is left.
-    pub(super) fn remember_buried(&mut self, addr: SocketAddr) {
+    pub(super) fn remember_buried(&mut self, addr: SocketAddr, key: Key) {
         self.forget_buried(addr);
-        self.buried.push_back(Buried { addr, called: 0, due: self.calls + 1 });
+        self.buried.push_back(Buried { addr, key, called: 0, due: self.calls + 1 });
         if self.buried.len() > Self::BURIED_MAX {
             self.buried.pop_front();
         }
@@ -81,17 +88,37 @@ impl Seeds {
     }
 
     /// Begins a round. Returns the address of a dead node to call in it, if one is due.
-    fn next_buried(&mut self) -> Option<SocketAddr> {
+    fn next_buried(&mut self) -> Option<(SocketAddr, Key)> {
         self.calls += 1;
         let index = self.buried.iter().position(|known| known.due <= self.calls)?;
         let mut known = self.buried.remove(index)?;
-        let addr = known.addr;
+        let member = (known.addr, known.key);
         known.called += 1;
         if known.called < Self::CALLS_TO_BURIED {
             known.due = self.calls + (1 << known.called);
             self.buried.push_back(known);
         }
-        Some(addr)
+        Some(member)
+    }
+
+    /// Calls the address at which a member ran. Only that member is welcome to answer: the address may have gone to another cluster.
+    pub(super) fn call_member(
+        &mut self,
+        cx: &mut Context,
+        directory: &Directory,
+        (addr, key): (SocketAddr, Key),
+    ) {
+        self.expected.retain(|(known, _)| *known != addr);
+        if self.expected.len() >= Self::BURIED_MAX {
+            self.expected.pop_front();
+        }
+        self.expected.push_back((addr, key));
+        directory.call(cx, addr);
+    }
+
+    /// The member for which this address was called, unless it is a seed.
+    pub(super) fn expected_at(&self, addr: SocketAddr) -> Option<Key> {
+        self.expected.iter().find(|(known, _)| *known == addr && !self.has(addr)).map(|(_, key)| *key)
     }
 
     /// Whether this is the address of a seed.
@@ -119,34 +146,35 @@ impl Seeds {
         cx: &mut Context,
         directory: &Directory,
         watch: &Watch,
-        absent: &[SocketAddr],
+        absent: &[(SocketAddr, Key)],
     ) {
         let own = directory.own().addr;
-        absent.iter().for_each(|addr| directory.call(cx, *addr));
+        absent.iter().for_each(|voter| self.call_member(cx, directory, *voter));
         let often = if absent.is_empty() { Duration::MAX } else { ABSENT * cx.config.interval };
         let pace = cx.config.seed_retry_max.min(often);
-        if let Some(addr) = self.next_buried() {
+        if let Some(member) = self.next_buried() {
             self.outdated = true;
-            directory.call(cx, addr);
+            self.call_member(cx, directory, member);
         }
-        if directory.members.len() > 1 && is_alone(watch) {
+        let (reachable, unreachable) = (directory.members.len(), directory.members.unreachable());
+        let has_lost_any = unreachable.newest().is_some();
+        if (reachable > 1 && is_alone(watch)) || (reachable == 1 && unreachable.len() > 0) {
             // All others have moved or are gone, or this node has moved. Any seed may know more.
             self.outdated = true;
-            let unreachable = pick_unreachable(cx, directory, watch);
-            for addr in self.addrs.iter().copied().chain(unreachable).filter(|addr| *addr != own) {
-                directory.call(cx, addr);
+            self.addrs.iter().filter(|addr| **addr != own).for_each(|addr| directory.call(cx, *addr));
+            if let Some(member) = pick_doubted(cx, directory, watch).filter(|(addr, _)| *addr != own) {
+                self.call_member(cx, directory, member);
             }
             call_again(cx, pace.min(ALONE * cx.config.interval));
             return;
         }
-        if self.answered || directory.members.len() > 1 {
+        if self.answered || reachable > 1 || has_lost_any {
             let seed = self.pick_seed(cx, directory, watch);
-            let unreachable = pick_unreachable(cx, directory, watch);
-            self.outdated |= unreachable.is_some();
-            let due = unreachable.is_some() || calls_for_all(cx, directory);
-            for addr in seed.filter(|_| due).into_iter().chain(unreachable) {
-                directory.call(cx, addr);
-            }
+            let doubted = pick_doubted(cx, directory, watch);
+            self.outdated |= doubted.is_some() || unreachable.len() > 0;
+            let due = doubted.is_some() || calls_for_all(cx, directory);
+            seed.filter(|_| due).into_iter().for_each(|addr| directory.call(cx, addr));
+            doubted.into_iter().for_each(|member| self.call_member(cx, directory, member));
             let pace =
                 if ask_own_addr(cx, directory, watch) { pace.min(4 * cx.config.interval) } else { pace };
             call_again(cx, pace);
@@ -218,11 +246,11 @@ fn calls_for_all(cx: &mut Context, directory: &Directory) -> bool {
 
 /// A member that this node or others cannot reach. Only a few random members are looked at, so calls are more frequent
 /// the more members are gone.
-fn pick_unreachable(cx: &mut Context, directory: &Directory, watch: &Watch) -> Option<SocketAddr> {
+fn pick_doubted(cx: &mut Context, directory: &Directory, watch: &Watch) -> Option<(SocketAddr, Key)> {
     (0..8).find_map(|_| {
         let start = Key(cx.rng.word());
         let (key, slot) = directory.members.at_or_after(start)?;
         let doubted = watch.peers.iter().any(|p| p.key == key && p.opinion != Opinion::Trust);
-        (key != cx.key && (doubted || slot.accusers > 0)).then_some(slot.record.addr)
+        (key != cx.key && (doubted || slot.accusers > 0)).then_some((slot.record.addr, key))
     })
 }

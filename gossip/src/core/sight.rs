@@ -15,7 +15,12 @@ pub(super) struct Sight<'a> {
     pub(super) cx: &'a Context,
     pub(super) directory: &'a Directory,
     pub(super) watch: &'a Watch,
+    /// Whether unreachable members are suspects. Without a majority, asking about them would only cause traffic.
+    pub(super) judges_unreachable: bool,
 }
+
+/// The most unreachable members that are suspects at a time. The others follow when these have their verdicts.
+const UNREACHABLE_SUSPECTS_MAX: usize = 128;
 
 impl Sight<'_> {
     /// Since when a member has not answered the roll.
@@ -86,6 +91,12 @@ impl Witness for Sight<'_> {
         let observed = |key: &Key| self.watch.peers.iter().any(|p| p.neighbour && p.key == *key);
         let others = others.into_iter().filter(|key| !observed(key) && *key != self.cx.identity.id.key());
         let others = others.chain(self.watch.absent(self.cx.now.boot, self.cx.config.interval));
+        let unreachable = self.directory.members.unreachable().oldest_first().map(|mark| mark.key);
+        let others = others.chain(unreachable.take(if self.judges_unreachable {
+            UNREACHABLE_SUSPECTS_MAX
+        } else {
+            0
+        }));
         let mut suspects: Vec<Subject> = own.chain(others).filter_map(subject).collect();
         suspects.extend_from_slice(&self.directory.outlived);
         suspects
@@ -118,10 +129,10 @@ impl Witness for Sight<'_> {
     }
 
     fn observers(&self, subject: &Subject) -> Vec<Key> {
-        if self.directory.is_full_mesh() {
+        let key = subject.id.key();
+        if self.directory.is_full_mesh() || self.directory.members.unreachable().mark(key).is_some() {
             return Vec::new();
         }
-        let key = subject.id.key();
         let mut observers = self.directory.observers_of(key);
         // Whom nobody reaches cannot answer.
         let lost = |observer| self.watch.doubts(observer) || self.absence(observer).is_some();

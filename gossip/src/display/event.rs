@@ -32,6 +32,15 @@ impl Display for Event {
             Self::Left { id, incarnation } => {
                 write!(f, "{}, incarnation {incarnation}: says farewell", Name(id))
             }
+            Self::Unreachable { id, incarnation } => {
+                write!(f, "{}, incarnation {incarnation}: unreachable", Name(id))
+            }
+            Self::Reachable { id, incarnation } => {
+                write!(f, "{}, incarnation {incarnation}: reachable again", Name(id))
+            }
+            Self::Forgotten { id, incarnation } => {
+                write!(f, "{}, incarnation {incarnation}: forgotten; it rejoins if it is alive", Name(id))
+            }
             Self::Opinion { observer, target, opinion, phi, .. } => {
                 write_opinion(f, observer, *opinion, &Name(target), *phi)
             }

@@ -53,7 +53,7 @@ impl Feeds {
         self.drop_unused();
         match request {
             Request::Pool(mut tracker, answer) => {
-                tracker.update(now, core.members());
+                tracker.update(now, core.reachable_members());
                 let (sender, receiver) = watch::channel(tracker.snapshot().clone());
                 self.pools.push((*tracker, sender));
                 _ = answer.send(receiver);

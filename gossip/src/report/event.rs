@@ -18,6 +18,15 @@ impl Report {
                 Self::Joined { node: id.clone(), incarnation: *incarnation, addr: *addr }
             }
             Event::Left { id, incarnation } => Self::Left { node: id.clone(), incarnation: *incarnation },
+            Event::Unreachable { id, incarnation } => {
+                Self::Unreachable { node: id.clone(), incarnation: *incarnation }
+            }
+            Event::Reachable { id, incarnation } => {
+                Self::Reachable { node: id.clone(), incarnation: *incarnation }
+            }
+            Event::Forgotten { id, incarnation } => {
+                Self::Forgotten { node: id.clone(), incarnation: *incarnation }
+            }
             Event::Unobserved { id, incarnation } => {
                 Self::Unobserved { node: id.clone(), incarnation: *incarnation }
             }

@@ -73,6 +73,30 @@ pub enum Report {
         /// Its incarnation.
         incarnation: Incarnation,
     },
+    /// A member answers no probe. This is not a verdict.
+    #[non_exhaustive]
+    Unreachable {
+        /// The node.
+        node: NodeId,
+        /// Its incarnation.
+        incarnation: Incarnation,
+    },
+    /// An unreachable member answers again.
+    #[non_exhaustive]
+    Reachable {
+        /// The node.
+        node: NodeId,
+        /// Its incarnation.
+        incarnation: Incarnation,
+    },
+    /// An unreachable member is no longer listed. This is not a verdict.
+    #[non_exhaustive]
+    Forgotten {
+        /// The node.
+        node: NodeId,
+        /// Its incarnation.
+        incarnation: Incarnation,
+    },
     /// The node that prints the line no longer observes this one.
     #[non_exhaustive]
     Unobserved {

@@ -7,6 +7,7 @@
 //! | --- | --- |
 //! | 0 | nothing: version 0.1.0 does not announce what it reads |
 //! | 1 | version 0.2.0: [`Item::More`](super::Item::More) after any head, which is skipped if its kind is unknown; names of keys; with the key, sealed datagrams; views of level 1; and its sender reads its clocks together |
+//! | 2 | [`Reachability`](super::Reachability) and [`Caller`](super::Caller); between two such nodes, digests cover reachable members only |
 //!
 //! Programs may match [`Head`](super::Head), [`Item`](super::Item) and [`Message`](super::Message) exhaustively and build the structs in
 //! them, so none of these gains a variant or a field. To add to the wire:
@@ -33,8 +34,10 @@ impl Minor {
     pub const FIRST: Self = Self(0);
     /// The first that can skip what it does not know.
     pub const MORE: Self = Self(1);
+    /// The first that leaves unreachable members out of its digest, and can forget them.
+    pub const REACHABILITY: Self = Self(2);
     /// What this release reads.
-    pub const OURS: Self = Self::MORE;
+    pub const OURS: Self = Self::REACHABILITY;
     /// The first that knows the level of views.
     const LEVELS: Self = Self::MORE;
     /// The level to which this release raises views once all can follow ([`View::level`](crate::View::level)): at most

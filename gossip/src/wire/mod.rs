@@ -28,6 +28,7 @@
 pub(crate) mod frame;
 mod hint;
 mod limits;
+mod membership;
 mod message;
 mod minor;
 mod more;
@@ -37,6 +38,7 @@ pub(crate) mod sorting;
 pub use frame::{Encoder, Frame, Reject, decode, reseal};
 pub use hint::Hint;
 pub use limits::{Age, Bytes, Count, HeartbeatInterval, Micros, Padding, Tag};
+pub use membership::{Caller, Reach, Reachability};
 pub use message::{Ack, Bucket, Contact, Head, Heartbeat, Item, Stamp, Sums, Survey, Voucher};
 pub use minor::Minor;
 pub use more::{History, More, Pace, Time};

@@ -5,6 +5,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 use super::hint::Hint;
 use super::limits::Age;
+use super::membership::{Caller, Reachability};
 use crate::core::chain::GenesisId;
 
 /// An addition to a datagram: its kind, its length, and its bytes.
@@ -22,6 +23,10 @@ pub enum More {
     Time(Time),
     /// With heartbeats whose sender wants no promises: which ones are left out.
     Pace(Pace),
+    /// With heartbeats and deltas: whether the sender can reach a member.
+    Reachability(Reachability),
+    /// With introductions: whom the sender expects, and whether it belongs to a cluster yet.
+    Caller(Caller),
     /// Something that this release does not know. Its bytes were skipped.
     Unknown {
         /// The kind.
@@ -141,7 +146,7 @@ impl Serialize for More {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         const ZEROS: [u8; super::DATAGRAM_MAX] = [0; super::DATAGRAM_MAX];
 
-        let (history, time, pace);
+        let (history, time, pace, reachability, caller);
         let (kind, bytes): (u16, &[u8]) = match self {
             Self::History(said) => {
                 history = said.to_bytes();
@@ -155,6 +160,14 @@ impl Serialize for More {
             Self::Pace(said) => {
                 pace = said.to_bytes();
                 (Pace::KIND, &pace)
+            }
+            Self::Reachability(said) => {
+                reachability = said.to_bytes();
+                (Reachability::KIND, &reachability)
+            }
+            Self::Caller(said) => {
+                caller = said.to_bytes();
+                (Caller::KIND, &caller)
             }
             Self::Unknown { kind, len } => (*kind, &ZEROS[..usize::from(*len).min(ZEROS.len())]),
         };
@@ -179,6 +192,12 @@ impl<'de> Deserialize<'de> for More {
             Pace::KIND => {
                 Pace::of_bytes(bytes).map(Self::Pace).ok_or_else(|| de::Error::custom("a pace is too short"))
             }
+            Reachability::KIND => Reachability::of_bytes(bytes)
+                .map(Self::Reachability)
+                .ok_or_else(|| de::Error::custom("a reachability report is too short or out of range")),
+            Caller::KIND => Caller::of_bytes(bytes)
+                .map(Self::Caller)
+                .ok_or_else(|| de::Error::custom("a caller is too short")),
             _ => {
                 let len =
                     u16::try_from(bytes.len()).map_err(|_| de::Error::custom("longer than a datagram"))?;

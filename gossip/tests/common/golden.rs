@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
-use gossip::wire::{Encoder, Head, Item, Life, Tag};
+use gossip::wire::{Encoder, Head, Item, Life, Minor, Tag, reseal};
 use gossip::{Config, DATAGRAM_MAX};
 
 /// Encodes a datagram, in which all items must fit.
@@ -19,6 +19,12 @@ pub(crate) fn encode(config: &Config, head: &Head, items: &[Item]) -> Vec<u8> {
 
 /// Compares the bytes with the golden file of this name, or writes that file if `BLESS` is set.
 pub(crate) fn check(name: &str, bytes: &[u8]) {
+    let mut bytes = bytes.to_vec();
+    // Only the minor version that a datagram announces changes between releases, so the files keep that of 0.2.0.
+    if bytes.starts_with("φ".as_bytes()) {
+        assert_eq!(std::mem::replace(&mut bytes[2], 0x11), 0x10 | Minor::OURS.get(), "{name}");
+        reseal(&Config::builder("golden").build().expect("valid"), &mut bytes);
+    }
     let mut hex = String::new();
     for line in bytes.chunks(32) {
         line.iter().for_each(|byte| write!(hex, "{byte:02x}").expect("to a string"));
@@ -44,7 +50,8 @@ fn bless(path: &Path, hex: &str) -> std::io::Result<()> {
 #[test]
 fn nothing_released_is_blessed() {
     let golden = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden");
-    for path in ["../released/781e4e6/packed.txt", "../released/781e4e6/new.hex"] {
+    for path in ["../../../testing/released/781e4e6/packed.txt", "../../../testing/released/781e4e6/new.hex"]
+    {
         let refused = bless(&golden.join(path), "").map_err(|error| error.to_string());
         assert_eq!(refused, Err("what was released stays as it is".to_owned()), "{path}");
     }

@@ -65,7 +65,7 @@ fn each_reason_is_told_from_the_others() {
     assert_eq!(opened(&changed(4, !good[4])), Err(Reject::Key));
     assert_eq!(opened(&changed(30, !good[30])), Err(Reject::Checksum));
     // What a minor version says is authenticated as well.
-    assert_eq!(opened(&changed(2, 0x12)), Err(Reject::Checksum));
+    assert_eq!(opened(&changed(2, good[2] + 1)), Err(Reject::Checksum));
     let clear = plain(identity(1, 1).life(), identity(2, 1).life().tag(), &Head::Who);
     assert_eq!(opened(&clear), Err(Reject::Key));
     assert!(opened(&good).is_ok());

@@ -1,7 +1,7 @@
 //! The bytes that other releases and other implementations rely on.
 
 use gossip::seal::{Entry, Sealer};
-use gossip::wire::{Head, Life, Tag, decode, looks_like_heartbeat};
+use gossip::wire::{Head, Life, Tag, decode, looks_like_heartbeat, reseal};
 
 use crate::cast::{KEYS, config, keys, plain, sealed, sealer};
 
@@ -12,7 +12,10 @@ fn hex(bytes: &[u8]) -> String {
 /// Key 00 01 … 1f, cluster `golden`, the datagram of `tests/golden/who.hex`, the first of its life.
 #[test]
 fn a_sealed_datagram_is_what_it_always_was() {
-    let who = plain(Life(0x1111_2222_3333_4444), Tag(0x5555_6666), &Head::Who);
+    let mut who = plain(Life(0x1111_2222_3333_4444), Tag(0x5555_6666), &Head::Who);
+    // The minor version that 0.2.0 announces.
+    who[2] = 0x11;
+    reseal(&config(), &mut who);
     assert_eq!(hex(&who), include_str!("../golden/who.hex").trim());
     assert_eq!(keys(&KEYS[..1]).entries().next(), Some(Entry::Key([0xf5, 0xa8, 0xcc, 0xb4])));
     let mut sent = sealed(&mut sealer(1, &KEYS[..1]), &who);

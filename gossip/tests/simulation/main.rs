@@ -18,12 +18,14 @@ mod apart;
 mod bursts;
 mod changes;
 mod checkers;
+mod churn;
 mod clocks;
 mod comebacks;
 mod fingerprint;
 mod full_record;
 mod held_leases;
 mod hints;
+mod joining;
 mod lease_traffic;
 mod levels;
 mod mass;
@@ -124,7 +126,8 @@ fn what_a_dead_node_said_last_counts_for_nobody_who_never_heard_it() {
     let said = observer.suspicion(&world.hosts[0].id, world.hosts[4].now(world.now).boot);
     let accuses =
         |said: &gossip::Suspicion| said.observer == world.hosts[3].id && said.opinion == Opinion::Suspect;
-    assert!(said.iter().any(accuses), "it is still written: {said:?}");
+    assert!(!said.iter().any(accuses), "{said:?}");
+    assert_eq!(observer.member(&world.hosts[0].id).map(|member| member.accusers), Some(0));
 }
 
 /// S7: a second history is an error while anybody remembers the first. If all disks that knew the first are lost, nobody

@@ -2,8 +2,8 @@
 
 use std::net::SocketAddr;
 
-use gossip::StorageId;
 use gossip::core::quorum::Durable;
+use gossip::{Metadata, StorageId};
 
 use super::Nanos;
 use super::network::Rule;
@@ -21,6 +21,12 @@ pub enum Fault {
     Crash { host: usize, disk: bool },
     /// The process is killed for good.
     Kill(usize),
+    /// The process is killed for good. At the end a spare host starts under its own name, perhaps at the same address.
+    Replace { host: usize, spare: usize, same_addr: bool },
+    /// An operator tells the node to forget this member.
+    Forget { host: usize, member: usize },
+    /// The node sets itself not ready, and ready again at the end.
+    Drain(usize),
     /// The node leaves on purpose.
     Leave(usize),
     /// The host's `boot` clock runs at another rate, in parts per million.
@@ -73,6 +79,10 @@ pub struct Scheduled {
 pub struct Scenario {
     pub seed: u64,
     pub hosts: usize,
+    /// How many more hosts there are, which start only to replace others.
+    pub spares: usize,
+    /// How long a cluster without voters lists an unreachable member, in intervals.
+    pub forget_after: u32,
     /// How many of the hosts found a history. If any do, every host has a disk.
     pub voters: usize,
     /// The dead on record when the run begins. If there is a record, that history was founded long ago.
@@ -134,7 +144,45 @@ impl Scenario {
         faults.sort_by_key(|fault| fault.from);
         let record = (voters > 0 && rng.chance(0.05)).then(|| Record::random(&mut rng));
         let (rests, end) = (seed.is_multiple_of(2), calm + 240 * interval);
-        Self { seed, hosts, voters, record, interval_ms, full_mesh_max, rests, raises, faults, calm, end }
+        let calm_run = Self::calm(seed, hosts, interval_ms);
+        let scenario = Self { voters, record, full_mesh_max, rests, raises, faults, calm, end, ..calm_run };
+        if seed % 5 >= 4 || (voters == 0 && seed % 5 >= 2) { scenario.with_churn(&mut rng) } else { scenario }
+    }
+
+    /// Adds waves of replacements under new names, draining, forgetting and, in half of the runs, a long loss of the majority.
+    fn with_churn(mut self, rng: &mut Rng) -> Self {
+        let interval = self.interval_ms * super::MS;
+        self.forget_after = [20, 60, 9_000][rng.index(3)];
+        let mut add = |from: u64, until: u64, fault| {
+            self.faults.push(Scheduled { from: from * interval, until: until * interval, fault });
+        };
+        let mut running: Vec<usize> = (self.voters..self.hosts).collect();
+        for wave in [40, 90, 140, 190] {
+            let (spread, count) = (rng.index(2) as u64 * 15, rng.index(running.len().min(8) + 1));
+            let first = rng.index(running.len().max(1));
+            for at in (first..first + count).map(|at| at % running.len()).collect::<Vec<_>>() {
+                let (from, spare) = (wave + rng.between(0, spread), self.hosts + self.spares);
+                let host = std::mem::replace(&mut running[at], spare);
+                add(
+                    from,
+                    from + rng.between(1, 15),
+                    Fault::Replace { host, spare, same_addr: rng.chance(0.3) },
+                );
+                if rng.chance(0.2) {
+                    add(from + 10, from + 11, Fault::Forget { host: rng.index(self.hosts), member: host });
+                }
+                self.spares += 1;
+            }
+        }
+        // A member that runs is forgotten by mistake, and another one stays drained to the end.
+        let (host, at) = (rng.index(self.hosts), rng.between(20, 200));
+        add(at, at + 1, Fault::Forget { host, member: rng.index(self.hosts) });
+        add(at, 1_000, Fault::Drain(rng.index(self.hosts)));
+        if self.voters > 0 && rng.chance(0.5) {
+            (0..=self.voters / 2).for_each(|host| add(30, 210, Fault::Crash { host, disk: true }));
+        }
+        self.faults.sort_by_key(|fault| fault.from);
+        self
     }
 
     /// A run in which nothing goes wrong.
@@ -145,6 +193,8 @@ impl Scenario {
         Self {
             seed,
             hosts,
+            spares: 0,
+            forget_after: 9_000,
             voters: 0,
             record: None,
             interval_ms,
@@ -223,7 +273,7 @@ fn random_fault(hosts: usize, interval: Nanos, rng: &mut Rng) -> Fault {
 impl Fault {
     /// Whether this is something that a user asks for, and nothing that goes wrong.
     fn is_wish(&self) -> bool {
-        matches!(self, Self::Lease(..) | Self::Metadata(_) | Self::Raise(_))
+        matches!(self, Self::Lease(..) | Self::Metadata(_) | Self::Drain(_) | Self::Raise(_))
     }
 }
 
@@ -237,6 +287,20 @@ impl World {
             Fault::Net(rule) => self.network.rules.push((number, rule.clone())),
             &Fault::Pause(host) => self.pause(host),
             &Fault::Crash { host, .. } | &Fault::Kill(host) => self.crash(host),
+            &Fault::Replace { host, .. } => {
+                self.crash(host);
+                // No other fault starts it again.
+                self.hosts[host].leaving = true;
+            }
+            &Fault::Forget { host, member } => {
+                let id = self.hosts[member].id.clone();
+                self.command(host, |node, now| node.forget(now, &id).is_ok());
+                return vec![host];
+            }
+            &Fault::Drain(host) => {
+                self.command(host, |node, now| node.set_metadata(now, Metadata::READY, "false").is_ok());
+                return vec![host];
+            }
             &Fault::Leave(host) => {
                 self.hosts[host].leaving |= self.command(host, |node, now| node.leave(now).is_ok());
                 return vec![host];
@@ -302,6 +366,16 @@ impl World {
                 let incarnation = if disk { self.hosts[host].stored + 1 } else { self.wipe(host) };
                 self.start(host, incarnation);
                 return vec![(host, self.drain(host))];
+            }
+            Fault::Replace { host, spare, same_addr } => {
+                if same_addr {
+                    self.displace(spare, self.hosts[host].addr);
+                }
+                self.start(spare, 1);
+                return vec![(spare, self.drain(spare))];
+            }
+            Fault::Drain(host) => {
+                self.command(host, |node, now| node.set_metadata(now, Metadata::READY, "true").is_ok());
             }
             Fault::Lease(host, lease) => {
                 let name = lease_name(lease);

@@ -31,6 +31,7 @@ pub mod mutant_clocks;
 pub mod mutant_quorum;
 pub mod network;
 pub mod observed;
+pub mod pools;
 pub mod record;
 pub mod rng;
 pub mod run;

@@ -6,6 +6,7 @@ use gossip::wire::{Doubt, Doubts, Frame, Head, Item, Level, Opinions, decode};
 use gossip::{Config, Incarnation, Opinion, Record, Version};
 
 use super::frame::encoded;
+use super::host::Packet;
 use super::tamper::Tamper;
 use super::world::World;
 
@@ -161,4 +162,19 @@ pub fn talks_nonsense(world: &mut World) {
         }
         bytes
     }));
+}
+
+impl World {
+    /// Answers a probe in the name of the process that has crashed on this host.
+    pub(super) fn answer_for_dead(&mut self, host: usize, packet: &Packet) {
+        let Ok(frame) = decode(&self.config, &packet.bytes, &mut Vec::new()) else { return };
+        let mut known =
+            self.hosts.iter().filter_map(|other| other.node.as_ref()?.member(&self.hosts[host].id));
+        if let (&Head::Ping { nonce, origin }, Some(dead)) = (&frame.head, known.next()) {
+            let (from, to) = (dead.record.identity.life(), frame.from.tag());
+            let answer =
+                encoded(&self.config, &Frame { from, to, head: Head::Pong { nonce, origin }, ..frame }, &[]);
+            self.send(host, packet.from, &answer);
+        }
+    }
 }

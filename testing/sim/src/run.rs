@@ -9,6 +9,7 @@ use super::check::{Check as _, converged};
 use super::checks::Checks;
 use super::decided::settled;
 use super::fault::Scenario;
+use super::pools::pools_are_exact;
 use super::world::{self, Next, Step, World};
 use super::writes::{Crashed, choose, crash_at_writes};
 
@@ -33,6 +34,7 @@ pub fn run(scenario: &Scenario, log: bool, mutation: Mutation<'_>) -> Result<Wor
 /// The configuration of all nodes in a scenario.
 pub(super) fn config(scenario: &Scenario) -> ConfigBuilder {
     let config = world::config(scenario.interval_ms).full_mesh_max(scenario.full_mesh_max);
+    let config = config.forget_after(Duration::from_millis(scenario.interval_ms) * scenario.forget_after);
     let wait = Duration::from_millis(20 * scenario.interval_ms);
     config.voters((0..scenario.voters).map(|n| format!("n{n}"))).raise_after(if scenario.raises {
         wait
@@ -59,7 +61,7 @@ pub struct Run<'a> {
 impl<'a> Run<'a> {
     pub fn new(scenario: &'a Scenario, log: bool, mutation: Mutation<'_>) -> Self {
         let config = config(scenario).build().expect("a valid configuration");
-        let mut world = World::new(config, scenario.hosts, scenario.seed);
+        let mut world = World::new(config, scenario.hosts + scenario.spares, scenario.seed);
         if scenario.voters > 0 {
             world.give_disks();
         }
@@ -80,7 +82,7 @@ impl<'a> Run<'a> {
 
     fn schedule(&mut self) {
         let world = &mut self.world;
-        for index in 0..world.hosts.len() {
+        for index in 0..self.scenario.hosts {
             // Hosts start at random moments within the first ten intervals.
             let at = world.rng.between(0, 10 * world.interval());
             world.schedule(at, Next::Mark(index));
@@ -158,7 +160,8 @@ impl<'a> Run<'a> {
         if self.scenario.voters > 0 {
             settled(&self.world)?;
         }
-        converged(&self.world)
+        converged(&self.world)?;
+        pools_are_exact(&self.world)
     }
 
     /// A failure at the present moment.

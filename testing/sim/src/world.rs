@@ -83,6 +83,8 @@ pub struct World {
     pub wiping_keeps: Kept,
     /// A mutant: every node returns each datagram that it receives to its sender.
     pub echoing: bool,
+    /// A mutant: probes to a crashed process are answered in its name.
+    pub answers_for_dead: bool,
     /// How many writes have begun; and the write at which its host is to crash, with whether the disk has it by then.
     pub writes: u64,
     pub crash_at: Option<(u64, bool)>,
@@ -143,6 +145,7 @@ impl World {
             hasty_disks: false,
             wiping_keeps: Kept::Nothing,
             echoing: false,
+            answers_for_dead: false,
             writes: 0,
             crash_at: None,
             powerless: 0,
@@ -335,6 +338,9 @@ impl World {
         self.overhear(&packet);
         // A host that has moved no longer receives at its old address.
         let to = self.addrs.get(&packet.to).copied().filter(|&to| self.hosts[to].addr == packet.to);
+        if let Some(dead) = to.filter(|&to| self.answers_for_dead && self.hosts[to].node.is_none()) {
+            self.answer_for_dead(dead, &packet);
+        }
         let Some(to) = to.filter(|&to| self.hosts[to].node.is_some()) else { return Step::Nothing };
         if self.hosts[to].paused && self.hosts[to].inbox.len() >= SOCKET_BUFFER {
             return Step::Nothing;
@@ -397,7 +403,7 @@ impl World {
         events
     }
 
-    fn send(&mut self, from: usize, to: SocketAddr, plain: &[u8]) {
+    pub(super) fn send(&mut self, from: usize, to: SocketAddr, plain: &[u8]) {
         let mut sealed = Vec::new();
         match &mut self.hosts[from].sealer {
             Some(sealer) => sealer.seal(plain, |bytes| sealed.push(bytes.to_vec())),

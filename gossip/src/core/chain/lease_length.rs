@@ -123,12 +123,12 @@ mod tests {
     fn version_0_encodes_as_a_plain_length_and_higher_versions_are_distinguishable() {
         let second = VouchFor::clamped(Duration::from_secs(1));
         assert_eq!(pack(&second), pack(&1000_u32));
-        let raised = second.at(Minor::OURS);
+        let raised = second.at(Minor::LEVEL);
         assert_eq!(pack(&raised), pack(&(1000 | 1_u32 << 24)));
         assert!(VouchFor::try_from(1000 | 1 << 24).is_err(), "a node without cluster versions rejects it");
 
         let read: VouchFor = unpack(&pack(&raised)).expect("it is read");
-        assert_eq!((read, read.level(), u32::from(read)), (second, Minor::OURS, 1000));
+        assert_eq!((read, read.level(), u32::from(read)), (second, Minor::LEVEL, 1000));
         for wrong in [0_u32, 49, 600_001, 1 << 24, 1000 | 16 << 24] {
             assert!(unpack::<VouchFor>(&pack(&wrong)).is_err(), "{wrong:#x}");
         }

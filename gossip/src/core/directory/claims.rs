@@ -24,7 +24,7 @@ impl Directory {
     /// The incarnation of the lease owner that outranks the life `whom`, if there is one. None if the owner, or `whom`
     /// itself, is a member here: then the ordinary checks apply.
     fn outranked_by(&self, view: &View, whom: &Identity) -> Option<Incarnation> {
-        let known = self.members.of(whom.id.key()).map(|slot| &slot.record.identity);
+        let known = self.members.listed(whom.id.key()).map(|slot| &slot.record.identity);
         if known == Some(whom) {
             return None;
         }
@@ -35,7 +35,7 @@ impl Directory {
     pub(in crate::core) fn outranked<'a>(&self, view: &'a View) -> Vec<(Identity, &'a Identity)> {
         let outranked = view.leases.iter().filter_map(|(_, grant)| {
             let key = grant.owner.id.key();
-            let known = &self.members.of(key)?.record.identity;
+            let known = &self.members.listed(key)?.record.identity;
             (key != self.own && view.outranks(known).is_some()).then(|| (known.clone(), &grant.owner))
         });
         outranked.collect()
@@ -45,8 +45,8 @@ impl Directory {
     /// may have been recorded, and dropped from the record since.
     pub(in crate::core) fn below_floor(&self, view: Option<&View>, record: &Record) -> Option<Incarnation> {
         let view = view?;
-        let known =
-            self.members.of(record.identity.id.key()).is_some() || view.gone.contains(&record.identity.id);
+        let known = self.members.listed(record.identity.id.key()).is_some()
+            || view.gone.contains(&record.identity.id);
         view.floor.filter(|&floor| !known && record.identity.incarnation <= floor)
     }
 
@@ -55,7 +55,7 @@ impl Directory {
     /// one lives.
     pub(in crate::core) fn namesake(&self, record: &Record) -> Option<&Arc<Record>> {
         let Identity { id, storage, boot, .. } = &record.identity;
-        let known = self.members.of(id.key()).map(|slot| &slot.record)?;
+        let known = self.members.listed(id.key()).map(|slot| &slot.record)?;
         let same_disk = *storage != StorageId::default() && known.identity.storage == *storage;
         let other = known.identity.id == *id && known.identity.boot != *boot;
         (other && !same_disk).then_some(known)

@@ -7,29 +7,46 @@ use crate::core::context::Context;
 use crate::core::identity::{Identity, Key, Life};
 use crate::core::outbox::Outgoing;
 use crate::core::record::{Record, Status};
-use crate::wire::{DATAGRAM_MAX, Encoder, Head, History, Item, Minor, More, Padding, Tag};
+use crate::wire::{Caller, DATAGRAM_MAX, Encoder, Head, History, Item, Minor, More, Padding, Tag};
 
 impl Directory {
     /// Introduces this node. An introduction that asks for an answer is as long as any answer may be, so a forged
     /// source address gains its sender nothing.
     pub(in crate::core) fn call(&self, cx: &mut Context, to: SocketAddr) {
         let record = Item::Record(self.own().clone());
-        cx.write(to, Tag::default(), &Head::Hello { reply: true }, |encoder| {
+        cx.write(to, Tag::default(), Minor::FIRST, &Head::Hello { reply: true }, |encoder| {
             encoder.push(&record);
             // The padding's own tag and length take four bytes.
             encoder.push(&Item::Padding(Padding::of(encoder.room().saturating_sub(4))));
         });
     }
 
-    /// Introduces this node to a life that has asked for it, and can read this minor version.
-    pub(in crate::core) fn answer(&self, cx: &mut Context, to: SocketAddr, (life, reads): (Life, Minor)) {
-        let mut buf = [0; DATAGRAM_MAX];
-        let head = Head::Hello { reply: false };
-        let mut encoder = Encoder::new(&cx.config, &mut buf, cx.life, life.tag(), &head).to_reader(reads);
-        encoder.push(&Item::Record(self.own().clone()));
-        encoder.push(&self.follows(false));
-        let len = encoder.finish();
-        cx.outbox.push(Outgoing::Written(to, buf[..len].into()));
+    /// Introduces this node to an incarnation that has asked for it, and can read this minor version.
+    pub(in crate::core) fn answer(&self, cx: &mut Context, to: SocketAddr, reader: (Life, Minor)) {
+        self.answer_for(cx, to, reader, None);
+    }
+
+    /// The same, with the member that this node expects at that address.
+    pub(in crate::core) fn answer_for(
+        &self,
+        cx: &mut Context,
+        to: SocketAddr,
+        (life, reads): (Life, Minor),
+        addressee: Option<Key>,
+    ) {
+        let items = [Item::Record(self.own().clone()), self.follows(false), self.caller(cx, addressee)];
+        cx.write(to, life.tag(), reads, &Head::Hello { reply: false }, |encoder| {
+            items.iter().all(|item| encoder.push(item))
+        });
+    }
+
+    /// Whether this node is new, and still waits for its own seeds to tell it which cluster it belongs to.
+    pub(in crate::core) fn awaits_seeds(&self, cx: &Context) -> bool {
+        self.history.is_none() && cx.now.boot < self.seeds_awaited_until
+    }
+
+    fn caller(&self, cx: &Context, addressee: Option<Key>) -> Item {
+        Item::More(More::Caller(Caller { joined: !self.awaits_seeds(cx), addressee }))
     }
 
     fn follows(&self, unknown: bool) -> Item {
@@ -38,13 +55,10 @@ impl Directory {
 
     /// Tells a peer at which address it is seen.
     pub(in crate::core) fn tell_place(&self, cx: &mut Context, to: SocketAddr, (life, reads): (Life, Minor)) {
-        let mut buf = [0; DATAGRAM_MAX];
-        let head = Head::Welcome { observed: to };
-        let mut encoder = Encoder::new(&cx.config, &mut buf, cx.life, life.tag(), &head).to_reader(reads);
-        encoder.push(&Item::Record(self.own().clone()));
-        encoder.push(&self.follows(false));
-        let len = encoder.finish();
-        cx.outbox.push(Outgoing::Written(to, buf[..len].into()));
+        let items = [Item::Record(self.own().clone()), self.follows(false)];
+        cx.write(to, life.tag(), reads, &Head::Welcome { observed: to }, |encoder| {
+            items.iter().all(|item| encoder.push(item))
+        });
     }
 
     /// Answers a call with this node's record and some others, in at most `len_max` bytes. A newcomer gets no more
@@ -65,6 +79,9 @@ impl Directory {
             return;
         }
         encoder.push(&self.follows(unknown));
+        if self.awaits_seeds(cx) {
+            encoder.push(&self.caller(cx, None));
+        }
         let mut next = Key(cx.rng.word());
         for _ in 0..16 {
             let Some((key, slot)) = self.members.at_or_after(next) else { break };
@@ -108,6 +125,14 @@ impl Directory {
 pub(in crate::core) fn history(items: &[Item]) -> Option<History> {
     items.iter().find_map(|item| match item {
         Item::More(More::History(history)) => Some(*history),
+        _ => None,
+    })
+}
+
+/// What the sender of an introduction says about itself. Earlier releases say nothing.
+pub(in crate::core) fn caller(items: &[Item]) -> Option<Caller> {
+    items.iter().find_map(|item| match item {
+        Item::More(More::Caller(caller)) => Some(*caller),
         _ => None,
     })
 }

@@ -21,13 +21,16 @@ impl Directory {
         record: &Arc<Record>,
     ) -> Learnt {
         let key = record.identity.id.key();
-        let learnt = self.members.learn(record.clone(), cx.now.boot);
+        let mut learnt = self.members.learn(record.clone(), cx.now.boot);
+        if let Some(oldest) = self.due_to_forget(cx, true).filter(|_| matches!(learnt, Learnt::Full)) {
+            self.forget(cx, oldest, false);
+            learnt = self.members.learn(record.clone(), cx.now.boot);
+        }
         match &learnt {
             Learnt::New => self.on_joined(cx, key, record),
             Learnt::Reborn(former) => {
                 self.note_disk(view, &former.identity);
                 self.note_outlived(view, &former.identity);
-                self.members.drop_opinions(key);
                 self.on_joined(cx, key, record);
             }
             Learnt::Newer(before) => report_change(cx, before, record),
@@ -39,7 +42,11 @@ impl Directory {
             }
             Learnt::Collision => cx.counters.conflicts += 1,
             Learnt::Full => cx.counters.members_refused += 1,
-            Learnt::Conflict { .. } | Learnt::Known | Learnt::Older | Learnt::Over { .. } => {}
+            Learnt::Conflict { .. }
+            | Learnt::Forgotten
+            | Learnt::Known
+            | Learnt::Older
+            | Learnt::Over { .. } => {}
         }
         learnt
     }

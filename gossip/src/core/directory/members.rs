@@ -4,22 +4,30 @@
 //! counters alone decide which record is newer. Never here: where a record came from, or what follows from it.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use super::digest::Digest;
+use super::slot::Slot;
+use super::table::Table;
 use super::touched::Touched;
-use super::trie::{Trie, place};
+use super::trie::Trie;
+use super::unreachable::Unreachable;
 use crate::core::identity::{BootId, Incarnation, Key, Life};
 use crate::core::opinion::{Doubt, Opinion, Opinions};
 use crate::core::record::{Record, Status};
-use crate::hash;
-use crate::wire::{Bucket, Stamp, Sums};
+use crate::wire::Minor;
 
-/// The members of the cluster, this node included.
+/// The members of the cluster, this node included. Unless a method says otherwise, it is about the reachable ones.
 #[derive(Debug, Clone)]
 pub(crate) struct Members {
     slots: Trie<Slot>,
+    unreachable: Unreachable,
+    /// Finds reachable and unreachable members alike.
     lives: Trie<Key>,
+    /// How many of the `slots` are [legacy](Slot::is_legacy).
+    legacy: usize,
     left: BTreeMap<Key, Departed>,
     /// When and who left, in the order in which this node learnt of it.
     left_since: VecDeque<(Duration, Key)>,
@@ -31,18 +39,6 @@ pub(crate) struct Members {
     pub(crate) touched: Touched,
     digest: Digest,
     max: usize,
-}
-
-/// One member. Every node has a slot for every member, so slots are small.
-#[derive(Debug, Clone)]
-pub(crate) struct Slot {
-    pub(crate) record: Arc<Record>,
-    pub(crate) opinions: Option<Arc<Opinions>>,
-    /// How many observers publish that they suspect this incarnation.
-    pub(crate) accusers: u16,
-    /// How many observers publish a doubt about it: those that suspect it, and those that are unsure, for instance
-    /// because they should hear it and never have.
-    pub(crate) doubters: u16,
 }
 
 /// The last record of a member that left. It protects against older news of that member.
@@ -71,36 +67,27 @@ pub(crate) enum Learnt {
     Over { highest: Incarnation },
     /// Another process with the same name and incarnation is known.
     Conflict { known: BootId },
+    /// The incarnation has been forgotten, and hearsay does not bring it back.
+    Forgotten,
     /// No room for another member.
     Full,
     /// The record has another name than the known one with the same key.
     Collision,
 }
 
-impl Slot {
-    fn hash(&self, key: Key) -> u64 {
-        let (incarnation, version) = self.record.stamp();
-        let opinions = self.opinions.as_ref().map_or(0, |o| o.version.get());
-        hash::words(&[key.0, incarnation.get(), version.get(), opinions])
-    }
-
-    fn stamp(&self, key: Key) -> Stamp {
-        let opinions = self.opinions.as_ref().map(|o| o.stamp());
-        Stamp { key, record: self.record.stamp(), opinions }
-    }
-}
-
 impl Members {
     pub(crate) fn new(max: usize) -> Self {
         Self {
             slots: Trie::default(),
+            unreachable: Unreachable::default(),
             lives: Trie::default(),
+            legacy: 0,
             left: BTreeMap::new(),
             left_since: VecDeque::new(),
             doubters: BTreeSet::new(),
             doubted: BTreeSet::new(),
             touched: Touched::default(),
-            digest: Digest::new(),
+            digest: Digest::default(),
             max,
         }
     }
@@ -108,7 +95,7 @@ impl Members {
     /// Whether nothing has been learnt yet but this node's own record.
     pub(crate) fn is_untouched(&self) -> bool {
         let silent = || self.slots.iter().all(|(_, slot)| slot.opinions.is_none());
-        self.len() <= 1 && self.left_since.is_empty() && silent()
+        self.len() <= 1 && self.left_since.is_empty() && self.unreachable.newest().is_none() && silent()
     }
 
     /// Replaces this table with a copy of `known`, and this node's own record.
@@ -150,10 +137,10 @@ impl Members {
         found.map(|(key, slot)| (Key(key), slot))
     }
 
-    /// The record of a member, or the last record of a node that left.
+    /// The record of a member, reachable or not, or the last record of a node that left.
     pub(crate) fn record(&self, key: Key) -> Option<&Arc<Record>> {
         let left = || self.left.get(&key).map(|farewell| &farewell.record);
-        self.slots.get(key.0).map(|slot| &slot.record).or_else(left)
+        self.listed(key).map(|slot| &slot.record).or_else(left)
     }
 
     pub(crate) fn farewell(&self, key: Key) -> Option<&Arc<Record>> {
@@ -169,33 +156,38 @@ impl Members {
         if record.status == Status::Left {
             return self.retire(key, record, now);
         }
-        let Some(slot) = self.slots.get_mut(key.0) else {
-            if self.slots.len() >= self.max {
-                return Learnt::Full;
+        let known = self.listed(key).map(|slot| slot.record.clone());
+        if let Some(before) =
+            known.clone().filter(|known| known.identity.incarnation == record.identity.incarnation)
+        {
+            match self.slots.get_mut(key.0) {
+                Some(slot) => {
+                    self.digest.remove(key, slot.hash(key));
+                    slot.record = record;
+                    self.digest.add(key, slot.hash(key));
+                }
+                None => self.unreachable.update(key, |slot| slot.record = record),
             }
-            self.left.remove(&key);
-            self.lives.insert(record.identity.life().0, key);
-            let slot = Slot { record, opinions: None, accusers: 0, doubters: 0 };
-            self.digest.add(key, slot.hash(key));
-            self.slots.insert(key.0, slot);
-            self.recount(key);
-            return Learnt::New;
-        };
-        let reborn = slot.record.identity.incarnation < record.identity.incarnation;
-        self.digest.remove(key, slot.hash(key));
-        let before = std::mem::replace(&mut slot.record, record);
-        if reborn {
-            self.lives.remove(before.identity.life().0);
-            self.lives.insert(slot.record.identity.life().0, key);
-            self.touched.note(key, self.max);
+            return Learnt::Newer(before);
         }
-        self.digest.add(key, slot.hash(key));
-        if reborn { Learnt::Reborn(before) } else { Learnt::Newer(before) }
+        if known.is_none() && self.is_full() {
+            return Learnt::Full;
+        }
+        // A new incarnation starts out reachable and without opinions.
+        self.remove(key);
+        self.left.remove(&key);
+        self.unreachable.lift(key);
+        self.lives.insert(record.identity.life().0, key);
+        self.put(key, Slot::new(record));
+        known.map_or(Learnt::New, Learnt::Reborn)
     }
 
     /// Why a record is not taken. None if it is.
     fn judge(&self, key: Key, record: &Record) -> Option<Learnt> {
         let incarnation = record.identity.incarnation;
+        if self.unreachable.tombstone(key).is_some_and(|forgotten| incarnation <= forgotten.incarnation) {
+            return Some(if record.status == Status::Left { Learnt::Known } else { Learnt::Forgotten });
+        }
         if let Some(known) = self.record(key) {
             if known.identity.id != record.identity.id {
                 return Some(Learnt::Collision);
@@ -236,18 +228,10 @@ impl Members {
         Learnt::Left(record_before)
     }
 
-    /// Removes a member, together with its opinions.
+    /// Removes a member, reachable or not, together with its opinions.
     pub(crate) fn remove(&mut self, key: Key) -> Option<Arc<Record>> {
-        let slot = self.slots.remove(key.0)?;
+        let slot = self.take(key).or_else(|| self.unreachable.remove(key))?;
         self.lives.remove(slot.record.identity.life().0);
-        self.digest.remove(key, slot.hash(key));
-        self.doubters.remove(&key);
-        self.doubted.remove(&key);
-        self.touched.note(key, self.max);
-        let doubts = slot.opinions.iter().flat_map(|o| o.doubts.iter());
-        for doubt in doubts {
-            self.count(doubt, |n| n.saturating_sub(1));
-        }
         Some(slot.record)
     }
 
@@ -270,27 +254,16 @@ impl Members {
     /// `None` if it was not taken, else the set that it replaces, if any.
     pub(crate) fn learn_opinions(&mut self, set: &Arc<Opinions>) -> Option<Option<Arc<Opinions>>> {
         let key = set.observer;
-        let slot = self.slots.get_mut(key.0)?;
-        let newer = slot.opinions.as_ref().is_none_or(|known| known.version < set.version);
-        if slot.record.identity.incarnation != set.incarnation || !newer {
-            return None;
+        if self.unreachable.slot(key).is_some_and(|slot| slot.lacks(set)) {
+            // They are stored for anti-entropy with legacy members, and do not count.
+            self.unreachable.update(key, |slot| slot.opinions = Some(set.clone()));
         }
+        let slot = self.slots.get_mut(key.0).filter(|slot| slot.lacks(set))?;
         self.digest.remove(key, slot.hash(key));
         let before = slot.opinions.replace(set.clone());
         self.digest.add(key, slot.hash(key));
         self.recount_after(key, before.as_ref(), Some(set));
         Some(before)
-    }
-
-    /// Drops the opinions of an observer whose life has ended, and the accusations against that life.
-    pub(crate) fn drop_opinions(&mut self, key: Key) -> Option<Arc<Opinions>> {
-        let slot = self.slots.get_mut(key.0)?;
-        self.digest.remove(key, slot.hash(key));
-        let before = slot.opinions.take();
-        self.digest.add(key, slot.hash(key));
-        self.recount_after(key, before.as_ref(), None);
-        self.recount(key);
-        before
     }
 
     fn recount_after(
@@ -362,7 +335,7 @@ impl Members {
     /// The doubt that an observer publishes about a member's present life, if there is one.
     pub(crate) fn doubt(&self, observer: Key, member: Key) -> Option<&Doubt> {
         let doubt = self.slots.get(observer.0)?.opinions.as_ref()?.of(member)?;
-        let incarnation = self.slots.get(member.0)?.record.identity.incarnation;
+        let incarnation = self.listed(member)?.record.identity.incarnation;
         (doubt.incarnation == incarnation).then_some(doubt)
     }
 
@@ -389,7 +362,11 @@ impl Members {
     /// The members about whose present life at least `by_at_least` observers publish a doubt, in order.
     pub(crate) fn doubted(&self, by_at_least: usize) -> Vec<Key> {
         let doubters = self.tally(|_| true, |_| true);
-        doubters.into_iter().filter(|(_, by)| *by >= by_at_least).map(|(key, _)| key).collect()
+        doubters
+            .into_iter()
+            .filter(|&(key, by)| by >= by_at_least && self.of(key).is_some())
+            .map(|(key, _)| key)
+            .collect()
     }
 
     /// How many of the `credible` observers publish that they suspect the present life of each member. Members that none
@@ -404,7 +381,7 @@ impl Members {
         let observers = self.doubters.iter().filter(|&&observer| by(observer));
         let said = observers.filter_map(|observer| self.slots.get(observer.0)?.opinions.as_ref());
         for doubt in said.flat_map(|opinions| opinions.doubts.iter()).filter(|doubt| wanted(doubt)) {
-            let known = self.slots.get(doubt.target.0).map(|slot| slot.record.identity.incarnation);
+            let known = self.listed(doubt.target).map(|slot| slot.record.identity.incarnation);
             if known == Some(doubt.incarnation) {
                 *tally.entry(doubt.target).or_default() += 1;
             }
@@ -417,49 +394,79 @@ impl Members {
         self.lives.get(life.0).copied()
     }
 
-    /// The upper half of the digest of everything. [`Self::sums`] gives lower halves, so that two tables that agree
-    /// here by accident do not agree there.
-    pub(crate) fn digest(&self) -> u32 {
-        (self.digest.root >> 32) as u32
-    }
-
-    /// Digests of the 64 buckets, or of the 64 parts of one bucket.
-    pub(crate) fn sums(&self, bucket: Option<Bucket>) -> Sums {
-        match bucket {
-            None => Sums::from_fn(|i| self.digest.buckets[i] as u32),
-            Some(bucket) => Sums::from_fn(|i| self.digest.leaves[bucket.index()][i] as u32),
-        }
-    }
-
-    /// The versions known of the members in a range of keys.
-    pub(crate) fn stamps(&self, first: Key, last: Key) -> impl Iterator<Item = Stamp> {
-        self.slots.range(first.0..=last.0).map(|(key, slot)| slot.stamp(Key(key)))
+    /// The members that a peer with this minor version compares with this node.
+    pub(crate) fn table_for(&self, reads: Minor) -> Table<'_> {
+        let unreachable = (reads < Minor::REACHABILITY).then(|| self.unreachable.table());
+        Table::new((&self.slots, &self.digest), unreachable)
     }
 }
 
-/// Sums of hashes over a tree of 64 × 64 parts of the key space. Copies share the parts that they have in common. A
-/// change costs three additions.
-#[derive(Debug, Clone)]
-struct Digest {
-    leaves: Vec<Arc<[u64; 64]>>,
-    buckets: [u64; 64],
-    root: u64,
-}
-
-impl Digest {
-    fn new() -> Self {
-        Self { leaves: std::iter::repeat_n(Arc::new([0; 64]), 64).collect(), buckets: [0; 64], root: 0 }
+/// Reachability.
+impl Members {
+    pub(crate) fn unreachable(&self) -> &Unreachable {
+        &self.unreachable
     }
 
-    fn add(&mut self, key: Key, hash: u64) {
-        let (bucket, leaf) = place(key.0);
-        let leaf = &mut Arc::make_mut(&mut self.leaves[bucket])[leaf];
-        for sum in [leaf, &mut self.buckets[bucket], &mut self.root] {
-            *sum = sum.wrapping_add(hash);
-        }
+    /// A member, reachable or not.
+    pub(crate) fn listed(&self, key: Key) -> Option<&Slot> {
+        self.of(key).or_else(|| self.unreachable.slot(key))
     }
 
-    fn remove(&mut self, key: Key, hash: u64) {
-        self.add(key, hash.wrapping_neg());
+    /// All members, reachable or not, in the order of their keys.
+    pub(crate) fn iter_listed(&self) -> impl Iterator<Item = (Key, &Slot)> {
+        self.table_for(Minor::FIRST).range(Key(0), Key(u64::MAX))
+    }
+
+    /// Whether there is no room for another member.
+    fn is_full(&self) -> bool {
+        self.slots.len() + self.unreachable.len() >= self.max
+    }
+
+    /// Whether a reachable member runs a release that knows nothing of unreachable members.
+    pub(crate) fn has_legacy(&self) -> bool {
+        self.legacy > 0
+    }
+
+    /// Marks a member as unreachable, last heard at `addr`. Returns whether it was reachable.
+    pub(super) fn mark_unreachable(&mut self, key: Key, addr: SocketAddr, now: Duration) -> bool {
+        self.take(key).map(|slot| self.unreachable.insert(key, slot, addr, now)).is_some()
+    }
+
+    /// Marks a member as reachable. Returns whether it was unreachable.
+    pub(super) fn mark_reachable(&mut self, key: Key) -> bool {
+        self.unreachable.remove(key).map(|slot| self.put(key, slot)).is_some()
+    }
+
+    /// Replaces an unreachable member by a tombstone, and returns its last record.
+    pub(super) fn forget(&mut self, key: Key) -> Option<Arc<Record>> {
+        let record = self.unreachable.forget(key, self.max)?;
+        self.lives.remove(record.identity.life().0);
+        Some(record)
+    }
+
+    /// Removes the tombstone of a forgotten member, so that its record is accepted again.
+    pub(crate) fn lift_tombstone(&mut self, key: Key) {
+        self.unreachable.lift(key);
+    }
+
+    /// Adds a slot to the reachable members, and counts the doubts from and about it.
+    fn put(&mut self, key: Key, slot: Slot) {
+        let opinions = slot.opinions.clone();
+        self.legacy += usize::from(slot.is_legacy());
+        self.digest.add(key, slot.hash(key));
+        self.slots.insert(key.0, slot);
+        self.recount(key);
+        self.recount_after(key, None, opinions.as_ref());
+    }
+
+    /// Takes a slot out of the reachable members. Its doubts no longer count.
+    fn take(&mut self, key: Key) -> Option<Slot> {
+        let slot = self.slots.remove(key.0)?;
+        self.legacy -= usize::from(slot.is_legacy());
+        self.digest.remove(key, slot.hash(key));
+        self.doubted.remove(&key);
+        self.touched.note(key, self.max);
+        self.recount_after(key, slot.opinions.as_ref(), None);
+        Some(slot)
     }
 }

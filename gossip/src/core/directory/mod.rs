@@ -6,19 +6,25 @@
 //! heard, or what a majority thinks.
 
 mod claims;
+mod digest;
 pub(super) mod disks;
 pub(super) mod greet;
 mod hearsay;
 pub(super) mod members;
 pub(super) mod news;
+mod reachability;
 mod rings;
 pub(super) mod roster;
+pub(super) mod slot;
 pub(super) mod sync;
+pub(super) mod table;
 pub(super) mod touched;
 mod trie;
+pub(super) mod unreachable;
 mod voters;
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use self::disks::Disks;
 use self::members::{Learnt, Members};
@@ -49,6 +55,8 @@ pub(super) struct Directory {
     pub(super) voter_addrs: VoterAddrs,
     /// The history that this node follows, or is about to follow because the first member that it met does.
     pub(super) history: Option<GenesisId>,
+    /// Until when a new node joins no cluster but that of its seeds. Zero once it has met one of them.
+    pub(super) seeds_awaited_until: Duration,
 }
 
 impl Directory {
@@ -67,6 +75,7 @@ impl Directory {
             outlived: Vec::new(),
             voter_addrs: VoterAddrs::default(),
             history: None,
+            seeds_awaited_until: Duration::ZERO,
         }
     }
 
@@ -124,12 +133,13 @@ impl Directory {
 
     /// The members that this node observes, sorted. In a large cluster that is its neighbours on the rings, and those
     /// that it needs besides.
-    pub(super) fn neighbours(&self, needed: impl FnOnce() -> Vec<Key>) -> Vec<Key> {
-        if self.is_full_mesh() {
-            return self.members.keys().filter(|&key| key != self.own).collect();
-        }
-        let mut neighbours = self.rings.neighbours();
-        neighbours.extend(needed());
+    pub(super) fn neighbours(&self, needed: Vec<Key>) -> Vec<Key> {
+        let mut neighbours = if self.is_full_mesh() {
+            self.members.keys().filter(|&key| key != self.own).collect()
+        } else {
+            self.rings.neighbours()
+        };
+        neighbours.extend(needed);
         neighbours.sort_unstable();
         neighbours.dedup();
         neighbours
@@ -146,7 +156,7 @@ impl Directory {
 
     /// Whether a member runs from this disk, according to its own record.
     pub(super) fn runs_from(&self, key: Key, storage: StorageId) -> bool {
-        self.members.of(key).is_some_and(|slot| slot.record.identity.storage == storage)
+        self.members.listed(key).is_some_and(|slot| slot.record.identity.storage == storage)
     }
 
     /// Adds a member, but without news or an event. Returns whether it is new.

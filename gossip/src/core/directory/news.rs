@@ -8,7 +8,7 @@ use std::collections::VecDeque;
 
 use super::members::Members;
 use crate::core::identity::{Incarnation, Key, Version};
-use crate::wire::{Encoder, Item};
+use crate::wire::{Encoder, Item, More, Reach, Reachability};
 
 /// About so many opinions fit into one heartbeat.
 const FLOOD: usize = 32;
@@ -26,6 +26,8 @@ pub(crate) struct Topic {
 pub(crate) enum Kind {
     Record,
     Opinions,
+    /// What this node has found out about a member's reachability. Only the incarnation of the stamp counts.
+    Reach(Reach),
 }
 
 /// Topics, sorted by how often they have been told.
@@ -126,6 +128,19 @@ fn current(topic: Topic, members: &Members) -> Option<Item> {
         Kind::Opinions => {
             let opinions = members.of(topic.key)?.opinions.as_ref()?;
             (opinions.stamp() == topic.stamp).then(|| Item::Opinions(opinions.clone()))
+        }
+        Kind::Reach(reach) => {
+            let (key, unreachable) = (topic.key, members.unreachable());
+            let incarnation = match reach {
+                Reach::Reachable => members.of(key)?.record.identity.incarnation,
+                Reach::Unreachable => unreachable.mark(key)?.incarnation,
+                Reach::Forgotten => unreachable.tombstone(key)?.incarnation,
+            };
+            (incarnation == topic.stamp.0).then_some(Item::More(More::Reachability(Reachability {
+                key,
+                incarnation,
+                reach,
+            })))
         }
     }
 }

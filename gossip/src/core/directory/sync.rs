@@ -8,7 +8,7 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use super::members::Members;
+use super::table::Table;
 use crate::core::context::Context;
 use crate::core::identity::Key;
 use crate::core::outbox::Outgoing;
@@ -35,7 +35,7 @@ impl Sync {
     pub(in crate::core) fn on_difference(
         &mut self,
         cx: &mut Context,
-        members: &Members,
+        members: Table<'_>,
         (to, tag): (SocketAddr, Tag),
         since: Duration,
         (ready, flood): (bool, bool),
@@ -63,7 +63,7 @@ const PATIENCE: u32 = 3;
 const PATIENCE_IN_FLOOD: u32 = 100;
 
 /// Sends what the peer needs to find the differences: the versions of everything if that is little, else digests.
-fn compare(cx: &mut Context, members: &Members, (to, tag): (SocketAddr, Tag), bucket: Option<Bucket>) {
+fn compare(cx: &mut Context, members: Table<'_>, (to, tag): (SocketAddr, Tag), bucket: Option<Bucket>) {
     let (first, last) = span(bucket, None);
     if members.stamps(first, last).nth(VERSIONS_MAX).is_none() {
         send_versions(cx, members, (to, tag), first, last);
@@ -76,7 +76,7 @@ fn compare(cx: &mut Context, members: &Members, (to, tag): (SocketAddr, Tag), bu
 /// Handles a peer's digests: looks closer wherever they differ from this node's.
 pub(in crate::core) fn on_summary(
     cx: &mut Context,
-    members: &Members,
+    members: Table<'_>,
     (to, tag): (SocketAddr, Tag),
     bucket: Option<Bucket>,
     sums: &Sums,
@@ -104,7 +104,7 @@ pub(in crate::core) fn on_summary(
 /// that does.
 fn send_versions(
     cx: &mut Context,
-    members: &Members,
+    members: Table<'_>,
     (to, tag): (SocketAddr, Tag),
     first: Key,
     mut last: Key,
@@ -131,7 +131,7 @@ fn send_versions(
 /// Handles a peer's versions in a range of keys: sends what the peer lacks, and asks for what this node lacks.
 pub(in crate::core) fn on_versions(
     cx: &mut Context,
-    members: &Members,
+    members: Table<'_>,
     (to, tag): (SocketAddr, Tag),
     (first, last): (Key, Key),
     items: &[Item],
@@ -164,9 +164,9 @@ pub(in crate::core) fn on_versions(
     cx.send_all(to, tag, &Head::Want, &wants, 1);
 }
 
-fn lacks(members: &Members, their: &Stamp) -> bool {
-    // A node that has left, as far as this node knows, is asked for too. The peer answers with its record, and is
-    // shown the farewell.
+fn lacks(members: Table<'_>, their: &Stamp) -> bool {
+    // A member that has left, or is unreachable or forgotten here, is asked for too. The peer answers with its record, and is
+    // then told what this node knows.
     let Some(slot) = members.of(their.key) else { return true };
     let own_opinions = slot.opinions.as_ref().map(|o| o.stamp());
     slot.record.stamp() < their.record || own_opinions < their.opinions
@@ -175,7 +175,7 @@ fn lacks(members: &Members, their: &Stamp) -> bool {
 /// Sends the members that a peer asks for.
 pub(in crate::core) fn on_want(
     cx: &mut Context,
-    members: &Members,
+    members: Table<'_>,
     (to, tag): (SocketAddr, Tag),
     items: &[Item],
 ) {

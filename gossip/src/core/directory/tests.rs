@@ -47,15 +47,15 @@ fn in_a_large_cluster_neighbours_are_those_on_the_rings_and_those_needed() {
     for number in 1..8 {
         directory.learn(&mut cx, None, &record(number));
     }
-    assert_eq!(directory.neighbours(|| unreachable!("all are observed")).len(), 7);
+    assert_eq!(directory.neighbours(Vec::new()).len(), 7);
     for number in 8..100 {
         directory.learn(&mut cx, None, &record(number));
     }
-    let near = directory.neighbours(Vec::new);
+    let near = directory.neighbours(Vec::new());
     assert!((2..=2 * cx.config.rings).contains(&near.len()), "{}", near.len());
     let far = (1..100).map(|number| identity(number).id.key()).find(|key| !near.contains(key));
     let far = far.expect("most are no neighbours");
-    assert_eq!(directory.neighbours(|| vec![far]).len(), near.len() + 1);
+    assert_eq!(directory.neighbours(vec![far]).len(), near.len() + 1);
     assert!(
         near.iter().all(|&key| directory.observers_of(key).contains(&cx.key)),
         "neighbours observe each other"
@@ -122,7 +122,13 @@ fn two_tables_agree_after_a_few_comparisons() {
     for _ in 0..20 {
         let to = (addr(2), Tag::default());
         one.0.now.boot += Duration::from_secs(60);
-        one.1.sync.on_difference(&mut one.0, &one.1.members, to, Duration::ZERO, (true, false));
+        one.1.sync.on_difference(
+            &mut one.0,
+            one.1.members.table_for(Minor::OURS),
+            to,
+            Duration::ZERO,
+            (true, false),
+        );
         // The two answer each other until nothing is left to say.
         loop {
             let said = exchange(&mut one, &mut other) + exchange(&mut other, &mut one);
@@ -132,7 +138,10 @@ fn two_tables_agree_after_a_few_comparisons() {
         }
     }
     assert_eq!((one.1.members.len(), other.1.members.len()), (199, 199));
-    assert_eq!(one.1.members.digest(), other.1.members.digest());
+    assert_eq!(
+        one.1.members.table_for(Minor::OURS).digest(),
+        other.1.members.table_for(Minor::OURS).digest()
+    );
 }
 
 /// Delivers all that one directory has to say to another. Returns how many datagrams that were.
@@ -144,11 +153,13 @@ fn exchange(from: &mut (Context, Directory), to: &mut (Context, Directory)) -> u
         let mut items = Vec::new();
         let (cx, directory) = to;
         match decode(&cx.config, bytes, &mut items).expect("well formed").head {
-            Head::Summary { bucket, sums } => sync::on_summary(cx, &directory.members, back, bucket, &sums),
-            Head::Versions { first, last } => {
-                sync::on_versions(cx, &directory.members, back, (first, last), &items);
+            Head::Summary { bucket, sums } => {
+                sync::on_summary(cx, directory.members.table_for(Minor::OURS), back, bucket, &sums)
             }
-            Head::Want => sync::on_want(cx, &directory.members, back, &items),
+            Head::Versions { first, last } => {
+                sync::on_versions(cx, directory.members.table_for(Minor::OURS), back, (first, last), &items);
+            }
+            Head::Want => sync::on_want(cx, directory.members.table_for(Minor::OURS), back, &items),
             Head::Delta => {
                 for item in items {
                     let crate::wire::Item::Record(record) = item else { panic!("{item:?}") };

@@ -11,8 +11,8 @@ use crate::config::Config;
 use crate::core::clock::Now;
 use crate::core::clocks::{Clock, MemberClock};
 use crate::core::counters::Counters;
-use crate::core::directory::members::Slot;
 use crate::core::directory::roster::Roster;
+use crate::core::directory::slot::Slot;
 use crate::core::event::Verdict;
 use crate::core::health::Look;
 use crate::core::identity::{Identity, Key, NodeId};
@@ -357,22 +357,36 @@ impl Node {
     /// All members, this node included, in an order that is the same on all nodes.
     pub fn members(&self) -> impl Iterator<Item = Member> {
         let accusers = self.credible_accusers();
+        self.directory.members.iter_listed().map(move |(key, slot)| self.member_of(key, slot, &accusers))
+    }
+
+    /// Like [`members`](Self::members), without those that are [unreachable](crate::Event::Unreachable). The cost does not depend on how
+    /// many of these there are.
+    pub fn reachable_members(&self) -> impl Iterator<Item = Member> {
+        let accusers = self.credible_accusers();
         self.directory.members.iter().map(move |(key, slot)| self.member_of(key, slot, &accusers))
     }
 
     /// The member with this name, if this node knows it.
     pub fn member(&self, id: &NodeId) -> Option<Member> {
         let key = id.key();
-        let slot = self.directory.members.of(key).filter(|slot| slot.record.identity.id == *id)?;
-        let accusers = if slot.accusers > 0 { self.credible_accusers() } else { BTreeMap::new() };
+        let slot = self.directory.members.listed(key).filter(|slot| slot.record.identity.id == *id)?;
+        let accused = slot.accusers > 0 || self.directory.members.of(key).is_none();
+        let accusers = if accused { self.credible_accusers() } else { BTreeMap::new() };
         Some(self.member_of(key, slot, &accusers))
     }
 
     fn member_of(&self, key: Key, slot: &Slot, accusers: &BTreeMap<Key, usize>) -> Member {
-        let peer = self.watch.neighbour(key);
+        let peer = self.watch.neighbour(key).filter(|peer| peer.heard.is_some() || !peer.presumed);
+        let opinion = match peer {
+            _ if self.directory.members.unreachable().mark(key).is_some() => Some(Opinion::Suspect),
+            // The absence of an accusation says nothing to a node that gossip does not reach.
+            None if key != self.cx.key && self.watch.is_cut_off() => Some(Opinion::Unsure),
+            peer => peer.map(|p| p.opinion),
+        };
         Member {
             record: slot.record.clone(),
-            opinion: peer.map(|p| p.opinion),
+            opinion,
             accusers: accusers.get(&key).copied().unwrap_or_default(),
             verdict: self.verdict(&slot.record.identity.id),
             link: peer.filter(|p| p.heard.is_some()).map(|p| Link { rtt: p.rtt, ack_lag: p.ack_lag }),
@@ -389,10 +403,11 @@ impl Node {
     /// In a large cluster, this goes through all members.
     pub fn suspicion(&self, id: &NodeId, now: Duration) -> Vec<Suspicion> {
         let target = id.key();
-        if self.directory.members.of(target).is_none() {
-            return Vec::new();
-        }
-        let mut observers = self.observers_of(target);
+        let mut observers = match self.directory.members.of(target) {
+            Some(_) => self.observers_of(target),
+            None if self.directory.members.listed(target).is_some() => vec![self.cx.key],
+            None => return Vec::new(),
+        };
         observers.extend(self.directory.members.doubts_about(target).map(|(observer, _)| observer));
         observers.sort_unstable();
         observers.dedup();
@@ -414,7 +429,8 @@ impl Node {
         targets.extend(doubted.filter(|&target| self.directory.members.doubt(observer, target).is_some()));
         targets.sort_unstable();
         targets.dedup();
-        let named = |target| Some((self.directory.members.of(target)?.record.identity.id.clone(), target));
+        let named =
+            |target| Some((self.directory.members.listed(target)?.record.identity.id.clone(), target));
         let held = |(name, target)| Some((name, self.said(observer, target, now)?));
         targets.into_iter().filter_map(named).filter_map(held).collect()
     }
@@ -442,12 +458,17 @@ impl Node {
         let slot = self.directory.members.of(observer)?;
         let observer_id = slot.record.identity.id.clone();
         if observer == self.cx.key {
-            let peer = self.watch.neighbour(target)?;
-            return Some(Suspicion {
-                observer: observer_id,
-                opinion: peer.opinion,
-                phi: peer.detector.phi(now),
-            });
+            let (opinion, phi) = match self.watch.neighbour(target) {
+                Some(peer) => (peer.opinion, peer.detector.phi(now)),
+                // No detector follows an unreachable member.
+                None => self
+                    .directory
+                    .members
+                    .unreachable()
+                    .mark(target)
+                    .map(|_| (Opinion::Suspect, self.cx.config.threshold))?,
+            };
+            return Some(Suspicion { observer: observer_id, opinion, phi });
         }
         let doubt = self.directory.members.doubt(observer, target);
         Some(Suspicion {

@@ -10,7 +10,7 @@ use crate::core::event::{Event, Refusal};
 use crate::core::life::End;
 use crate::core::opinion::Opinions;
 use crate::core::record::{Record, Status};
-use crate::wire::{Frame, Head, Item, Tag};
+use crate::wire::{Frame, Head, Item, Minor, More, Tag};
 
 impl Node {
     pub(super) fn on_frame(&mut self, from: SocketAddr, frame: &Frame, items: &[Item], len: usize) {
@@ -21,7 +21,13 @@ impl Node {
         if !matches!(frame.head, Head::Heartbeat(_)) {
             self.conversed = self.cx.now.boot;
         }
-        let (cx, members) = (&mut self.cx, &self.directory.members);
+        if self.directory.members.unreachable().len() > 0
+            && let Some(key) = self.directory.members.by_life(frame.from)
+        {
+            // The datagram may be an old copy, so the sender has to answer a probe before it counts as reachable.
+            self.check_rumour(key, frame.from);
+        }
+        let (cx, members) = (&mut self.cx, self.directory.members.table_for(frame.reads));
         // Tables are compared with peers only.
         let peer = || self.watch.address(frame.from);
         match &frame.head {
@@ -35,8 +41,11 @@ impl Node {
             Head::Ping { nonce, origin } => {
                 cx.send(from, frame.from.tag(), &Head::Pong { nonce: *nonce, origin: *origin }, &[]);
             }
-            Head::Pong { nonce, origin } => self.on_pong(frame, *nonce, *origin),
-            Head::Alive { nonce, life } => self.watch.on_answer(cx, *nonce, *life),
+            Head::Pong { nonce, origin } => self.on_pong(from, frame, *nonce, *origin),
+            Head::Alive { nonce, life } => {
+                self.watch.on_answer(cx, *nonce, *life);
+                self.on_check_answer(*nonce, *life, (from, frame.from));
+            }
             Head::Summary { bucket, sums } => {
                 peer().into_iter().for_each(|to| sync::on_summary(cx, members, to, *bucket, sums));
             }
@@ -68,13 +77,25 @@ impl Node {
     /// Takes what a comparison has shown to be missing here. Others know it already, so it is not passed on as news. An
     /// observer's own opinions are, if they are new here.
     fn on_delta(&mut self, from: SocketAddr, frame: &Frame, items: &[Item]) {
+        if let [Item::More(More::Reachability(_)), Item::Record(_), ..] = items {
+            if self.directory.members.by_life(frame.from).is_some() {
+                self.on_unreachable_members(items);
+            }
+            return;
+        }
         let Some(key) = self.watch.peers.by_life(frame.from).map(|peer| peer.key) else { return };
         for item in items {
+            if let Item::More(More::Reachability(report)) = item {
+                self.on_reachability(frame.from, *report, false);
+            }
             let own = matches!(item, Item::Opinions(opinions) if opinions.observer == key);
             self.on_items(from, std::slice::from_ref(item), own);
             if let Item::Opinions(opinions) = item {
                 self.watch.has_told(key, opinions);
             }
+        }
+        if frame.reads >= Minor::REACHABILITY {
+            self.dispute((from, frame.from), items);
         }
     }
 
@@ -125,8 +146,10 @@ impl Node {
                     self.reader.start_over(key);
                 }
                 self.watch.peers.remove(key);
+                self.watch.cancel_check(key);
                 self.seeds.forget_buried(record.addr);
                 self.meet_neighbours();
+                self.watch.peers.by_key(key).into_iter().for_each(|peer| peer.presumed = false);
             }
             Learnt::Newer(before) => {
                 if let Some(peer) = self.watch.peers.by_key(key) {

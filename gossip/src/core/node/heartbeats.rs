@@ -65,16 +65,26 @@ impl Node {
         if moved && let Some(record) = self.directory.members.record(key) {
             self.cx.events.push(Event::AddrChanged { id: record.identity.id.clone(), addr: from });
         }
+        self.watch.pass_check(&self.cx, key);
         if self.watch.on_sign_of_life(&mut self.cx, at) {
+            self.mark_reachable(key, from);
             self.publish_opinions();
             self.run_quorum();
         }
-        if let Some(survey) = &beat.survey {
+        // Choosing new neighbours may have moved the peer.
+        if let Some((survey, at)) =
+            beat.survey.as_ref().and_then(|survey| Some((survey, self.watch.peers.position(frame.from)?)))
+        {
             self.on_survey(at, survey);
         }
         if !items.is_empty() {
             self.on_items(from, items, true);
             self.on_hints(items);
+            for item in items {
+                if let Item::More(More::Reachability(report)) = item {
+                    self.on_reachability(frame.from, *report, true);
+                }
+            }
         }
     }
 
@@ -99,13 +109,14 @@ impl Node {
     fn on_survey(&mut self, at: usize, survey: &Survey) {
         self.tell_place(at);
         let peer = self.watch.peers.at(at);
-        if survey.digest.0 == self.directory.members.digest() {
+        let members = self.directory.members.table_for(peer.reads);
+        if survey.digest.0 == members.digest() {
             peer.differs = None;
             self.become_ready();
             return;
         }
         let since = *peer.differs.get_or_insert(self.cx.now.boot);
-        let (to, members) = ((peer.addr, peer.life.tag()), &self.directory.members);
+        let to = (peer.addr, peer.life.tag());
         let state = (self.seeds.ready, self.directory.news.is_flood());
         self.directory.sync.on_difference(&mut self.cx, members, to, since, state);
     }
@@ -115,7 +126,7 @@ impl Node {
     /// who it is, and the answer could be lost too.
     fn meet_again(&mut self, from: SocketAddr, life: Life, beat: &Heartbeat) -> Option<usize> {
         let key = self.directory.members.by_life(life).filter(|_| !beat.returning && !self.is_stopped())?;
-        let record = self.directory.members.of(key).map(|slot| &slot.record);
+        let record = self.directory.members.listed(key).map(|slot| &slot.record);
         let record = record.filter(|record| is_same_place(record.addr, from))?.clone();
         if self.directory.disks.rewound(&record.identity).is_some() {
             // The sender is refused when it introduces itself.

@@ -2,16 +2,18 @@
 
 use std::net::SocketAddr;
 use std::sync::Arc;
+use std::time::Duration;
 
 use super::Node;
 use crate::core::chain::GenesisId;
-use crate::core::directory::greet::history;
+use crate::core::directory::greet::{caller, history};
 use crate::core::directory::members::Learnt;
 use crate::core::event::{Event, Refusal};
 use crate::core::identity::{Identity, Life};
 use crate::core::opinion::Opinion;
 use crate::core::record::{Record, Status};
-use crate::wire::{self, DATAGRAM_MAX, Frame, Head, History, Item, Minor, Reject, Tag};
+use crate::core::watch::Liveness;
+use crate::wire::{self, Caller, DATAGRAM_MAX, Frame, Head, History, Item, Minor, Reject, Tag};
 
 /// A foreign datagram is answered only if it is longer than this, and so longer than the answer, which has 25 bytes.
 const ANSWERED_MIN: usize = 40;
@@ -30,7 +32,16 @@ impl Node {
         // Whoever can say which history it follows is not believed before it has, to this very life. Until then, this may be an old
         // copy of a call, and its sender long dead.
         let unknown = frame.reads >= Minor::MORE && (follows.is_none() || frame.to != self.cx.life.tag());
-        let mut refusal = self.objection(from, record, !unknown);
+        if !unknown && !self.is_for_this_node(from, record, items) {
+            return;
+        }
+        let namesake = self.namesake_liveness(from, record);
+        if namesake == Liveness::Unknown {
+            // The sender tries again, and learns from this that its seed is not silent.
+            self.cx.send(from, frame.from.tag(), &Head::Who, &[]);
+            return;
+        }
+        let mut refusal = self.objection(record, namesake, !unknown);
         if refusal.is_none() && !unknown {
             if self.is_foreign(from, frame, follows) {
                 return;
@@ -52,10 +63,49 @@ impl Node {
         if !unknown {
             self.follow_lost(from, frame.from);
             self.take_guest(record);
+            if self.seeds.has(from) {
+                self.directory.seeds_awaited_until = Duration::ZERO;
+            }
         }
         let known = self.directory.members.by_life(frame.from).is_some();
         if (reply || unknown) && (known || self.watch.beat.may_welcome()) {
             self.directory.welcome(&mut self.cx, from, sender, len, unknown);
+        }
+    }
+
+    /// Whether an introduction is meant for this node, and not for an earlier owner of its address, which may have been a member of another
+    /// cluster with the same name.
+    fn is_for_this_node(&self, from: SocketAddr, sender: &Record, items: &[Item]) -> bool {
+        if self.seeds.has(from) || self.directory.members.listed(sender.identity.id.key()).is_some() {
+            return true;
+        }
+        let has_history = history(items).is_some_and(|history| history.genesis.is_some());
+        let Caller { joined, addressee } =
+            caller(items).unwrap_or(Caller { joined: has_history, addressee: None });
+        addressee.is_none_or(|key| key == self.cx.key) && !(joined && self.directory.awaits_seeds(&self.cx))
+    }
+
+    /// Whether another process runs under the name that `claim` bears. Trust alone does not show that: a process that is killed and
+    /// restarted at once is back before its observers miss it.
+    fn namesake_liveness(&mut self, from: SocketAddr, claim: &Record) -> Liveness {
+        let Some(known) = self.directory.namesake(claim) else { return Liveness::Ended };
+        let (key, life) = (known.identity.id.key(), known.identity.life());
+        let peer = self.watch.neighbour(key).filter(|peer| peer.heard.is_some());
+        let addr = peer.map_or(known.addr, |peer| peer.addr);
+        let trusted = match () {
+            () if key == self.cx.key => return Liveness::Alive,
+            // A running process keeps its address bound, so a sender at that address has come after it.
+            () if known.addr == from || self.directory.members.of(key).is_none() => Some(false),
+            () if self.directory.is_full_mesh() => Some(self.is_trusted(key)),
+            () => peer.map(|_| !self.watch.doubts(key)),
+        };
+        if trusted == Some(false) {
+            return Liveness::Ended;
+        }
+        match self.watch.probe_namesake(&mut self.cx, life, addr) {
+            // Its heartbeats have gone on arriving for as long as it was probed.
+            Liveness::Ended if trusted.is_some() => Liveness::Alive,
+            probed => probed,
         }
     }
 
@@ -104,25 +154,14 @@ impl Node {
 
     /// Why a node that introduces itself is not taken in, as far as that can be said without taking its record. Unless the
     /// introduction is `fresh`, nothing is remembered of it or reported: the refused node says it again, to this very life.
-    fn objection(&mut self, from: SocketAddr, record: &Record, fresh: bool) -> Option<Refusal> {
+    fn objection(&mut self, record: &Record, namesake: Liveness, fresh: bool) -> Option<Refusal> {
         let view = self.quorum.view().map(|view| &**view);
         if let Some(highest) = self.directory.rewound(view, &record.identity, fresh) {
             return Some(Refusal::Rewound { highest });
         }
         if let Some(known) = self.directory.namesake(record) {
-            let Identity { id, incarnation, boot, .. } = &known.identity;
-            let life = known.identity.life();
-            let lives = match () {
-                () if id.key() == self.cx.key => true,
-                // An address is bound while its process lives, so whoever speaks from it has come after that process.
-                () if known.addr == from => false,
-                () if self.directory.is_full_mesh() => self.is_trusted(id.key()),
-                () if self.watch.neighbour(id.key()).is_some_and(|peer| peer.heard.is_some()) => {
-                    !self.watch.doubts(id.key())
-                }
-                () => self.watch.may_live(&self.cx, life, known.addr),
-            };
-            if lives {
+            let Identity { incarnation, boot, .. } = &known.identity;
+            if namesake == Liveness::Alive {
                 if fresh {
                     self.course.report_rival(&mut self.cx, &record.identity, *boot);
                 }
@@ -142,6 +181,7 @@ impl Node {
 
     /// Takes in the record of a node that introduces itself, or says why not.
     fn take_in(&mut self, record: &Arc<Record>) -> Option<Refusal> {
+        self.directory.members.lift_tombstone(record.identity.id.key());
         match self.learn_record(record, true) {
             Learnt::Over { highest } => Some(Refusal::Incarnation { highest }),
             Learnt::Conflict { .. } | Learnt::Collision => Some(Refusal::NameConflict),
@@ -170,7 +210,7 @@ impl Node {
     pub(super) fn take_guest(&mut self, record: &Record) {
         let key = record.identity.id.key();
         let lives =
-            self.directory.members.of(key).is_some_and(|slot| slot.record.identity == record.identity);
+            self.directory.members.listed(key).is_some_and(|slot| slot.record.identity == record.identity);
         if lives && self.watch.peers.by_key(key).is_none() {
             self.watch.add_peer(&self.cx, record, false);
         }
@@ -184,21 +224,30 @@ impl Node {
         items: &[Item],
     ) {
         let Some(record) = self.introduced(frame, items) else { return };
-        let follows = history(items);
-        if self.is_foreign(from, frame, follows) {
+        let (key, follows) = (record.identity.id.key(), history(items));
+        let is_stranger = self.directory.members.listed(key).is_none();
+        let expected = self.seeds.expected_at(from);
+        if (is_stranger && expected.is_some_and(|expected| expected != key))
+            || self.is_foreign(from, frame, follows)
+        {
             return;
         }
         self.hear_of_own_place(from, frame, observed);
         self.follow_lost(from, frame.from);
         if let Some(History { genesis, unknown: true }) = follows {
             self.directory.answer(&mut self.cx, from, (frame.from, frame.reads));
-            if genesis.is_none() && self.directory.history.is_some() {
-                // It may follow another history by the time that this answer arrives. If it follows this one, it will send
+            let undecided = caller(items).is_some_and(|caller| !caller.joined) && is_stranger;
+            if (genesis.is_none() && self.directory.history.is_some())
+                || (undecided && !self.directory.awaits_seeds(&self.cx))
+            {
+                // The sender may belong to another cluster by the time that this answer arrives. If it joins this one, it will send
                 // heartbeats, and be asked who it is.
                 return;
             }
         }
         self.seeds.answered = true;
+        self.directory.seeds_awaited_until = Duration::ZERO;
+        self.directory.members.lift_tombstone(key);
         self.on_items(from, items, false);
         if !self.is_stopped() {
             self.take_guest(record);
@@ -219,6 +268,7 @@ impl Node {
     /// Follows a peer that is not heard to where it has just called from. Whoever is heard is followed by heartbeats, which have
     /// an order. A call may be an old copy, but then there is nothing to lose.
     fn follow_lost(&mut self, from: SocketAddr, life: Life) {
+        self.directory.members.by_life(life).into_iter().for_each(|key| self.mark_reachable(key, from));
         let Some(at) = self.watch.peers.position(life) else { return };
         let peer = self.watch.peers.at(at);
         let (lost, key) = (peer.heard.is_some() && peer.opinion != Opinion::Trust, peer.key);
@@ -291,9 +341,14 @@ impl Node {
 
     /// Answers a node that got a heartbeat from this one and does not know the sender.
     pub(super) fn on_who(&mut self, from: SocketAddr, frame: &Frame) {
-        let written_to = self.watch.peers.iter().any(|peer| peer.addr == from);
-        if written_to && frame.to == self.cx.life.tag() {
-            self.directory.answer(&mut self.cx, from, (frame.from, frame.reads));
+        if frame.to != self.cx.life.tag() {
+            return;
+        }
+        self.seeds.refused |= self.seeds.has(from);
+        let there = || self.watch.peers.iter().filter(|peer| peer.addr == from);
+        if let Some(peer) = there().find(|peer| peer.life == frame.from).or_else(|| there().next()) {
+            let addressee = Some(peer.key).filter(|_| !self.seeds.has(from));
+            self.directory.answer_for(&mut self.cx, from, (frame.from, frame.reads), addressee);
         }
     }
 

@@ -12,7 +12,8 @@ use crate::core::record::{Record, Status};
 pub struct Member {
     /// The newest record known.
     pub record: Arc<Record>,
-    /// This node's opinion of the member, if this node observes it.
+    /// This node's opinion of the member, if this node observes it. A member that it does not observe is [`Opinion::Suspect`] while it is
+    /// [unreachable](crate::Event::Unreachable), and [`Opinion::Unsure`] while this node hears no other node.
     pub opinion: Option<Opinion>,
     /// How many observers publish that they suspect the member. An observer does not count if it is doubted itself, by
     /// this node or by two others: what a dead node said last remains until it returns, and it has never heard members
@@ -26,7 +27,7 @@ pub struct Member {
 
 impl Member {
     /// Whether to send this member work: it runs, nothing is decided against it, and neither this node nor two others suspect it. A
-    /// neighbour that this node has never heard may be long dead, and gets none.
+    /// member that is [unreachable](crate::Event::Unreachable) gets none, nor does a neighbour that this node has never heard.
     ///
     /// Unlike [`Verdict::Alive`], this does not depend on the voters, so work goes on while a majority of them is away. It is this
     /// node's view of the moment: the member may have died since, so be ready to ask another one.

@@ -198,7 +198,7 @@ impl Node {
         self.reader.report_decided(&mut self.cx, view, before);
         self.heed_owners(view);
         let over = |(id, gone): (&NodeId, &Gone)| {
-            let identity = &self.directory.members.of(id.key())?.record.identity;
+            let identity = &self.directory.members.listed(id.key())?.record.identity;
             let ended = identity.id == *id && identity.incarnation <= gone.incarnation;
             (ended && *id != self.cx.identity.id).then_some((id.key(), gone.cause == Cause::Left))
         };
@@ -251,7 +251,7 @@ impl Node {
         if left {
             self.cx.events.push(Event::Left { id: id.clone(), incarnation: *incarnation });
         } else {
-            self.seeds.remember_buried(record.addr);
+            self.seeds.remember_buried(record.addr, key);
         }
         if let Some(peer) = self.watch.peers.remove(key) {
             self.directory.voter_addrs.note(view, *storage, peer.addr);
@@ -298,14 +298,14 @@ impl Node {
     }
 
     /// Where the voters were last heard that are no members now, if this node votes. They may come back, and know nobody who is left.
-    pub(super) fn absent_voters(&self) -> Vec<SocketAddr> {
+    pub(super) fn absent_voters(&self) -> Vec<(SocketAddr, Key)> {
         let Some(view) = self.quorum.view().filter(|_| self.is_voter()) else { return Vec::new() };
         let absent = view
             .electorate
             .voters
             .iter()
             .filter(|(disk, name)| !self.directory.runs_from(name.key(), **disk));
-        absent.filter_map(|(disk, _)| self.directory.voter_addrs.of(*disk)).collect()
+        absent.filter_map(|(disk, name)| Some((self.directory.voter_addrs.of(*disk)?, name.key()))).collect()
     }
 
     pub(super) fn is_voter(&self) -> bool {
@@ -330,31 +330,33 @@ impl Node {
         };
         let keys = if needs { self.electorate() } else { Vec::new() };
         let others = keys.into_iter().filter(|&key| key != self.cx.key);
-        others.filter(|&key| self.directory.members.of(key).is_some()).collect()
+        others.filter(|&key| self.directory.members.listed(key).is_some()).collect()
     }
 }
 
 /// Questions about a silent node, as the relay.
 impl Node {
-    /// Pings the target for a peer.
+    /// Pings the target for another member.
     pub(super) fn on_probe(&mut self, frame: &Frame, nonce: Tag, target: Key) {
-        let Some(at) = self.watch.peers.position(frame.from).filter(|_| self.watch.may_relay()) else {
+        let Some(origin) = self.directory.members.by_life(frame.from).filter(|_| self.watch.may_relay())
+        else {
             return;
         };
-        let origin = self.watch.peers.at(at).key;
-        if let Some(record) = self.directory.members.of(target).map(|slot| &slot.record) {
+        if let Some(record) = self.directory.members.listed(target).map(|slot| &slot.record) {
             self.cx.send(record.addr, record.identity.life().tag(), &Head::Ping { nonce, origin }, &[]);
         }
     }
 
-    /// Passes the answer on, but only to a peer, since only a peer can have asked.
-    pub(super) fn on_pong(&mut self, frame: &Frame, nonce: Tag, origin: Key) {
+    /// Passes the answer on, but only to a member, since only a member can have asked.
+    pub(super) fn on_pong(&mut self, from: SocketAddr, frame: &Frame, nonce: Tag, origin: Key) {
         if origin == self.cx.key {
             self.watch.has_answered(frame.from, self.cx.now.boot);
             self.watch.on_answer(&mut self.cx, nonce, frame.from);
+            self.on_check_answer(nonce, frame.from, (from, frame.from));
             self.on_own_pong(frame.from, nonce.0);
-        } else if let Some(peer) = self.watch.peers.by_key(origin) {
-            self.cx.send(peer.addr, peer.life.tag(), &Head::Alive { nonce, life: frame.from }, &[]);
+        } else if let Some(record) = self.directory.members.listed(origin).map(|slot| &slot.record) {
+            let addr = self.watch.peers.by_key(origin).map_or(record.addr, |peer| peer.addr);
+            self.cx.send(addr, record.identity.life().tag(), &Head::Alive { nonce, life: frame.from }, &[]);
         }
     }
 }

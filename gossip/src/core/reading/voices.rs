@@ -3,7 +3,7 @@
 use super::is_majority;
 use crate::core::context::Context;
 use crate::core::directory::Directory;
-use crate::core::directory::members::Slot;
+use crate::core::directory::slot::Slot;
 use crate::core::identity::Key;
 use crate::core::opinion::{Opinion, Opinions};
 use crate::core::watch::Watch;

@@ -32,8 +32,9 @@ pub(super) enum Whom {
 impl Allowance {
     /// Begins another interval, in which so many heartbeats are sent.
     pub(super) fn renew(&mut self, heartbeats: usize) {
-        self.asked = self.asked.saturating_sub(ASKED * heartbeats);
-        self.relayed = self.relayed.saturating_sub(ASKED * heartbeats);
+        // A node that has lost most of its peers has a smaller limit, and must not owe more than that.
+        let repay = |used: usize| used.min(AT_ONCE * ASKED * heartbeats).saturating_sub(ASKED * heartbeats);
+        (self.asked, self.relayed) = (repay(self.asked), repay(self.relayed));
         self.warnings = self.warnings.saturating_sub(1);
         self.served = 0;
     }

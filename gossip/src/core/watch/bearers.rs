@@ -1,5 +1,4 @@
-//! Asking the known bearer of a name whether it still lives, when another process claims that name and this node does not
-//! observe the known one.
+//! Asking the known bearer of a name whether it still lives, when another process claims that name.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -23,7 +22,18 @@ struct Bearer {
     addr: SocketAddr,
     /// When it answered last, or when it was first asked.
     since: Duration,
+    answered: bool,
     claimed: Duration,
+}
+
+/// Whether the known bearer of a name still runs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(in crate::core) enum Liveness {
+    /// It has answered since another process claimed its name.
+    Alive,
+    Ended,
+    /// Its answer is still awaited.
+    Unknown,
 }
 
 impl Bearers {
@@ -32,19 +42,27 @@ impl Bearers {
 }
 
 impl Watch {
-    /// Whether the bearer of a claimed name may still live. It is asked once an interval from now on, until the claims
-    /// end.
-    pub(in crate::core) fn may_live(&mut self, cx: &Context, life: Life, addr: SocketAddr) -> bool {
+    /// What probes show of the bearer of a claimed name. It is probed now, and once an interval until the claims end.
+    pub(in crate::core) fn probe_namesake(
+        &mut self,
+        cx: &mut Context,
+        life: Life,
+        addr: SocketAddr,
+    ) -> Liveness {
         let now = cx.now.boot;
-        let known = self.bearers.0.iter_mut().find(|bearer| bearer.life == life);
-        if let Some(bearer) = known {
+        if let Some(bearer) = self.bearers.0.iter_mut().find(|bearer| bearer.life == life) {
             bearer.claimed = now;
-            return now < bearer.since + PATIENCE * cx.config.interval;
+            return match now < bearer.since + PATIENCE * cx.config.interval {
+                true if bearer.answered => Liveness::Alive,
+                true => Liveness::Unknown,
+                false => Liveness::Ended,
+            };
         }
         if self.bearers.0.len() < Bearers::MAX {
-            self.bearers.0.push(Bearer { life, addr, since: now, claimed: now });
+            self.bearers.0.push(Bearer { life, addr, since: now, answered: false, claimed: now });
+            cx.send(addr, life.tag(), &Head::Ping { nonce: Tag::default(), origin: cx.key }, &[]);
         }
-        true
+        Liveness::Unknown
     }
 
     /// Asks all bearers whose names are claimed.
@@ -63,7 +81,7 @@ impl Watch {
     pub(in crate::core) fn has_answered(&mut self, life: Life, now: Duration) {
         self.is_present(life);
         if let Some(bearer) = self.bearers.0.iter_mut().find(|bearer| bearer.life == life) {
-            bearer.since = now;
+            (bearer.since, bearer.answered) = (now, true);
         }
     }
 }

@@ -10,6 +10,7 @@ mod allowance;
 mod asking;
 mod bearers;
 mod beat;
+pub(super) mod checks;
 mod detector;
 mod hearing;
 mod lately;
@@ -18,6 +19,7 @@ mod own_pauses;
 mod pacing;
 pub(super) mod peer;
 mod probe;
+mod retired;
 mod roll_call;
 mod silence;
 mod warnings;
@@ -29,7 +31,9 @@ use std::time::Duration;
 
 use self::allowance::Allowance;
 use self::bearers::Bearers;
+pub(super) use self::bearers::Liveness;
 use self::beat::{Beat, Turn};
+use self::checks::Checks;
 use self::detector::{Detector, Experience};
 pub(super) use self::hearing::{is_same_place, written_after};
 use self::lately::Lately;
@@ -37,11 +41,12 @@ use self::loss::Loss;
 use self::own_pauses::OwnPauses;
 pub use self::own_pauses::between_looks;
 use self::peer::{Peer, Peers};
+use self::retired::Retired;
 use self::roll_call::RollCall;
 use self::warnings::Warnings;
 use super::context::Context;
 use super::identity::{Incarnation, Key, Life, Version};
-use super::opinion::{Doubt, Doubts, Opinion, Opinions};
+use super::opinion::{Doubts, Opinion, Opinions};
 use super::outbox::Outgoing;
 use super::record::Record;
 use super::timer::Timer;
@@ -56,6 +61,8 @@ pub(super) struct Watch {
     loss: Loss,
     allowance: Allowance,
     bearers: Bearers,
+    checks: Checks,
+    retired: Retired,
     roll_call: RollCall,
     warnings: Warnings,
     /// The interval in which it was last said with whom promises are exchanged.
@@ -121,7 +128,7 @@ impl Watch {
     /// Removes guests that have stopped sending, so that they are no longer answered.
     fn dismiss_guests(&mut self, cx: &Context) {
         let patience = 10 * cx.config.interval;
-        let gone = |p: &Peer| !p.neighbour && cx.now.boot.saturating_sub(p.rested()) > patience;
+        let gone = |p: &Peer| !p.neighbour && cx.now.boot.saturating_sub(p.rested().max(p.met)) > patience;
         while let Some(key) = self.peers.iter().find(|p| gone(p)).map(|p| p.key) {
             self.peers.remove(key);
         }
@@ -185,8 +192,10 @@ impl Watch {
             guest.and_then(|key| self.peers.remove(key));
         }
         let interval = cx.config.interval;
-        let detector = Detector::new(interval, self.experience(interval).as_ref());
-        let mut peer = Peer::new(record, neighbour, detector, cx.now.boot);
+        let mut peer = self.retired.resume(cx, record, neighbour).unwrap_or_else(|| {
+            let detector = Detector::new(interval, self.experience(interval).as_ref());
+            Peer::new(record, neighbour, detector, cx.now.boot)
+        });
         peer.met_at_beat = self.beat.seq();
         peer.turn = Turn::rarest(self.peers.iter().map(|peer| peer.turn), interval);
         peer.pacing.hurry(self.beat.seq());
@@ -227,8 +236,16 @@ impl Watch {
 
     /// Whether this node has lost nearly all its neighbours, so that news may not reach it.
     pub(super) fn is_orphaned(&self) -> bool {
-        let lost = |peer: &&Peer| peer.neighbour && peer.published && peer.opinion != Opinion::Trust;
-        self.trusted().count() < 2 && self.peers.iter().filter(lost).count() >= 2
+        self.trusted().count() < 2 && self.peers.iter().filter(|peer| peer.is_doubted()).count() >= 2
+    }
+
+    /// Whether this node trusts no neighbour, and has waited for one in vain.
+    pub(super) fn is_cut_off(&self) -> bool {
+        self.trusted().next().is_none() && self.has_doubts()
+    }
+
+    fn has_doubts(&self) -> bool {
+        self.retired.doubts().next().is_some() || self.peers.iter().any(Peer::is_doubted)
     }
 
     /// Whether a life may be sent the views that it asks for. Peers always are, others within limits.
@@ -260,19 +277,13 @@ impl Watch {
 
     /// The opinions to publish, if they differ from those that were published last.
     pub(super) fn opinions(&mut self, cx: &Context, known: Option<&Opinions>) -> Option<Arc<Opinions>> {
-        let doubted = |p: &&Peer| p.neighbour && p.published && p.opinion != Opinion::Trust;
         let floor = self.floor.take();
         let nothing_said = known.map_or(0, |known| known.doubts.iter().len()) == 0;
-        if nothing_said && floor.is_none() && !self.peers.iter().any(|p| doubted(&p)) {
+        if nothing_said && floor.is_none() && !self.has_doubts() {
             return None;
         }
-        let doubt = |p: &Peer| Doubt {
-            target: p.key,
-            incarnation: p.incarnation,
-            opinion: p.opinion,
-            level: p.level,
-        };
-        let doubts = Doubts::sorted(self.peers.iter().filter(doubted).map(doubt).collect());
+        let observed = self.peers.iter().filter(|peer| peer.is_doubted()).map(Peer::doubt);
+        let doubts = Doubts::sorted(observed.chain(self.retired.doubts()).collect());
         if floor.is_none() && known.is_some_and(|known| known.doubts == doubts) {
             return None;
         }

@@ -11,7 +11,7 @@ use crate::core::chain::{Epoch, LEASES_MAX};
 use crate::core::clock::Moment;
 use crate::core::clocks::Heard;
 use crate::core::identity::{Incarnation, Key, Life};
-use crate::core::opinion::{Level, Opinion};
+use crate::core::opinion::{Doubt, Level, Opinion};
 use crate::core::record::{Record, Status};
 use crate::wire::{Ack, Count, Heartbeat, Minor};
 
@@ -27,6 +27,9 @@ pub(crate) struct Peer {
     pub(crate) reads: Minor,
     /// Whether this node takes the peer for a neighbour. Otherwise the peer is a guest: it is answered, but not judged.
     pub(crate) neighbour: bool,
+    /// Whether the peer still counts as running without having been heard. A known member that a change of the rings has just made a
+    /// neighbour does, for a few intervals.
+    pub(crate) presumed: bool,
     pub(crate) detector: Detector,
     /// The peer's newest heartbeat: its number, and when it arrived at this host.
     pub(crate) heard: Option<(u64, Duration)>,
@@ -96,6 +99,7 @@ impl Peer {
             addr: record.addr,
             reads: Minor::announced(record.identity.boot),
             neighbour,
+            presumed: true,
             detector,
             heard: None,
             heard_at: None,
@@ -163,7 +167,7 @@ impl Peer {
     pub(crate) fn be_neighbour(&mut self, neighbour: bool, now: Duration) -> bool {
         if neighbour && !self.neighbour {
             self.stall(now.saturating_sub(self.last_sign()));
-            self.met = now;
+            (self.met, self.presumed) = (now, true);
             if self.heard.is_none() {
                 // The silence of a peer that was never heard begins now.
                 self.stalled = Duration::ZERO;
@@ -215,6 +219,15 @@ impl Peer {
     /// Whether the peer has been silent for long. It may still be trusted: detectors learn to expect outages that come again.
     pub(crate) fn is_away(&self, now: Duration) -> bool {
         now >= self.silent_for(Self::AWAY * self.detector.interval())
+    }
+
+    /// Whether this node publishes a doubt about the peer.
+    pub(crate) fn is_doubted(&self) -> bool {
+        self.neighbour && self.published && self.opinion != Opinion::Trust
+    }
+
+    pub(crate) fn doubt(&self) -> Doubt {
+        Doubt { target: self.key, incarnation: self.incarnation, opinion: self.opinion, level: self.level }
     }
 
     /// Whether it is worth telling the peer news.
@@ -270,6 +283,12 @@ impl Peer {
     pub(crate) fn silent_since(&self, now: Duration) -> Duration {
         let excused = self.excused.map_or(Duration::ZERO, |until| until.min(now));
         self.silent_for(Duration::ZERO).max(excused)
+    }
+
+    /// Whether the peer has sent neither a heartbeat nor an answer to a probe for `length`, announced pauses aside.
+    pub(crate) fn is_silent(&self, now: Duration, length: Duration) -> bool {
+        let answered = self.probe.as_ref().and_then(Probe::answered).unwrap_or_default();
+        now >= self.silent_since(now).max(answered) + length
     }
 
     /// When the peer was last heard, or when it was met if it never was.

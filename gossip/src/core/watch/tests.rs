@@ -2,6 +2,7 @@ use super::*;
 use crate::config::Config;
 use crate::core::context::tests::{addr, context, identity, record};
 use crate::core::identity::Version;
+use crate::core::opinion::Doubt;
 use crate::core::opinion::Level;
 use crate::core::standing::Standing;
 use crate::wire::{self, Count, Head, Heartbeat, HeartbeatInterval, Micros};

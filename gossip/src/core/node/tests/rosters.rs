@@ -73,7 +73,10 @@ fn a_roster_introduces_its_members_as_one_by_one() {
         node.introduce_all(Now::from(NOW), &roster(own));
         assert_eq!(known(&node), known(&expected), "{own}, {acquainted}");
         assert_eq!(peers(&node), peers(&expected));
-        assert_eq!(node.directory.members.digest(), expected.directory.members.digest());
+        assert_eq!(
+            node.directory.members.table_for(crate::wire::Minor::OURS).digest(),
+            expected.directory.members.table_for(crate::wire::Minor::OURS).digest()
+        );
         assert_eq!(node.record().identity, record(0, 2).identity);
     }
 }
@@ -139,7 +142,10 @@ fn what_one_node_learns_the_others_that_share_a_roster_do_not() {
         node.directory.members.record(record(7, 1).identity.id.key()).map(|r| r.identity.incarnation)
     };
     assert!(life(&one) > life(&other));
-    assert_ne!(one.directory.members.digest(), other.directory.members.digest());
+    assert_ne!(
+        one.directory.members.table_for(crate::wire::Minor::OURS).digest(),
+        other.directory.members.table_for(crate::wire::Minor::OURS).digest()
+    );
 }
 
 #[test]

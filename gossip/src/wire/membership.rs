@@ -1,0 +1,77 @@
+//! The kinds of [`More`](super::More) that minor version 2 adds for membership.
+
+use crate::core::identity::{Incarnation, Key};
+
+/// What the sender has found out about one member. A receiver takes it as a reason to probe the member, not as a fact.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Reachability {
+    /// The member.
+    pub key: Key,
+    /// Its incarnation.
+    pub incarnation: Incarnation,
+    /// What the sender has found out.
+    pub reach: Reach,
+}
+
+/// The state of a member in a [`Reachability`] report.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Reach {
+    /// The member was unreachable, and answers again.
+    Reachable = 0,
+    /// The member answers no probe.
+    Unreachable = 1,
+    /// The member is unreachable, and an operator has asked to forget it.
+    Forgotten = 2,
+}
+
+impl Reachability {
+    pub(super) const KIND: u16 = 5;
+
+    pub(super) fn to_bytes(self) -> [u8; 17] {
+        let mut bytes = [self.reach as u8; 17];
+        bytes[..8].copy_from_slice(&self.key.0.to_le_bytes());
+        bytes[8..16].copy_from_slice(&self.incarnation.get().to_le_bytes());
+        bytes
+    }
+
+    pub(super) fn of_bytes(bytes: &[u8]) -> Option<Self> {
+        let (key, rest) = bytes.split_first_chunk()?;
+        let (incarnation, rest) = rest.split_first_chunk()?;
+        Some(Self {
+            key: Key(u64::from_le_bytes(*key)),
+            incarnation: Incarnation::try_from(u64::from_le_bytes(*incarnation)).ok()?,
+            reach: *[Reach::Reachable, Reach::Unreachable, Reach::Forgotten]
+                .get(usize::from(*rest.first()?))?,
+        })
+    }
+}
+
+/// What the sender of an introduction expects. A node that has inherited the address of another cluster's member can tell from this
+/// that the introduction is not meant for it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Caller {
+    /// Whether the sender belongs to a cluster already. Otherwise it is looking for one.
+    pub joined: bool,
+    /// The member that the sender expects at this address. None if the address is one of its seeds, or if any member will do.
+    pub addressee: Option<Key>,
+}
+
+impl Caller {
+    pub(super) const KIND: u16 = 6;
+
+    pub(super) fn to_bytes(self) -> [u8; 9] {
+        let mut bytes = [u8::from(self.joined) | u8::from(self.addressee.is_some()) << 1; 9];
+        bytes[..8].copy_from_slice(&self.addressee.map_or(0, |key| key.0).to_le_bytes());
+        bytes
+    }
+
+    pub(super) fn of_bytes(bytes: &[u8]) -> Option<Self> {
+        let (key, rest) = bytes.split_first_chunk()?;
+        let flags = rest.first()?;
+        Some(Self {
+            joined: flags & 1 != 0,
+            addressee: (flags & 2 != 0).then(|| Key(u64::from_le_bytes(*key))),
+        })
+    }
+}
