@@ -89,38 +89,65 @@ impl Candidate {
         ((hash::mix(key ^ self.name_hash) >> 12) as f64 + 0.5) / (1_u64 << 52) as f64
     }
 
-    fn score(&self, draw: f64) -> Score {
-        Score { cost: -libm::log(draw) / self.weight, index: self.index }
+    /// A lower bound of the cost.
+    fn bound(&self, key: u64) -> f64 {
+        (1.0 - self.draw(key)) / self.weight
+    }
+
+    fn score(&self, key: u64) -> Score {
+        Score { cost: -libm::log(self.draw(key)) / self.weight, index: self.index }
     }
 }
 
 impl Score {
+    const NONE: Self = Self { cost: f64::INFINITY, index: 0 };
+
     /// Costs are positive, so their bits are in the order of their values.
     fn order(&self) -> (u64, usize) {
         (self.cost.to_bits(), self.index)
     }
 }
 
-/// The `N` lowest scores, in order. Since −ln(u) ≥ 1 − u, all but a few candidates are ruled out without a logarithm.
+/// The `N` lowest scores, in order.
+///
+/// Since −ln(u) ≥ 1 − u, a candidate's cost has a lower bound that needs no logarithm, and that is close for the winners. One pass
+/// without branches finds the `N` lowest bounds. Usually no other bound is below the costs of those candidates, and they are the result.
 fn lowest<const N: usize>(candidates: &[Candidate], key: u64) -> impl Iterator<Item = Score> + use<N> {
-    let mut best = [Score { cost: f64::INFINITY, index: 0 }; N];
-    for candidate in candidates {
-        let draw = candidate.draw(key);
-        if (1.0 - draw) / candidate.weight < best[N - 1].cost {
-            let mut score = candidate.score(draw);
-            for kept in &mut best {
-                if score.order() < kept.order() {
-                    std::mem::swap(kept, &mut score);
-                }
-            }
+    // A bound's lowest bits are replaced by the candidate's position.
+    let position_mask = candidates.len().next_power_of_two() as u64 - 1;
+    let (mut bounds, mut others_bound) = ([u64::MAX; N], u64::MAX);
+    for (position, candidate) in candidates.iter().enumerate() {
+        let mut bound = (candidate.bound(key).to_bits() & !position_mask) | position as u64;
+        for kept in &mut bounds {
+            (*kept, bound) = (bound.min(*kept), bound.max(*kept));
+        }
+        others_bound = others_bound.min(bound);
+    }
+    let mut best = [Score::NONE; N];
+    for bound in bounds.into_iter().take(candidates.len()) {
+        insert(&mut best, candidates[(bound & position_mask) as usize].score(key));
+    }
+    let limit = best[N - 1].cost;
+    if others_bound & !position_mask <= limit.to_bits() {
+        best = [Score::NONE; N];
+        for candidate in candidates.iter().filter(|candidate| candidate.bound(key) <= limit) {
+            insert(&mut best, candidate.score(key));
         }
     }
     best.into_iter().take(candidates.len())
 }
 
+/// Inserts a score into sorted scores, and drops the highest.
+fn insert(best: &mut [Score], mut score: Score) {
+    for kept in best {
+        if score.order() < kept.order() {
+            std::mem::swap(kept, &mut score);
+        }
+    }
+}
+
 fn sorted(candidates: &[Candidate], key: u64) -> Vec<Score> {
-    let mut scores: Vec<Score> =
-        candidates.iter().map(|candidate| candidate.score(candidate.draw(key))).collect();
+    let mut scores: Vec<Score> = candidates.iter().map(|candidate| candidate.score(key)).collect();
     scores.sort_unstable_by_key(Score::order);
     scores
 }
