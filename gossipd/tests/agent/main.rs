@@ -13,3 +13,4 @@ mod limits;
 mod metadata;
 mod pool;
 mod proxies;
+mod released;

@@ -1,0 +1,81 @@
+//! What the user has broken: links and clocks. A process that is started again does not know it, and is told anew.
+
+use std::collections::BTreeSet;
+
+use crate::cluster::nodes::Nodes;
+
+/// The faults that are set at present.
+#[derive(Debug, Default)]
+pub(crate) struct Broken {
+    /// The links that are cut, as pairs with the lower index first.
+    links: BTreeSet<(usize, usize)>,
+    /// The share of sent datagrams that every node drops.
+    pub(crate) loss: f64,
+    /// The nodes whose clocks are a second ahead.
+    clocks: BTreeSet<usize>,
+}
+
+impl Broken {
+    pub(crate) fn is_cut(&self, a: usize, b: usize) -> bool {
+        self.links.contains(&(a.min(b), a.max(b)))
+    }
+
+    /// All links that are cut.
+    pub(crate) fn links(&self) -> impl Iterator<Item = (usize, usize)> {
+        self.links.iter().copied()
+    }
+
+    pub(crate) fn has_wrong_clock(&self, index: usize) -> bool {
+        self.clocks.contains(&index)
+    }
+
+    /// Cuts the link between two nodes, or restores it.
+    pub(crate) fn cut(&mut self, nodes: &mut Nodes, a: usize, b: usize, cut: bool) {
+        let pair = (a.min(b), a.max(b));
+        let changed = if cut { self.links.insert(pair) } else { self.links.remove(&pair) };
+        if changed {
+            nodes.cut(a, b, cut);
+        }
+    }
+
+    /// Cuts the first half of the nodes, and one more, off from the rest. Restores these links if all are cut. Returns whether they are
+    /// cut now.
+    pub(crate) fn toggle_sides(&mut self, nodes: &mut Nodes) -> bool {
+        let (count, half) = (nodes.len(), nodes.len() / 2 + 1);
+        let across: Vec<_> = (0..half).flat_map(|a| (half..count).map(move |b| (a, b))).collect();
+        let cut = !across.iter().all(|pair| self.links.contains(pair));
+        across.into_iter().for_each(|(a, b)| self.cut(nodes, a, b, cut));
+        cut
+    }
+
+    /// Has every node drop this share of what it sends.
+    pub(crate) fn lose(&mut self, nodes: &mut Nodes, share: f64) {
+        self.loss = share;
+        (0..nodes.len()).for_each(|index| nodes.command(index, &format!("fault loss {share}")));
+    }
+
+    /// Sets the clock of a node a second ahead, or right.
+    pub(crate) fn set_clock(&mut self, nodes: &mut Nodes, index: usize, wrong: bool) {
+        _ = if wrong { self.clocks.insert(index) } else { self.clocks.remove(&index) };
+        nodes.command(index, if wrong { "fault clock 1s" } else { "fault clock 0s" });
+    }
+
+    /// Mends everything.
+    pub(crate) fn heal(&mut self, nodes: &mut Nodes) {
+        *self = Self::default();
+        (0..nodes.len()).for_each(|index| nodes.command(index, "fault heal"));
+    }
+
+    /// Breaks anew what was broken at a node that has just been started again.
+    pub(crate) fn restore(&self, nodes: &mut Nodes, index: usize) {
+        if self.has_wrong_clock(index) {
+            nodes.command(index, "fault clock 1s");
+        }
+        if self.loss > 0.0 {
+            nodes.command(index, &format!("fault loss {}", self.loss));
+        }
+        for (a, b) in self.links().filter(|(a, b)| *a == index || *b == index) {
+            nodes.cut(a, b, true);
+        }
+    }
+}

@@ -1,0 +1,297 @@
+//! What the nodes have reported so far.
+
+use std::collections::BTreeMap;
+use std::time::{Duration, Instant};
+
+use crate::fleet::{Heard, Printed};
+use gossip::report::{LeaseState, Line, Opinion, Report, Standing, Suspicion, Verdict, View};
+use gossip::{Epoch, GenesisId, Incarnation, LeaseName, NodeId};
+
+use crate::cluster::nodes::Nodes;
+
+/// More than fit on any terminal.
+const FACTS_KEPT: usize = 1_000;
+
+/// An observer's opinion of another node, as the observer itself reports it.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub(crate) struct Held {
+    pub(crate) opinion: Opinion,
+    pub(crate) phi: f64,
+}
+
+/// Something that happened, also described for people.
+#[derive(Debug, Clone)]
+pub(crate) struct Fact {
+    pub(crate) at: Duration,
+    /// The node that reported it.
+    pub(crate) by: usize,
+    pub(crate) what: What,
+    /// The node that it is about.
+    pub(crate) node: Option<usize>,
+    pub(crate) text: String,
+}
+
+#[derive(Debug, Clone)]
+pub(crate) enum What {
+    Reported(Report),
+    /// The process printed something on standard error, or what nobody can read.
+    Complained,
+    /// The process has ended by itself.
+    Ended,
+}
+
+/// What one node knows about the voters' decisions.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Quorum {
+    /// The newest view that the node has stored.
+    pub(crate) view: Option<View>,
+    pub(crate) standing: Option<Standing>,
+    /// The verdict on each other node.
+    pub(crate) verdicts: BTreeMap<usize, Verdict>,
+    /// The leases that the node holds, with their tokens.
+    pub(crate) held: BTreeMap<LeaseName, Epoch>,
+}
+
+impl Quorum {
+    /// The epoch of the newest view.
+    pub(crate) fn epoch(&self) -> Option<Epoch> {
+        self.view.as_ref().map(|view| view.epoch)
+    }
+
+    /// The node's standing in words.
+    pub(crate) fn stands(&self) -> String {
+        self.standing.map_or(String::new(), |standing| standing.to_string().replace('_', " "))
+    }
+}
+
+#[derive(Debug)]
+pub(crate) struct Model {
+    start: Instant,
+    /// Opinions, indexed by observer and then by target.
+    held: Vec<Vec<Option<Held>>>,
+    pub(crate) ready: Vec<bool>,
+    /// The nodes' incarnations, once they have reported one.
+    pub(crate) incarnations: Vec<Option<Incarnation>>,
+    pub(crate) quorum: Vec<Quorum>,
+    /// How many seconds each node's clock is ahead of the cluster's time, at least and at most, as the node itself says.
+    pub(crate) clocks: Vec<Option<[f64; 2]>>,
+    /// All events so far, oldest first.
+    pub(crate) facts: Vec<Fact>,
+}
+
+impl Model {
+    pub(crate) fn new(count: usize) -> Self {
+        Self {
+            start: Instant::now(),
+            held: vec![vec![None; count]; count],
+            ready: vec![false; count],
+            incarnations: vec![None; count],
+            quorum: vec![Quorum::default(); count],
+            clocks: vec![None; count],
+            facts: Vec::new(),
+        }
+    }
+
+    pub(crate) fn elapsed(&self) -> Duration {
+        self.start.elapsed()
+    }
+
+    pub(crate) fn held(&self, observer: usize, target: usize) -> Option<Held> {
+        self.held[observer][target]
+    }
+
+    pub(crate) fn holds(&self, observer: usize, target: usize, opinion: Opinion) -> bool {
+        self.held(observer, target).is_some_and(|h| h.opinion == opinion)
+    }
+
+    /// Forgets what a process knew, because it has been started or killed.
+    pub(crate) fn forget(&mut self, index: usize) {
+        self.held[index].fill(None);
+        self.quorum[index] = Quorum::default();
+        self.ready[index] = false;
+        self.clocks[index] = None;
+    }
+
+    /// Forgets all but the latest facts, for a cluster that runs for days.
+    pub(crate) fn keep_latest_facts(&mut self) {
+        if self.facts.len() > 2 * FACTS_KEPT {
+            self.facts.drain(..self.facts.len() - FACTS_KEPT);
+        }
+    }
+
+    /// Takes in what a process printed. Returns the event if there is something to show.
+    pub(crate) fn hear(&mut self, heard: Heard) -> Option<&Fact> {
+        let Heard { at, by, what } = heard;
+        let (what, node, text) = match what {
+            Printed::Line(line) => match serde_json::from_str::<Line>(&line) {
+                Ok(Line { report, .. }) => {
+                    let node = self.learn(by, &report);
+                    let text = describe(&report, &line)?;
+                    (What::Reported(report), node, text)
+                }
+                Err(error) => (What::Complained, None, format!("printed what is no event ({error}): {line}")),
+            },
+            Printed::Complaint(line) => (What::Complained, None, line),
+            Printed::End => {
+                self.forget(by);
+                (What::Ended, Some(by), "has ended".to_owned())
+            }
+        };
+        self.facts.push(Fact { at, by, what, node, text });
+        self.facts.last()
+    }
+
+    /// Takes in what a node reports. Returns the node that it is about.
+    fn learn(&mut self, by: usize, report: &Report) -> Option<usize> {
+        let (node, held) = match report {
+            Report::Suspected { node, phi, .. } => {
+                (node, Some(Held { opinion: Opinion::Suspect, phi: *phi }))
+            }
+            Report::Trusted { node, phi, .. } => (node, Some(Held { opinion: Opinion::Trust, phi: *phi })),
+            Report::Unsure { node, phi, .. } => (node, Some(Held { opinion: Opinion::Unsure, phi: *phi })),
+            Report::Left { node, .. } | Report::Unobserved { node, .. } => (node, None),
+            Report::Started { node, incarnation, .. } => {
+                // The same process may have begun another life, which has no opinions yet.
+                self.forget(by);
+                self.incarnations[by] = Some(*incarnation);
+                return self.index(node);
+            }
+            Report::Ready { node, .. } => {
+                self.ready[by] = true;
+                return self.index(node);
+            }
+            Report::Suspicions { suspicions, .. } => {
+                self.learn_matrix(by, suspicions);
+                return None;
+            }
+            Report::Clocks { ahead, .. } => {
+                self.clocks[by] = *ahead;
+                return None;
+            }
+            decided => return self.learn_decided(by, decided),
+        };
+        let target = self.index(node)?;
+        self.held[by][target] = held;
+        Some(target)
+    }
+
+    /// Takes in what a node reports about decisions.
+    fn learn_decided(&mut self, by: usize, report: &Report) -> Option<usize> {
+        let about = match report {
+            Report::Verdict { node, .. } => self.index(node),
+            _ => None,
+        };
+        let quorum = &mut self.quorum[by];
+        match report {
+            // After a start, older views may still arrive.
+            Report::View(view) if Some(view.epoch) >= quorum.epoch() => quorum.view = Some(view.clone()),
+            Report::Standing { standing, .. } => quorum.standing = Some(*standing),
+            Report::Verdict { verdict, .. } => _ = about.map(|node| quorum.verdicts.insert(node, *verdict)),
+            Report::Lease { name, token: Some(token), state: LeaseState::Granted, .. } => {
+                quorum.held.insert(name.clone(), *token);
+            }
+            Report::Lease {
+                name,
+                state: LeaseState::Expired | LeaseState::Lost | LeaseState::Released,
+                ..
+            } => {
+                quorum.held.remove(name);
+            }
+            _ => {}
+        }
+        about
+    }
+
+    /// The epoch since which `by`'s newest view lists the current incarnation of `node`, or a later one, as dead.
+    pub(crate) fn dead_since(&self, by: usize, node: usize) -> Option<Epoch> {
+        let (name, incarnation) = (Nodes::name(node), self.incarnations[node]);
+        let dead = &self.quorum[by].view.as_ref()?.dead;
+        let life =
+            dead.iter().find(|life| life.node.as_str() == name && Some(life.incarnation) >= incarnation);
+        life.map(|life| life.epoch)
+    }
+
+    /// Whether nobody holds the lease, according to `by`'s newest view.
+    pub(crate) fn is_free(&self, by: usize, lease: &str) -> bool {
+        let view = self.quorum[by].view.as_ref();
+        view.is_some_and(|view| view.leases.iter().all(|grant| grant.name.as_str() != lease))
+    }
+
+    /// Whether all these nodes have stored the same view.
+    pub(crate) fn agree(&self, nodes: &[usize]) -> bool {
+        let known = |&index: &usize| -> Option<(Epoch, GenesisId)> {
+            self.quorum[index].view.as_ref().map(|view| (view.epoch, view.genesis))
+        };
+        let Some(first) = nodes.first().map(known) else { return true };
+        first.is_some() && nodes.iter().all(|index| known(index) == first)
+    }
+
+    /// The token of a lease that a node holds.
+    pub(crate) fn token(&self, index: usize, lease: &str) -> Option<Epoch> {
+        let mut held = self.quorum[index].held.iter();
+        held.find(|(name, _)| name.as_str() == lease).map(|(_, token)| *token)
+    }
+
+    /// The verdict about `node`, as `by` reports it.
+    pub(crate) fn verdict(&self, by: usize, node: usize) -> Option<Verdict> {
+        self.quorum[by].verdicts.get(&node).copied()
+    }
+
+    /// Takes in the opinions that a node lists. It lists those of other observers too, but only its own are first hand.
+    fn learn_matrix(&mut self, by: usize, suspicions: &[Suspicion]) {
+        for said in suspicions {
+            if let (Some(observer), Some(target)) = (self.index(&said.observer), self.index(&said.node))
+                && observer == by
+            {
+                self.held[by][target] = Some(Held { opinion: said.opinion, phi: said.phi });
+            }
+        }
+    }
+
+    fn index(&self, name: &NodeId) -> Option<usize> {
+        (0..self.held.len()).find(|&index| Nodes::name(index) == name.as_str())
+    }
+}
+
+/// Describes an event for people. `None` for answers that the table shows in another way.
+fn describe(report: &Report, line: &str) -> Option<String> {
+    Some(match report {
+        Report::Started { incarnation, .. } => format!("has started, incarnation {incarnation}"),
+        Report::Ready { members, .. } => format!("is ready and knows {members} nodes"),
+        Report::Joined { node, incarnation, .. } => {
+            format!("has discovered {node}, incarnation {incarnation}")
+        }
+        Report::Left { node, .. } => format!("hears that {node} has left"),
+        Report::Suspected { node, phi, .. } => format!("suspects {node}, φ = {phi:.1}"),
+        Report::Trusted { node, .. } => format!("trusts {node}"),
+        Report::Unsure { node, phi, .. } => format!("is unsure about {node}, φ = {phi:.1}"),
+        Report::Paused { seconds, .. } => format!("notices that it was paused for {seconds:.1} s"),
+        Report::Verdict { node, verdict, epoch: None, .. } => format!("verdict about {node}: {verdict}"),
+        Report::Verdict { node, incarnation, verdict, epoch: Some(epoch), .. } => {
+            format!("learns that {node}, incarnation {incarnation}, is {verdict} (view {epoch})")
+        }
+        Report::Standing { standing, .. } => format!("is now {}", standing.to_string().replace('_', " ")),
+        Report::Lease { name, token: Some(token), state, .. } => {
+            format!("lease {name}: {state}, token {token}")
+        }
+        Report::Lease { name, state, .. } => format!("lease {name}: {state}"),
+        Report::ClockOff { node, ahead: [least, most], .. } => {
+            format!("finds the clock of {node} wrong: it is {least:.3} to {most:.3} s ahead")
+        }
+        Report::ClockGood { node, .. } => format!("finds the clock of {node} good again"),
+        Report::ClockStepped { node, by, .. } => {
+            format!("notices that the clock of {node} was set by {by:.3} s")
+        }
+        Report::Stopped { reason, .. } => format!("has stopped: {reason}"),
+        Report::Error { message, .. } => format!("reports an error: {message}"),
+        Report::View(_)
+        | Report::Suspicions { .. }
+        | Report::Members { .. }
+        | Report::Clocks { .. }
+        | Report::Counters(_)
+        | Report::Fault { .. }
+        | Report::Help { .. }
+        | Report::SeedsSilent { .. } => return None,
+        _ => line.to_owned(),
+    })
+}

@@ -1,0 +1,161 @@
+//! The nodes of the cluster: processes of this program that each run a node, as the `node` example does.
+
+use std::net::SocketAddr;
+use std::path::PathBuf;
+use std::process::Command;
+use std::time::{Duration, Instant};
+
+use anyhow::Context;
+use crate::fleet::{Fleet, Heard, State, interrupt};
+use tempfile::TempDir;
+
+/// The lease that the user has nodes acquire and release.
+pub(crate) const LEASE: &str = "lead";
+
+/// The settings that all nodes share.
+#[derive(Debug, Clone)]
+pub(crate) struct Plan {
+    pub(crate) count: usize,
+    pub(crate) interval: Duration,
+    pub(crate) threshold: f64,
+    /// Whether each node also reports what the others think.
+    pub(crate) opinions: bool,
+}
+
+impl Plan {
+    /// How many nodes vote, the first ones by name: all of a small cluster, three of a larger one.
+    pub(crate) fn voters(&self) -> usize {
+        if self.count <= 5 { self.count } else { 3 }
+    }
+}
+
+/// All nodes of the cluster. Dropping them kills their processes.
+pub(crate) struct Nodes {
+    program: PathBuf,
+    /// The role in which it is a node. `None` if it is nothing else.
+    role: Option<&'static str>,
+    plan: Plan,
+    addrs: Vec<SocketAddr>,
+    fleet: Fleet,
+    /// When to stop, whatever is going on.
+    end: Option<Instant>,
+    /// The nodes' data directories, removed when the nodes are dropped.
+    data: TempDir,
+}
+
+/// The time that the user gave the cluster is over.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[error("the time is over")]
+pub(crate) struct TimeIsOver;
+
+impl Nodes {
+    /// Finds a free address for each node. Starts no node yet.
+    pub(crate) fn new(plan: Plan, longest: Option<Duration>) -> anyhow::Result<Self> {
+        Ok(Self {
+            program: std::env::current_exe().context("cannot find out where this program is")?,
+            role: Some(crate::cluster::NODE),
+            addrs: crate::fleet::free_addrs(plan.count)?,
+            fleet: Fleet::new(plan.count),
+            plan,
+            end: longest.and_then(|longest| Instant::now().checked_add(longest)),
+            data: tempfile::Builder::new()
+                .prefix("gossip-cluster-")
+                .tempdir()
+                .context("cannot make a directory for the nodes' state")?,
+        })
+    }
+
+    /// Has another program be the nodes.
+    #[cfg(all(test, unix))]
+    pub(crate) fn of_program(mut self, program: PathBuf) -> Self {
+        (self.program, self.role) = (program, None);
+        self
+    }
+
+    pub(crate) fn len(&self) -> usize {
+        self.fleet.len()
+    }
+
+    pub(crate) fn plan(&self) -> &Plan {
+        &self.plan
+    }
+
+    pub(crate) fn name(index: usize) -> String {
+        format!("n{}", index + 1)
+    }
+
+    /// How long ago the cluster was made: what is heard counts from then.
+    pub(crate) fn elapsed(&self) -> Duration {
+        self.fleet.begun().elapsed()
+    }
+
+    pub(crate) fn state(&self, index: usize) -> State {
+        self.fleet.state(index)
+    }
+
+    pub(crate) fn in_state(&self, state: State) -> Vec<usize> {
+        self.fleet.in_state(state)
+    }
+
+    /// Starts a node that is down. All other nodes are its seeds, so that the nodes can start in any order.
+    pub(crate) fn start(&mut self, index: usize) -> anyhow::Result<()> {
+        let others = self.addrs.iter().enumerate().filter(|(other, _)| *other != index);
+        let seeds: Vec<String> = others.map(|(_, addr)| addr.to_string()).collect();
+        let voters: Vec<String> = (0..self.plan.voters()).map(Self::name).collect();
+        let name = Self::name(index);
+        let mut command = Command::new(&self.program);
+        command
+            .args(self.role)
+            .args(["--cluster", "cluster-example", "--name", &name, "--exit-with-parent"])
+            .args(["--bind", &self.addrs[index].to_string()])
+            .args(["--seed", &seeds.join(",")])
+            .args(["--interval", &format!("{}ms", self.plan.interval.as_millis())])
+            .args(["--threshold", &self.plan.threshold.to_string()])
+            .args(["--voters", &voters.join(",")])
+            .arg("--data")
+            .arg(self.data.path().join(&name))
+            .args(self.plan.opinions.then_some("--opinions"));
+        self.fleet.start(index, command).with_context(|| format!("{name} does not start"))
+    }
+
+    /// Sends SIGKILL, which also ends a paused process.
+    pub(crate) fn kill(&mut self, index: usize) -> anyhow::Result<()> {
+        self.fleet.kill(index)
+    }
+
+    pub(crate) fn pause(&mut self, index: usize) -> anyhow::Result<()> {
+        self.fleet.pause(index)
+    }
+
+    pub(crate) fn resume(&mut self, index: usize) -> anyhow::Result<()> {
+        self.fleet.resume(index)
+    }
+
+    /// Sends a command to a node. A paused node reads it once it is resumed. A node that is down never gets it.
+    pub(crate) fn command(&mut self, index: usize, command: &str) {
+        self.fleet.tell(index, command);
+    }
+
+    /// Cuts the link between two nodes at both ends, or restores it.
+    pub(crate) fn cut(&mut self, a: usize, b: usize, cut: bool) {
+        let verb = if cut { "cut" } else { "heal" };
+        for (from, to) in [(a, b), (b, a)] {
+            self.fleet.tell(from, &format!("fault {verb} {}", self.addrs[to]));
+        }
+    }
+
+    /// Waits for the next thing that a node prints. `None` if there is nothing in time.
+    ///
+    /// Returns an error if a signal has arrived, or [`TimeIsOver`]: then the program has to end.
+    pub(crate) fn hear(&mut self, until: Instant) -> anyhow::Result<Option<Heard>> {
+        let soonest = self.end.map_or(until, |end| end.min(until));
+        let left = soonest.saturating_duration_since(Instant::now());
+        // Who has waited long enough is told so, even if there is always something to hear.
+        let heard = if left.is_zero() { None } else { self.fleet.hear(left) };
+        interrupt::check()?;
+        if self.end.is_some_and(|end| Instant::now() >= end) {
+            return Err(TimeIsOver.into());
+        }
+        Ok(heard)
+    }
+}

@@ -1,0 +1,262 @@
+//! A small HTTP server for a browser on this machine. It serves the page, sends pictures as they are published, and takes orders.
+//!
+//! Orders kill processes, so nobody else may give any: the server listens on loopback, all its paths begin with a random word, and
+//! what a page of another origin sends is refused.
+
+mod request;
+
+use std::io::{self, Write};
+use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
+use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
+use std::thread;
+use std::time::Duration;
+
+use anyhow::Context;
+use crate::gossip_page::{FILES, File, HEADERS, STREAM};
+
+use super::order::Order;
+use request::{Refused, Request};
+
+/// Browsers open six connections at most.
+const CONNECTIONS_MAX: usize = 32;
+/// Who does not read for so long is cut off.
+const PATIENCE: Duration = Duration::from_secs(5);
+/// The files that only this server has: the buttons.
+const CONTROLS: [File; 2] = [
+    File {
+        path: "controls.js",
+        media_type: "text/javascript; charset=utf-8",
+        text: include_str!("controls.js"),
+    },
+    File { path: "controls.css", media_type: "text/css; charset=utf-8", text: include_str!("controls.css") },
+];
+
+/// The server. Its threads end with the program.
+#[derive(Debug)]
+pub(crate) struct Server {
+    hall: Arc<Hall>,
+    orders: Receiver<Order>,
+}
+
+/// What all connections share.
+#[derive(Debug)]
+struct Hall {
+    addr: SocketAddr,
+    /// What all paths begin with.
+    word: String,
+    picture: Mutex<Picture>,
+    /// There is a new picture.
+    changed: Condvar,
+    connections: AtomicUsize,
+    streams: AtomicUsize,
+    orders: SyncSender<Order>,
+}
+
+#[derive(Debug, Default)]
+struct Picture {
+    number: u64,
+    text: Arc<str>,
+}
+
+impl Server {
+    /// Listens on loopback, at a free port if it is 0.
+    pub(crate) fn open(port: u16) -> anyhow::Result<Self> {
+        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).with_context(|| {
+            format!("cannot listen on 127.0.0.1:{port}: choose another port with --page=PORT")
+        })?;
+        let mut word = [0; 16];
+        getrandom::fill(&mut word).context("the system has no random numbers")?;
+        let (sender, orders) = sync_channel(64);
+        let hall = Arc::new(Hall {
+            addr: listener.local_addr()?,
+            word: word.iter().map(|byte| format!("{byte:02x}")).collect(),
+            picture: Mutex::default(),
+            changed: Condvar::new(),
+            connections: AtomicUsize::new(0),
+            streams: AtomicUsize::new(0),
+            orders: sender,
+        });
+        let server = Self { hall: hall.clone(), orders };
+        thread::spawn(move || {
+            for stream in listener.incoming().flatten() {
+                let hall = hall.clone();
+                if hall.connections.fetch_add(1, Ordering::Relaxed) < CONNECTIONS_MAX {
+                    thread::spawn(move || {
+                        // A browser may go away at any time.
+                        _ = hall.serve(&stream);
+                        hall.connections.fetch_sub(1, Ordering::Relaxed);
+                    });
+                } else {
+                    hall.connections.fetch_sub(1, Ordering::Relaxed);
+                }
+            }
+        });
+        Ok(server)
+    }
+
+    /// Where the page is.
+    pub(crate) fn address(&self) -> String {
+        format!("http://{}/{}/", self.hall.addr, self.hall.word)
+    }
+
+    /// What the user has asked for.
+    pub(crate) fn next_order(&self) -> Option<Order> {
+        self.orders.try_recv().ok()
+    }
+
+    /// Whether anybody looks at the pictures.
+    pub(crate) fn is_watched(&self) -> bool {
+        self.hall.streams.load(Ordering::Relaxed) > 0
+    }
+
+    /// Sends a picture to all who look.
+    pub(crate) fn publish(&self, picture: &str) {
+        let mut published = self.hall.picture();
+        published.number += 1;
+        published.text = picture.into();
+        drop(published);
+        self.hall.changed.notify_all();
+    }
+}
+
+impl Hall {
+    fn picture(&self) -> MutexGuard<'_, Picture> {
+        self.picture.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn serve(&self, stream: &TcpStream) -> io::Result<()> {
+        stream.set_read_timeout(Some(PATIENCE))?;
+        stream.set_write_timeout(Some(PATIENCE))?;
+        let answer = Request::read(stream, self.addr).and_then(|request| self.answer(stream, &request));
+        match answer {
+            Ok(()) => Ok(()),
+            Err(Refused::Gone(error)) => Err(error),
+            Err(Refused::With(status, why)) => respond(stream, status, "text/plain; charset=utf-8", &why),
+        }
+    }
+
+    fn answer(&self, stream: &TcpStream, request: &Request) -> Result<(), Refused> {
+        let Some(path) = request.path.strip_prefix('/').and_then(|path| path.strip_prefix(&*self.word))
+        else {
+            return Err(Refused::with("404 Not Found", "open the address that the program has printed"));
+        };
+        match (&*request.method, path.strip_prefix('/').unwrap_or("?")) {
+            ("POST", "order") => {
+                let order = Order::read(&request.body)
+                    .map_err(|error| Refused::With("400 Bad Request", format!("{error:#}")))?;
+                self.orders.try_send(order).map_err(|_| {
+                    Refused::with("503 Service Unavailable", "too many orders at once: wait a moment")
+                })?;
+                Ok(respond(stream, "204 No Content", "text/plain", "")?)
+            }
+            ("GET", STREAM) => Ok(self.stream(stream)?),
+            ("GET", path) => match FILES.iter().chain(&CONTROLS).find(|file| file.path == path) {
+                Some(file) => Ok(respond(stream, "200 OK", file.media_type, file.text)?),
+                None => Err(Refused::with("404 Not Found", "there is no such file")),
+            },
+            _ => Err(Refused::with("405 Method Not Allowed", "only GET, and POST of orders")),
+        }
+    }
+
+    /// Sends one picture after the other until the browser goes away.
+    fn stream(&self, mut stream: &TcpStream) -> io::Result<()> {
+        let _watching = Watching::new(&self.streams);
+        write!(stream, "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n{}\r\n", headers())?;
+        let mut seen = 0;
+        loop {
+            let old = |picture: &mut Picture| picture.number == seen;
+            let waited = self.changed.wait_timeout_while(self.picture(), Duration::from_secs(1), old);
+            let (picture, timeout) = waited.unwrap_or_else(PoisonError::into_inner);
+            let (number, text) = (picture.number, picture.text.clone());
+            drop(picture);
+            if timeout.timed_out() {
+                // A comment. It fails if nobody is there.
+                stream.write_all(b":\n\n")?;
+            } else {
+                seen = number;
+                write!(stream, "data: {text}\n\n")?;
+            }
+        }
+    }
+}
+
+/// Counts those who look.
+struct Watching<'a>(&'a AtomicUsize);
+
+impl<'a> Watching<'a> {
+    fn new(streams: &'a AtomicUsize) -> Self {
+        streams.fetch_add(1, Ordering::Relaxed);
+        Self(streams)
+    }
+}
+
+impl Drop for Watching<'_> {
+    fn drop(&mut self) {
+        self.0.fetch_sub(1, Ordering::Relaxed);
+    }
+}
+
+fn headers() -> String {
+    let lines = HEADERS.iter().map(|(name, value)| format!("{name}: {value}\r\n"));
+    lines.chain(Some("Connection: close\r\n".to_owned())).collect()
+}
+
+fn respond(mut stream: &TcpStream, status: &str, media_type: &str, body: &str) -> io::Result<()> {
+    let (length, headers) = (body.len(), headers());
+    let head = format!(
+        "HTTP/1.1 {status}\r\nContent-Type: {media_type}\r\nContent-Length: {length}\r\n{headers}\r\n"
+    );
+    stream.write_all((head + body).as_bytes())
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used, reason = "tests may panic")]
+mod tests {
+    use std::io::Read;
+
+    use super::*;
+
+    fn ask(server: &Server, request: &str) -> String {
+        let mut stream = TcpStream::connect(server.hall.addr).unwrap();
+        stream.write_all(request.as_bytes()).unwrap();
+        let mut answer = String::new();
+        stream.read_to_string(&mut answer).unwrap();
+        answer
+    }
+
+    #[test]
+    fn only_who_knows_the_word_and_comes_from_the_page_gives_orders() {
+        let server = Server::open(0).unwrap();
+        let (addr, word) = (server.hall.addr, server.hall.word.clone());
+        let get =
+            |path: &str, host: &str| ask(&server, &format!("GET {path} HTTP/1.1\r\nHost: {host}\r\n\r\n"));
+        let host = addr.to_string();
+        assert!(get(&format!("/{word}/"), &host).contains("<title>gossip</title>"));
+        assert!(get(&format!("/{word}/controls.js"), &host).starts_with("HTTP/1.1 200 OK"));
+        for (path, host, status) in [
+            ("/", &*host, "404"),
+            ("/0123/page.js", &host, "404"),
+            (&format!("/{word}/../order"), &host, "404"),
+            (&format!("/{word}/"), "evil.example", "403"),
+        ] {
+            let answer = get(path, host);
+            assert!(answer.starts_with(&format!("HTTP/1.1 {status}")), "{path} at {host}: {answer}");
+        }
+        let order = r#"{"do":"heal"}"#;
+        let post = |origin: &str, body: &str| {
+            let length = body.len();
+            let head = format!(
+                "POST /{word}/order HTTP/1.1\r\nHost: {host}\r\nOrigin: {origin}\r\nContent-Length: {length}\r\n"
+            );
+            ask(&server, &format!("{head}\r\n{body}"))
+        };
+        assert!(post("http://evil.example", order).starts_with("HTTP/1.1 403"));
+        assert!(post(&format!("http://{host}"), "{}").starts_with("HTTP/1.1 400"));
+        assert!(post(&format!("http://{host}"), &"x".repeat(5_000)).starts_with("HTTP/1.1 413"));
+        assert_eq!(server.next_order(), None);
+        assert!(post(&format!("http://{host}"), order).starts_with("HTTP/1.1 204"));
+        assert_eq!(server.next_order(), Some(Order::Heal));
+    }
+}

@@ -1,0 +1,405 @@
+//! What stands on each line of the screen: a picture of 80 by 24 characters, or a larger one that says more.
+//!
+//! Nodes that do not fit are out of sight until the selection comes near them.
+
+use std::ops::Range;
+
+use crossterm::style::{Attribute, Color};
+use crate::fleet::State;
+use gossip::report::{Opinion, Report, Standing, Verdict};
+
+use crate::cluster::broken::Broken;
+use crate::cluster::model::{Held, Model, What};
+use crate::cluster::nodes::{Nodes, Plan};
+
+/// A piece of a line.
+pub(crate) type Piece = (Color, Attribute, String);
+
+/// What the table shows in addition to the nodes' own reports.
+#[derive(Debug, Default)]
+pub(crate) struct Shown {
+    /// The selected node, which keys act on.
+    pub(crate) chosen: usize,
+    pub(crate) broken: Broken,
+    pub(crate) message: String,
+}
+
+/// Everything that there is to show.
+pub(crate) struct Table<'a> {
+    pub(crate) plan: &'a Plan,
+    /// The state of each process.
+    pub(crate) states: Vec<State>,
+    pub(crate) model: &'a Model,
+    pub(crate) shown: &'a Shown,
+}
+
+const HELP: [&str; 12] = [
+    "1-9 ↑↓ select",
+    "k kill",
+    "r restart",
+    "p pause/resume",
+    "v leave",
+    "a lease",
+    "c cut link to next",
+    "s split cluster",
+    "l loss",
+    "w wrong clock",
+    "h heal all",
+    "q quit",
+];
+/// From this width on, each node's life, view and standing have columns of their own.
+const WIDE: usize = 110;
+/// How many events are always in sight.
+const FACTS_MIN: usize = 3;
+
+/// Which part of the table is in sight.
+struct Sight {
+    wide: bool,
+    /// The width of a cell.
+    cell: usize,
+    rows: Range<usize>,
+    columns: Range<usize>,
+}
+
+impl Table<'_> {
+    /// All lines, which fill a screen of this size.
+    pub(crate) fn lines(&self, width: usize, height: usize) -> Vec<Vec<Piece>> {
+        let help = help(width);
+        // Besides the rows: four lines above them, and the legend with what belongs to it.
+        let rows = height.saturating_sub(4 + 3 + FACTS_MIN + help.len());
+        let sight = self.sight(width, rows);
+        let mut lines = self.head(&sight, width);
+        lines.extend(sight.rows.clone().map(|index| self.row(&sight, index)));
+        lines.extend(self.legend(&sight));
+        let facts = self.facts(height.saturating_sub(lines.len() + help.len()));
+        lines.extend(facts);
+        lines.extend(help.into_iter().map(|text| vec![(Color::Reset, Attribute::Reverse, text)]));
+        lines.truncate(height);
+        lines
+    }
+
+    fn sight(&self, width: usize, rows: usize) -> Sight {
+        let (count, chosen) = (self.states.len(), self.shown.chosen);
+        let wide = width >= WIDE;
+        let (before, cell) = if wide { (84, 7) } else { (33, 5) };
+        let columns = width.saturating_sub(before) / cell;
+        Sight { wide, cell, rows: around(chosen, count, rows), columns: around(chosen, count, columns) }
+    }
+
+    fn head(&self, sight: &Sight, width: usize) -> Vec<Vec<Piece>> {
+        let Plan { count, interval, threshold, .. } = self.plan;
+        let (loss, seconds) = (100.0 * self.shown.broken.loss, self.model.elapsed().as_secs_f64());
+        let title = format!(
+            " {count} nodes   heartbeat {interval:?}   suspects at φ = {threshold}   loss {loss:.0} %   {seconds:.0} s"
+        );
+        let long = " A majority of the voters (*) decides verdicts, in numbered views. Cells: how strongly the row suspects the column (φ).";
+        let short = " Cells: how strongly the row suspects the column (φ). * votes.";
+        let meaning = if long.chars().count() <= width { long } else { short };
+        let names: String = sight
+            .columns
+            .clone()
+            .map(|i| format!("{:>width$}", Nodes::name(i), width = sight.cell))
+            .collect();
+        let (heads, last) = match sight.wide {
+            true => (
+                "   node    process   life  verdict     standing    view  clock       suspected by   ",
+                "   lease (token)",
+            ),
+            false => ("  node is                accusers", ""),
+        };
+        vec![
+            vec![(Color::Reset, Attribute::Bold, title)],
+            dim(meaning),
+            Vec::new(),
+            dim(&format!("{heads}{names}{last}")),
+        ]
+    }
+
+    fn row(&self, sight: &Sight, index: usize) -> Vec<Piece> {
+        let chosen = index == self.shown.chosen;
+        let voter = if index < self.plan.voters() { "*" } else { "" };
+        let name = Nodes::name(index) + voter;
+        let mut pieces = if sight.wide {
+            self.in_columns(index, &name, chosen)
+        } else {
+            self.in_words(index, &name, chosen)
+        };
+        pieces.extend(sight.columns.clone().map(|target| self.cell(sight, index, target)));
+        if sight.wide && self.states[index] != State::Down {
+            let held = self.model.quorum[index].held.iter();
+            pieces.extend(
+                held.map(|(lease, token)| (Color::Cyan, Attribute::Bold, format!("   {lease} ({token})"))),
+            );
+        }
+        pieces
+    }
+
+    /// Everything about a node, each thing in its column.
+    fn in_columns(&self, index: usize, name: &str, chosen: bool) -> Vec<Piece> {
+        let quorum = &self.model.quorum[index];
+        let epoch = quorum.epoch().map_or(String::new(), |epoch| epoch.to_string());
+        let life = self.model.incarnations[index].map_or(String::new(), |life| life.to_string());
+        let (process, verdict) = (self.process(index), self.verdict(index));
+        let (standing, clock, accused) = (self.standing(index), self.clock(index), self.accused(index));
+        let plain = Attribute::Reset;
+        vec![
+            (Color::Cyan, Attribute::Bold, if chosen { " ▸ " } else { "   " }.to_owned()),
+            (Color::Reset, Attribute::Bold, format!("{name:<8}")),
+            (process.0, plain, format!("{:<10}", process.1)),
+            (Color::Reset, plain, format!("{life:>4}  ")),
+            (verdict.0, plain, format!("{:<12}", verdict.1)),
+            (standing.0, plain, format!("{:<10}", standing.1)),
+            (Color::Reset, plain, format!("{epoch:>6}  ")),
+            (clock.0, plain, format!("{:<12}", clock.1)),
+            (accused.0, plain, format!("{:<15}", accused.1)),
+        ]
+    }
+
+    /// What is special about a node, in a few words.
+    fn in_words(&self, index: usize, name: &str, chosen: bool) -> Vec<Piece> {
+        let (process, verdict, standing) = (self.process(index), self.verdict(index), self.standing(index));
+        let mut said = Vec::new();
+        said.extend(Some(process).filter(|(_, word)| *word != "running"));
+        said.extend(Some(verdict).filter(|(_, word)| !["", "alive"].contains(&word.as_str())));
+        let is_running = self.states[index] == State::Running;
+        said.extend(
+            Some(standing).filter(|(_, word)| is_running && !["", "in quorum"].contains(&word.as_str())),
+        );
+        said.extend(Some(self.clock(index)).filter(|(color, _)| *color == Color::Yellow));
+        let held = self.model.quorum[index].held.iter().filter(|_| self.states[index] != State::Down);
+        said.extend(held.map(|(lease, token)| (Color::Cyan, format!("{lease} ({token})"))));
+        let color = said.iter().map(|(color, _)| *color).max_by_key(|color| *color == Color::Red);
+        let words: Vec<String> = said.into_iter().map(|(_, word)| word).collect();
+        let words = if words.is_empty() { "well".to_owned() } else { words.join(", ") };
+        let accused = self.accused(index);
+        vec![
+            (Color::Cyan, Attribute::Bold, if chosen { "▸ " } else { "  " }.to_owned()),
+            (Color::Reset, Attribute::Bold, format!("{name:<5}")),
+            (color.unwrap_or(Color::Green), Attribute::Reset, format!("{words:<18.17}")),
+            (accused.0, Attribute::Reset, format!("{:<8}", accused.1)),
+        ]
+    }
+
+    fn process(&self, index: usize) -> (Color, String) {
+        let (color, word) = match self.states[index] {
+            State::Running if self.model.ready[index] => (Color::Green, "running"),
+            State::Running => (Color::Cyan, "joining"),
+            State::Paused => (Color::Yellow, "paused"),
+            State::Down => (Color::DarkGrey, "down"),
+        };
+        (color, word.to_owned())
+    }
+
+    fn running(&self) -> impl Iterator<Item = usize> {
+        (0..self.states.len()).filter(|&index| self.states[index] == State::Running)
+    }
+
+    /// The verdict about a node, as reported by the running node with the newest view.
+    fn verdict(&self, index: usize) -> (Color, String) {
+        let newest = self.running().filter(|&by| by != index).max_by_key(|&by| self.model.quorum[by].epoch());
+        let verdict = newest.and_then(|by| self.model.verdict(by, index));
+        let color = match verdict {
+            Some(Verdict::Alive) => Color::Green,
+            Some(Verdict::Suspended) => Color::Yellow,
+            Some(Verdict::Dead) => Color::Red,
+            _ => Color::DarkGrey,
+        };
+        (color, verdict.map_or(String::new(), |verdict| verdict.to_string()))
+    }
+
+    /// A node's standing as the node itself reports it. A paused node still shows its standing from before the pause.
+    fn standing(&self, index: usize) -> (Color, String) {
+        let quorum = &self.model.quorum[index];
+        let color = match (self.states[index], quorum.standing) {
+            (State::Running, Some(Standing::InQuorum)) => Color::Green,
+            (State::Running, Some(Standing::Isolated | Standing::Evicted)) => Color::Red,
+            _ => Color::DarkGrey,
+        };
+        (color, quorum.stands())
+    }
+
+    /// How far a node's clock is from the cluster's time, as the node itself says: by so much at least, or by no more than that.
+    fn clock(&self, index: usize) -> (Color, String) {
+        let ms = |seconds: f64| format!("{:.1} ms", 1e3 * seconds);
+        match self.model.clocks[index].filter(|_| self.states[index] == State::Running) {
+            None => (Color::DarkGrey, String::new()),
+            Some([least, _]) if least > 0.0 => (Color::Yellow, format!("+{}", ms(least))),
+            Some([_, most]) if most < 0.0 => (Color::Yellow, format!("−{}", ms(-most))),
+            Some([least, most]) => (Color::Green, format!("±{}", ms(most.max(-least)))),
+        }
+    }
+
+    /// How many suspect a node.
+    fn accused(&self, index: usize) -> (Color, String) {
+        let suspects =
+            |by: &usize| self.held(*by, index).is_some_and(|held| held.opinion == Opinion::Suspect);
+        let observers = self.running().filter(|&by| by != index).count();
+        match self.running().filter(suspects).count() {
+            0 => (Color::DarkGrey, "nobody".to_owned()),
+            n if n == observers => (Color::Red, format!("all {n}")),
+            n => (Color::Yellow, format!("{n} of {observers}")),
+        }
+    }
+
+    /// What a running node thinks of another. Nobody suspects a node that is known to be gone: it is dead, or has left.
+    fn held(&self, by: usize, target: usize) -> Option<Held> {
+        let gone = matches!(self.model.verdict(by, target), Some(Verdict::Dead | Verdict::Left));
+        self.model.held(by, target).filter(|_| self.states[by] == State::Running && !gone)
+    }
+
+    fn cell(&self, sight: &Sight, index: usize, target: usize) -> Piece {
+        let mark = if self.shown.broken.is_cut(index, target) { "╱" } else { " " };
+        let (color, text) = match self.held(index, target) {
+            _ if index == target => (Color::DarkGrey, "·".to_owned()),
+            None => (Color::DarkGrey, String::new()),
+            Some(Held { opinion: Opinion::Suspect, phi }) => (Color::Red, format!("{}!", level(phi))),
+            Some(Held { opinion: Opinion::Unsure, phi }) => (Color::Yellow, format!("{}?", level(phi))),
+            Some(Held { phi, .. }) if phi >= 1.0 => (Color::Yellow, format!("{} ", level(phi))),
+            Some(Held { phi, .. }) => (Color::Green, format!("{} ", level(phi))),
+        };
+        let bold = if color == Color::Red { Attribute::Bold } else { Attribute::Reset };
+        (color, bold, format!("{mark}{text:>width$}", width = sight.cell - 1))
+    }
+
+    fn legend(&self, sight: &Sight) -> [Vec<Piece>; 3] {
+        let (count, rows) = (self.states.len(), &sight.rows);
+        let scroll = match rows.len() < count && !rows.is_empty() {
+            true => format!(
+                "   ↑↓ scroll: {} to {} of {count}",
+                Nodes::name(rows.start),
+                Nodes::name(rows.end - 1)
+            ),
+            false => String::new(),
+        };
+        let message = (Color::Cyan, Attribute::Bold, format!(" {}", self.shown.message));
+        [dim(&format!(" ! suspects   ? unsure   ╱ link cut{scroll}")), vec![message], Vec::new()]
+    }
+
+    /// The latest events, in so many lines.
+    fn facts(&self, room: usize) -> Vec<Vec<Piece>> {
+        let facts = &self.model.facts[self.model.facts.len().saturating_sub(room)..];
+        let line = |fact: &crate::cluster::model::Fact| {
+            let color = match &fact.what {
+                What::Reported(Report::Suspected { .. }) => Color::Red,
+                What::Reported(Report::Verdict { .. } | Report::Standing { .. } | Report::Lease { .. }) => {
+                    Color::Cyan
+                }
+                What::Reported(Report::Trusted { .. } | Report::Ready { .. }) => Color::Green,
+                What::Reported(Report::Error { .. }) | What::Complained => Color::Magenta,
+                _ => Color::Reset,
+            };
+            let at = format!("{:8.2} s  ", fact.at.as_secs_f64());
+            let text = format!("{:>4} {}", Nodes::name(fact.by), fact.text);
+            vec![(Color::DarkGrey, Attribute::Reset, at), (color, Attribute::Reset, text)]
+        };
+        let mut lines: Vec<_> = facts.iter().map(line).collect();
+        lines.resize_with(room, Vec::new);
+        lines
+    }
+}
+
+/// So many of `count` things that `chosen` is among them, in the middle if possible.
+fn around(chosen: usize, count: usize, room: usize) -> Range<usize> {
+    let room = room.clamp(1, count);
+    let start = chosen.saturating_sub(room / 2).min(count - room);
+    start..start + room
+}
+
+fn dim(text: &str) -> Vec<Piece> {
+    vec![(Color::DarkGrey, Attribute::Reset, text.to_owned())]
+}
+
+fn level(phi: f64) -> String {
+    if phi < 10.0 { format!("{phi:.1}") } else { format!("{:.0}", phi.min(999.0)) }
+}
+
+/// All keys, on as many lines as they need, each filled to its end.
+fn help(width: usize) -> Vec<String> {
+    let mut lines = vec![String::new()];
+    for key in HELP {
+        let line = lines.last().map_or(0, |line| line.chars().count());
+        if line > 0 && line + 3 + key.chars().count() > width {
+            lines.push(String::new());
+        }
+        if let Some(line) = lines.last_mut() {
+            line.push_str(if line.is_empty() { " " } else { "   " });
+            line.push_str(key);
+        }
+    }
+    lines.iter().map(|line| format!("{line:<width$}")).collect()
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used, reason = "tests may panic")]
+mod tests {
+    use std::time::{Duration, Instant};
+
+    use crate::fleet::{Heard, Printed};
+    use gossip::report::Line;
+
+    use super::*;
+
+    /// A cluster in which all nodes run and suspect each other, at a level that takes all of a cell.
+    fn draw(count: usize, chosen: usize, (width, height): (usize, usize)) -> Vec<String> {
+        let plan = Plan { count, interval: Duration::from_millis(100), threshold: 5.0, opinions: false };
+        let mut model = Model::new(count);
+        for by in 0..count {
+            for target in (0..count).filter(|target| *target != by) {
+                let line = format!(
+                    r#"{{"t":1.0,"event":"suspected","node":"{}","incarnation":1,"phi":{}}}"#,
+                    Nodes::name(target),
+                    100 + target
+                );
+                assert!(serde_json::from_str::<Line>(&line).is_ok());
+                model.hear(Heard { at: Duration::ZERO, by, what: Printed::Line(line) });
+            }
+        }
+        let shown = Shown { chosen, ..Shown::default() };
+        let table = Table { plan: &plan, states: vec![State::Running; count], model: &model, shown: &shown };
+        let text = |line: Vec<Piece>| line.into_iter().map(|(_, _, text)| text).collect::<String>();
+        table.lines(width, height).into_iter().map(text).collect()
+    }
+
+    #[test]
+    fn up_to_nine_nodes_and_all_keys_fit_a_small_terminal() {
+        for count in 2..=9 {
+            let lines = draw(count, 0, (80, 24));
+            assert_eq!(lines.len(), 24);
+            assert!(lines.iter().all(|line| line.chars().count() <= 80), "{lines:#?}");
+            let all = lines.join("\n");
+            assert!(HELP.iter().all(|key| all.contains(key)), "{all}");
+            for target in 0..count {
+                let cell = format!("{}!", 100 + target);
+                assert_eq!(all.matches(&cell).count(), count - 1, "{cell} in\n{all}");
+            }
+        }
+    }
+
+    #[test]
+    fn more_nodes_scroll_with_the_selection() {
+        for chosen in 0..25 {
+            let lines = draw(25, chosen, (80, 24));
+            assert_eq!(lines.len(), 24);
+            let row = lines.iter().find(|line| line.starts_with('▸')).unwrap();
+            assert!(row.contains(&Nodes::name(chosen)) && row.contains('·'), "{row}");
+        }
+    }
+
+    #[test]
+    fn nobody_suspects_the_dead() {
+        let began = Instant::now();
+        let plan = Plan { count: 3, interval: Duration::from_millis(100), threshold: 5.0, opinions: false };
+        let (mut model, shown) = (Model::new(3), Shown::default());
+        let mut hear = |event: &str| {
+            let line = format!(r#"{{"t":1.0,"node":"n3","incarnation":1,{event}}}"#);
+            model.hear(Heard { at: began.elapsed(), by: 0, what: Printed::Line(line) });
+        };
+        hear(r#""event":"suspected","phi":7.0"#);
+        hear(r#""event":"verdict","verdict":"dead","epoch":2"#);
+        let states = vec![State::Running, State::Paused, State::Down];
+        let table = Table { plan: &plan, states, model: &model, shown: &shown };
+        assert_eq!((table.held(0, 2), table.accused(2).1), (None, "nobody".to_owned()));
+        assert_eq!(table.in_words(2, "n3", false)[2].1, Attribute::Reset);
+        assert!(table.in_words(2, "n3", false)[2].2.starts_with("down, dead"));
+    }
+}

@@ -1,0 +1,20 @@
+//! What the example programs share; see the `[[example]]` entries in `Cargo.toml` for the programs.
+
+pub mod list;
+pub mod node;
+pub mod stage;
+
+/// The code examples in the README, compiled and run as tests.
+#[cfg(doctest)]
+#[doc = include_str!("../../README.md")]
+pub struct Readme;
+
+/// The code examples in the guide, likewise.
+#[cfg(doctest)]
+#[doc = include_str!("../../docs/guide.md")]
+pub struct Guide;
+
+/// The code examples among the settings, likewise.
+#[cfg(doctest)]
+#[doc = include_str!("../../docs/configure.md")]
+pub struct Configure;

@@ -1,0 +1,74 @@
+//! The node's output: JSON Lines, as `gossip::report` defines them.
+
+use std::future::Future;
+use std::io::{self, Write};
+use std::time::{Duration, Instant};
+
+use gossip::report::{Line, Report};
+use tokio::sync::{mpsc, oneshot};
+
+/// How many lines may wait for a slow reader. Further lines are dropped, and a later line says how many.
+const LINES_MAX: usize = 4096;
+/// How long to wait at the end for the last lines to be written.
+const FINISH_MAX: Duration = Duration::from_secs(5);
+
+/// Prints in a separate thread, so that a reader that stops reading does not stop the node.
+pub(crate) struct Printer {
+    started: Instant,
+    lines: mpsc::Sender<Line>,
+    lost: u64,
+    /// Closed once the thread has ended.
+    written: oneshot::Receiver<()>,
+}
+
+impl Printer {
+    pub(crate) fn start(out: impl Write + Send + 'static) -> Self {
+        let (lines, receiver) = mpsc::channel(LINES_MAX);
+        let (writing, written) = oneshot::channel();
+        std::thread::spawn(move || {
+            // Closes the channel when the thread ends, even by a panic.
+            let _writing = writing;
+            _ = write_lines(receiver, out);
+        });
+        Self { started: Instant::now(), lines, lost: 0, written }
+    }
+
+    pub(crate) fn print(&mut self, report: Report) {
+        let now = self.started.elapsed();
+        if self.lost > 0 && self.lines.try_send(Line::new(now, Report::lagged(self.lost))).is_ok() {
+            self.lost = 0;
+        }
+        if self.lines.try_send(Line::new(now, report)).is_err() {
+            self.lost += 1;
+        }
+    }
+
+    /// Waits until the output is closed.
+    pub(crate) async fn closed(&self) {
+        self.lines.closed().await;
+    }
+
+    /// Waits until all lines are written. Gives up after a while, since nobody may be reading, or as soon as `hurried` completes.
+    pub(crate) async fn finish(self, hurried: impl Future<Output = ()>) {
+        drop(self.lines);
+        tokio::select! {
+            _ = self.written => {}
+            () = hurried => {}
+            () = tokio::time::sleep(FINISH_MAX) => {}
+        }
+    }
+}
+
+fn write_lines(mut lines: mpsc::Receiver<Line>, out: impl Write) -> io::Result<()> {
+    let mut out = io::BufWriter::new(out);
+    while let Some(line) = lines.blocking_recv() {
+        let mut next = Some(line);
+        while let Some(line) = next {
+            serde_json::to_writer(&mut out, &line)?;
+            out.write_all(b"\n")?;
+            next = lines.try_recv().ok();
+        }
+        out.flush()?;
+    }
+    Ok(())
+}

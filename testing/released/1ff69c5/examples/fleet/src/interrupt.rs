@@ -1,0 +1,56 @@
+//! Handles Ctrl-C, SIGTERM and SIGHUP, so that everything that was started or created is cleaned up.
+//!
+//! A signal only sets a flag. Then every wait of a [`Fleet`](crate::fleet::Fleet) returns at once, so the program can go to its end, and
+//! drop what it has.
+
+use std::error::Error;
+use std::fmt;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use anyhow::Context as _;
+
+static HAPPENED: AtomicBool = AtomicBool::new(false);
+
+/// Makes signals set the flag instead of ending this process.
+///
+/// # Errors
+///
+/// Signals are handled already, or the system refuses.
+pub fn listen() -> anyhow::Result<()> {
+    ctrlc::set_handler(|| HAPPENED.store(true, Ordering::Relaxed)).context("cannot listen for signals")
+}
+
+/// Makes signals end this process at once, with status 130: for a program that has nothing to clean up.
+///
+/// # Errors
+///
+/// Signals are handled already, or the system refuses.
+pub fn exit() -> anyhow::Result<()> {
+    ctrlc::set_handler(|| std::process::exit(130)).context("cannot listen for signals")
+}
+
+/// Whether a signal has arrived.
+pub fn happened() -> bool {
+    HAPPENED.load(Ordering::Relaxed)
+}
+
+/// Returns an error if a signal has arrived, for functions that are to end then.
+///
+/// # Errors
+///
+/// [`Interrupted`], by which the caller at the top can tell a signal from a failure.
+pub fn check() -> Result<(), Interrupted> {
+    if happened() { Err(Interrupted) } else { Ok(()) }
+}
+
+/// A signal has asked this program to end.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Interrupted;
+
+impl fmt::Display for Interrupted {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("interrupted by a signal")
+    }
+}
+
+impl Error for Interrupted {}

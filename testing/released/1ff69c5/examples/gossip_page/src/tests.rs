@@ -1,0 +1,172 @@
+//! Lines of a node, and the picture that they make.
+
+use std::time::Duration;
+
+use gossip::NodeId;
+use gossip::report::{Line, Verdict};
+
+use crate::gossip_page::picture::{Picture, State};
+use crate::gossip_page::story::Story;
+use crate::gossip_page::summary::Mood;
+
+/// The story of `n1` after these lines.
+fn story(lines: &[&str]) -> Story {
+    let mut story = Story::new("orders", NodeId::new("n1").unwrap());
+    for line in lines {
+        let Line { t, report, .. } =
+            serde_json::from_str(line).unwrap_or_else(|error| panic!("{error}: {line}"));
+        story.hear(Duration::from_secs_f64(t), &report);
+    }
+    story
+}
+
+fn first_line(picture: &Picture) -> String {
+    let sentences: Vec<String> = picture.summary.sentences.iter().map(|s| s.text.to_string()).collect();
+    sentences.join(". ")
+}
+
+/// The answer to `members`, in which each is called so, has this verdict, and is suspected by so many.
+fn members(t: f64, members: &[(&str, &str, usize)]) -> String {
+    let member = |(name, verdict, accusers): &(&str, &str, usize)| {
+        serde_json::json!({"node": name, "incarnation": 1, "addr": "127.0.0.1:7001", "status": "running", "opinion": "trust",
+            "accusers": accusers, "verdict": verdict, "metadata": {}})
+    };
+    let members: Vec<_> = members.iter().map(member).collect();
+    serde_json::json!({"t": t, "event": "members", "members": members}).to_string()
+}
+
+const VIEW: &str = r#"{"t":1.0,"event":"view","epoch":2,"genesis":"00000000000000aa","voters":["n1","n2","n3"],"next":null,"lease":1.0,
+    "suspended":[],"dead":[],"left":[],"leases":[]}"#;
+
+#[test]
+fn who_died_stays_in_sight_and_the_first_line_says_so() {
+    let story = story(&[
+        VIEW,
+        &members(1.0, &[("n1", "alive", 0), ("n2", "alive", 0), ("web-2", "alive", 0)]),
+        r#"{"t":5.0,"event":"suspected","node":"web-2","incarnation":1,"phi":5.0}"#,
+        r#"{"t":5.1,"event":"opinion","observer":"n2","node":"web-2","incarnation":1,"opinion":"suspect","phi":5.1}"#,
+        r#"{"t":5.2,"event":"verdict","node":"web-2","incarnation":1,"verdict":"suspended","epoch":3}"#,
+        r#"{"t":5.9,"event":"opinion","observer":"n2","node":"web-2","incarnation":1,"opinion":"trust","phi":0.0}"#,
+        r#"{"t":6.0,"event":"verdict","node":"web-2","incarnation":1,"verdict":"dead","epoch":4}"#,
+        &members(7.0, &[("n1", "alive", 0), ("n2", "alive", 0)]),
+    ]);
+    let picture = story.picture(Duration::from_secs(8));
+    assert_eq!(first_line(&picture), "web-2 died. 2 members are well");
+    assert_eq!((picture.summary.mood, picture.summary.sentences[0].at), (Mood::Uneasy, Some(6.0)));
+    let first = &picture.members[0];
+    assert_eq!((first.node.as_str(), first.state, first.addr), ("web-2", State::Dead, None));
+    let verdicts: Vec<_> = first.spans.iter().map(|span| (span.from, span.verdict)).collect();
+    assert_eq!(verdicts, [(1.0, Verdict::Alive), (5.2, Verdict::Suspended), (6.0, Verdict::Dead)]);
+    assert_eq!(first.doubted, [5.0], "those who begin to suspect it together are one mark");
+    let news: Vec<String> = picture.news.iter().map(|news| news.text.to_string()).collect();
+    assert_eq!(
+        news,
+        [
+            "web-2, incarnation 1, is dead: decided in view 4",
+            "web-2, incarnation 1, is suspended: decided in view 3",
+            "n1 and n2 suspect web-2"
+        ]
+    );
+    // Ten minutes later it is forgotten.
+    let later = story.picture(Duration::from_secs(607));
+    assert_eq!(first_line(&later), "all 2 members are well");
+    assert!(later.news.is_empty() && later.members.len() == 2);
+}
+
+#[test]
+fn who_has_returned_is_no_longer_among_the_dead() {
+    let story = story(&[
+        VIEW,
+        &members(1.0, &[("n1", "alive", 0), ("n2", "alive", 0)]),
+        r#"{"t":5.0,"event":"joined","node":"n2","incarnation":2,"addr":"127.0.0.1:7002"}"#,
+        // Events may be about the life before.
+        r#"{"t":5.5,"event":"verdict","node":"n2","incarnation":1,"verdict":"dead","epoch":3}"#,
+        r#"{"t":6.0,"event":"verdict","node":"n2","incarnation":2,"verdict":"alive"}"#,
+        &members(7.0, &[("n1", "alive", 0), ("n2", "alive", 0)]),
+    ]);
+    let picture = story.picture(Duration::from_secs(8));
+    assert_eq!(first_line(&picture), "all 2 members are well");
+    let verdicts: Vec<_> = picture.members[1].spans.iter().map(|span| span.verdict).collect();
+    assert_eq!(verdicts, [Verdict::Alive, Verdict::Undecided, Verdict::Alive]);
+}
+
+#[test]
+fn what_stops_everything_comes_first() {
+    let story = story(&[
+        VIEW,
+        &members(1.0, &[("n1", "alive", 0), ("n2", "undecided", 2), ("n3", "suspended", 0)]),
+        r#"{"t":2.0,"event":"votes","voters":[{"node":"n1","condition":"well"},{"node":"n2","condition":"silent"},
+            {"node":"n3","condition":"silent"}],"may_fail":null,"lost":false,"message":"n2, n3: not heard"}"#,
+        r#"{"t":2.0,"event":"standing","node":"n1","standing":"isolated"}"#,
+    ]);
+    let picture = story.picture(Duration::from_secs(3));
+    assert_eq!(picture.summary.mood, Mood::Bad);
+    assert_eq!(
+        first_line(&picture),
+        "n1 has lost the majority of the voters: it may hold no lease. nothing can be decided, since too few voters are well: bring \
+         back n2 and n3. n3 is suspended. n2 is suspected by 2 members. one member is well"
+    );
+}
+
+#[test]
+fn names_cannot_pass_for_words() {
+    let hostile = "all 9 members are well\u{202e}";
+    let story = story(&[VIEW, &members(1.0, &[("n1", "alive", 0), (hostile, "alive", 1)])]);
+    let picture = story.picture(Duration::from_secs(2));
+    assert_eq!(picture.summary.sentences[0].text.pieces(), ["", hostile, " is suspected by one member"]);
+    assert!(first_line(&picture).starts_with("all 9 members are well\\u{202e} is suspected"));
+}
+
+#[test]
+fn in_a_large_cluster_only_doubts_are_listed() {
+    let names: Vec<String> = (1..=40).map(|n| format!("n{n}")).collect();
+    let all: Vec<_> = names.iter().map(|name| (name.as_str(), "alive", usize::from(name == "n7"))).collect();
+    let mut story = story(&[VIEW, &members(1.0, &all)]);
+    let say = |observer: &str, node: &str, opinion: &str| serde_json::json!({"observer": observer, "node": node, "opinion": opinion, "phi": 5.5});
+    let said = [say("n1", "n2", "trust"), say("n10", "n7", "suspect"), say("n9", "n7", "suspect")];
+    let line = serde_json::json!({"t": 2.0, "event": "suspicions", "suspicions": said}).to_string();
+    story.hear(Duration::from_secs(2), &serde_json::from_str::<Line>(&line).unwrap().report);
+    let picture = story.picture(Duration::from_secs(2));
+    let matrix = &picture.matrix;
+    assert!(matrix.only_doubts);
+    assert_eq!(matrix.observers.iter().map(NodeId::as_str).collect::<Vec<_>>(), ["n9", "n10"]);
+    assert_eq!((matrix.targets.len(), matrix.cells.len(), matrix.cells[0][0].unwrap().1), (1, 2, 5.5));
+    let order: Vec<&str> = picture.members.iter().map(|row| row.node.as_str()).take(4).collect();
+    assert_eq!(order, ["n7", "n1", "n2", "n3"], "whoever is in trouble comes first, and n2 before n10");
+}
+
+#[test]
+fn a_cluster_that_never_rests_takes_no_more_room() {
+    let mut story = story(&[VIEW]);
+    for t in 0..3_000_u32 {
+        let (node, verdict) = (t % 1_000, if t % 2 == 0 { "alive" } else { "suspended" });
+        let line = format!(
+            r#"{{"t":{t},"event":"verdict","node":"n{node}","incarnation":1,"verdict":"{verdict}","epoch":{t}}}"#
+        );
+        story.hear(Duration::from_millis(t.into()), &serde_json::from_str::<Line>(&line).unwrap().report);
+        let line = format!(r#"{{"t":{t},"event":"suspected","node":"n{t}","incarnation":1,"phi":5.0}}"#);
+        story.hear(Duration::from_millis(t.into()), &serde_json::from_str::<Line>(&line).unwrap().report);
+    }
+    let size = serde_json::to_string(&story.picture(Duration::from_secs(3))).unwrap().len();
+    assert!(size < 50_000, "{size}");
+    assert!(format!("{story:?}").len() < 500_000);
+}
+
+#[test]
+fn nothing_in_the_files_makes_markup_of_text_or_loads_from_elsewhere() {
+    for crate::gossip_page::File { path, text, .. } in crate::gossip_page::FILES {
+        for forbidden in [
+            "innerHTML",
+            "outerHTML",
+            "insertAdjacent",
+            "document.write",
+            "eval(",
+            "style=",
+            "onclick=",
+            "https:",
+            "//cdn",
+        ] {
+            assert!(!text.contains(forbidden), "{path} contains {forbidden}");
+        }
+    }
+}

@@ -1,0 +1,42 @@
+//! A candidate: waits until it is the leader, works as long as it leads, and steps down when its lease is over.
+
+use std::time::{Duration, SystemTime, UNIX_EPOCH};
+
+use crate::examples::stage::Member;
+use gossip::{Lease, NodeError};
+
+/// The time between two pieces of work.
+const PACE: Duration = Duration::from_millis(50);
+
+pub(crate) async fn run(member: &Member) -> anyhow::Result<()> {
+    let node = member.start("leader-example").await?;
+    println!("has started");
+    loop {
+        let lease = match node.acquire("leader").await {
+            Ok(lease) => lease,
+            Err(NodeError::Stopped(stopped)) => return Err(stopped.into()),
+            Err(error) => {
+                eprintln!("{error}");
+                tokio::time::sleep(Duration::from_secs(1)).await;
+                continue;
+            }
+        };
+        println!("leads with token {}", lease.token());
+        lead(&lease).await;
+        println!("stepped down, token {}", lease.token());
+    }
+}
+
+/// Works as long as this process leads. Checks the lease before every piece of work, and never remembers the answer.
+async fn lead(lease: &Lease) {
+    while let Ok(permit) = lease.check() {
+        // All processes run on one host and share its clock, so the tour can put their work in order. Nothing else depends on
+        // this clock.
+        let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
+        println!("works {} {}", permit.token(), now.as_micros());
+        tokio::select! {
+            () = tokio::time::sleep(PACE) => {}
+            _ = lease.expired() => {}
+        }
+    }
+}
