@@ -99,6 +99,9 @@ impl From<NodeError> for Problem {
             NodeError::Denied { .. } => (StatusCode::CONFLICT, "denied"),
             NodeError::Released { .. } => (StatusCode::CONFLICT, "released"),
             NodeError::Command(gossip::CommandError::Voters) => (StatusCode::BAD_REQUEST, "invalid"),
+            NodeError::Command(gossip::CommandError::NoSuchMember) => {
+                (StatusCode::NOT_FOUND, Self::NOT_FOUND)
+            }
             NodeError::Command(_) => (StatusCode::CONFLICT, "refused"),
             _ => (StatusCode::BAD_REQUEST, "invalid"),
         };

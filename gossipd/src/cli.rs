@@ -54,6 +54,8 @@ pub(crate) enum Command {
     Holder(pool::Holder),
     /// Explain a node's state: its verdict, and who suspects it, since when and how strongly
     Why(why::Why),
+    /// Remove a crashed member from a cluster without voters now, instead of after --forget-after. If it is alive, it rejoins
+    Forget(members::Forget),
     /// Check seeds, voters, disk, CPU, clocks and keys, and say how to fix problems. Status 1 if there are any
     Doctor,
     /// Print events as they happen
@@ -127,6 +129,7 @@ pub(crate) fn dispatch(args: Args, settings: Settings) -> Result<ExitCode, Failu
             Command::Place(place) => place.run(&shell).await?,
             Command::Holder(holder) => holder.run(&shell).await?,
             Command::Why(why) => why.run(&shell).await?,
+            Command::Forget(forget) => forget.run(&shell).await?,
             Command::Doctor => return doctor::run(&shell).await,
             Command::Watch(watch) => watch.run(&shell).await?,
             Command::Wait(wait) => wait.run(&shell).await?,

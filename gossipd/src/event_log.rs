@@ -148,6 +148,7 @@ pub(crate) fn subject(report: &Report) -> Option<&NodeId> {
         | Report::Ready { node, .. }
         | Report::Joined { node, .. }
         | Report::Left { node, .. }
+        | Report::Forgotten { node, .. }
         | Report::Unobserved { node, .. }
         | Report::Suspected { node, .. }
         | Report::Trusted { node, .. }

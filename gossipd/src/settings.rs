@@ -101,6 +101,7 @@ impl Settings {
             setting.value = match &*setting.name {
                 "interval" => config["interval"].as_str().map(str::to_owned),
                 "watch-interval" => config["watch_interval"].as_str().map(str::to_owned),
+                "forget-after" => config["forget_after"].as_str().map(str::to_owned),
                 "lease-length" => config["lease"].as_str().map(str::to_owned),
                 "socket" => absolute(socket).ok().map(|path| path.display().to_string()),
                 _ => None,

@@ -80,6 +80,9 @@ pub(crate) struct Run {
     /// How many members probe a silent member indirectly before this one suspects it. 0 turns indirect probes off
     #[arg(long, value_name = "COUNT", default_value_t = 3)]
     probe_relays: usize,
+    /// How long a crashed member stays listed in a cluster without voters, 1s to 720h [default: 15m]
+    #[arg(long, value_name = "DURATION", value_parser = duration)]
+    forget_after: Option<Duration>,
     /// What to do when this member learns that it was declared dead, for example after a long pause
     #[arg(long, value_name = "WHAT", value_enum, default_value_t = Eviction::Return)]
     on_eviction: Eviction,
@@ -144,6 +147,9 @@ impl Run {
         }
         if let Some(length) = self.lease_length {
             config = config.lease(length);
+        }
+        if let Some(time) = self.forget_after {
+            config = config.forget_after(time);
         }
         if let Some(genesis) = self.abandon_history {
             config = config.abandon_history(genesis);

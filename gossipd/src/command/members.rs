@@ -1,6 +1,8 @@
-//! `gossipd members`
+//! `gossipd members` and `forget`
 
 use std::fmt::Write as _;
+
+use axum::http::Method;
 
 use super::Shell;
 use crate::answer::{Member, Members as Answer};
@@ -31,6 +33,19 @@ impl Members {
         }
         let answer = shell.agent().await?.get(&path).await?;
         shell.print(&answer, |Answer { members }| table(&members).to_string())
+    }
+}
+
+#[derive(Debug, clap::Args)]
+pub(crate) struct Forget {
+    /// Name of the member
+    name: String,
+}
+
+impl Forget {
+    pub(crate) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
+        let path = format!("/v1/members/{}", in_path(&self.name));
+        shell.done(&shell.agent().await?.call(Method::DELETE, &path, None::<&()>).await?)
     }
 }
 

@@ -46,6 +46,12 @@ async fn change(agent: &Agent, key: &str, value: Option<&str>) -> Done {
     Ok(Json(Changed { changed: agent.set_metadata(key, value).await? }))
 }
 
+pub(super) async fn forget(ToManage(agent): ToManage, Named(name): Named) -> Done {
+    agent.refuse_if_leaving()?;
+    agent.node().forget(name).await?;
+    Ok(Json(Changed { changed: true }))
+}
+
 pub(super) async fn change_voters(
     ToManage(agent): ToManage,
     JsonBody(Voters { voters }): JsonBody<Voters>,

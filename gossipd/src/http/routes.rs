@@ -18,7 +18,7 @@ fn table() -> Vec<(String, MethodRouter<AppState>)> {
     let api = [
         (STREAM, get(async move |ToRead(agent): ToRead, watcher: Watcher| overviews.stream(&agent, watcher))),
         ("v1/members", get(members::members)),
-        ("v1/members/{name}", get(about::about)),
+        ("v1/members/{name}", get(about::about).delete(changes::forget)),
         ("v1/suspicions", get(members::suspicions)),
         ("v1/pool", get(pool::pool)),
         ("v1/placement", get(pool::placement)),

@@ -77,9 +77,13 @@ fn what_goes_too_far_is_refused_quickly_and_clearly() {
     for path in ["/v1/members", "/v1/self", "/metrics", "/livez", "/readyz"] {
         assert!(ask(&request("GET", path, "", "")).starts_with("HTTP/1.1 200 "), "{path}");
     }
-    for (method, path) in
-        [("PUT", "/v1/metadata/a"), ("DELETE", "/v1/metadata/a"), ("PUT", "/v1/drain"), ("POST", "/v1/leave")]
-    {
+    for (method, path) in [
+        ("PUT", "/v1/metadata/a"),
+        ("DELETE", "/v1/metadata/a"),
+        ("PUT", "/v1/drain"),
+        ("DELETE", "/v1/members/n2"),
+        ("POST", "/v1/leave"),
+    ] {
         let answer = ask(&request(method, path, "", "x"));
         assert!(answer.starts_with("HTTP/1.1 403 ") && body(&answer)["error"] == "door", "{path}: {answer}");
     }

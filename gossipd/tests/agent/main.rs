@@ -7,6 +7,7 @@ mod commands;
 mod deadlines;
 mod doctor;
 mod events;
+mod forget;
 mod hostile;
 mod idle;
 mod limits;
