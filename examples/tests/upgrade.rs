@@ -1,7 +1,7 @@
-//! A running cluster of the first release is upgraded one node after the other, and one of them goes back. A node that is not upgraded
+//! A running cluster of each release is upgraded one node after the other, and one of them goes back. A node that is not upgraded
 //! holds a lease all the time.
 //!
-//! `.ci/upgrade` builds that release's program and runs this.
+//! `.ci/upgrade` builds the releases' programs and runs this.
 #![cfg(unix)]
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
@@ -24,10 +24,11 @@ const LONGEST: Duration = Duration::from_secs(60);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Release {
-    First,
+    V0_1,
+    V0_2,
     Today,
 }
-use Release::{First, Today};
+use Release::{Today, V0_1, V0_2};
 
 struct Cluster {
     dir: TempDir,
@@ -42,8 +43,10 @@ struct Cluster {
 }
 
 fn program(release: Release) -> PathBuf {
+    let released = || std::env::var_os("RELEASED_NODES").expect("run .ci/upgrade, which sets RELEASED_NODES");
     match release {
-        First => std::env::var_os("RELEASED_NODE").expect("run .ci/upgrade, which sets RELEASED_NODE").into(),
+        V0_1 => PathBuf::from(released()).join("released-node-0-1"),
+        V0_2 => PathBuf::from(released()).join("released-node-0-2"),
         Today => {
             // Examples are built next to the tests.
             let test = std::env::current_exe().expect("this program");
@@ -157,54 +160,40 @@ enum Said {
     Complaint(String),
 }
 
-#[test]
-#[ignore = "needs the program of the first release: run .ci/upgrade"]
-fn a_cluster_is_upgraded_while_it_runs() {
+/// Starts a cluster of a release, and upgrades its voters: there, back, and there. The holder still runs the release.
+fn upgrade_voters(from: Release) -> Cluster {
     let addrs = fleet::free_addrs(NODES).expect("free ports");
     let (dir, fleet) = (tempfile::tempdir().expect("a directory"), Fleet::new(NODES));
     let mut cluster =
         Cluster { dir, addrs, fleet, lives: [None; NODES], held: false, outdated: BTreeSet::new() };
     for node in 0..NODES {
-        cluster.start(node, First);
+        cluster.start(node, from);
     }
     cluster.await_quorum(HOLDER);
     cluster.granted(HOLDER, "job");
     cluster.held = true;
-
-    // There, back, and there.
-    for (node, release) in
-        [(0, Today), (1, Today), (1, First), (2, Today), (0, First), (0, Today), (1, Today)]
+    for (node, release) in [(0, Today), (1, Today), (1, from), (2, Today), (0, from), (0, Today), (1, Today)]
     {
         cluster.replace(node, release);
     }
-    let behind = vec!["n3".to_owned()];
-    assert_eq!(cluster.level(0), (0, behind.clone()));
+    cluster
+}
 
-    // The operator does not wait for the last one.
+/// Raises the level without waiting for the nodes that are `behind`.
+fn raise_level(cluster: &mut Cluster, behind: &[String]) {
+    assert_eq!(cluster.level(0), (0, behind.to_vec()));
     cluster.fleet.tell(1, "level raise");
     let until = Instant::now() + LONGEST;
     for node in VOTERS {
-        while cluster.level(node) != (1, behind.clone()) {
-            assert!(Instant::now() < until, "n{} has not raised the level", node + 1);
+        while cluster.level(node) != (1, behind.to_vec()) {
+            assert!(Instant::now() < until, "n{node} has not raised the level");
             std::thread::sleep(Duration::from_millis(100));
         }
     }
-    while cluster.outdated != BTreeSet::from_iter(behind.clone()) {
-        cluster.hear("who cannot follow", |_, _| Some(()));
-    }
+}
 
-    // There is no way back for a voter now, and its program says so. Its disk is as it was.
-    cluster.stop(2);
-    cluster.start(2, First);
-    let refusal = cluster.hear("a refusal", |by, said| match said {
-        Said::Complaint(text) if by == 2 => Some(text),
-        _ => None,
-    });
-    assert!(refusal.contains("has format version 3"), "{refusal}");
-    cluster.start(2, Today);
-    cluster.await_quorum(2);
-
-    // The old node has held its lease all the time. It can give it back, to others only.
+/// The old node has held its lease all the time. It gives it back, and is upgraded too.
+fn upgrade_holder(cluster: &mut Cluster) {
     cluster.fleet.tell(HOLDER, "standing");
     cluster.await_quorum(HOLDER);
     cluster.held = false;
@@ -213,4 +202,39 @@ fn a_cluster_is_upgraded_while_it_runs() {
     cluster.replace(HOLDER, Today);
     cluster.granted(HOLDER, "other");
     assert_eq!(cluster.level(0), (1, Vec::new()));
+}
+
+#[test]
+#[ignore = "needs the program of the release: run .ci/upgrade"]
+fn a_cluster_of_0_1_is_upgraded_while_it_runs() {
+    let mut cluster = upgrade_voters(V0_1);
+    let behind = ["n3".to_owned()];
+    raise_level(&mut cluster, &behind);
+    while cluster.outdated != BTreeSet::from(behind.clone()) {
+        cluster.hear("who cannot follow", |_, _| Some(()));
+    }
+
+    // There is no way back for a voter now, and its program says so. Its disk is as it was.
+    cluster.stop(2);
+    cluster.start(2, V0_1);
+    let refusal = cluster.hear("a refusal", |by, said| match said {
+        Said::Complaint(text) if by == 2 => Some(text),
+        _ => None,
+    });
+    assert!(refusal.contains("has format version 3"), "{refusal}");
+    cluster.start(2, Today);
+    cluster.await_quorum(2);
+    upgrade_holder(&mut cluster);
+}
+
+#[test]
+#[ignore = "needs the program of the release: run .ci/upgrade"]
+fn a_cluster_of_0_2_is_upgraded_while_it_runs() {
+    let mut cluster = upgrade_voters(V0_2);
+    raise_level(&mut cluster, &[]);
+    // This release follows level 1, so a voter can still go back, with a state file of format 3.
+    cluster.replace(2, V0_2);
+    cluster.replace(2, Today);
+    upgrade_holder(&mut cluster);
+    assert_eq!(cluster.outdated, BTreeSet::new());
 }

@@ -1,40 +1,71 @@
-//! Nodes of the first release among those of today, in the random schedules of the simulator. Each start of a process chooses anew.
+//! Nodes of the releases among those of today, in the random schedules of the simulator. Each start of a process chooses a version anew.
 //!
 //! All invariants are checked, and no undamaged datagram may be refused. `SIM_FIRST`, `SIM_SEEDS`, `SIM_THREADS` and the other
 //! variables are those of `gossip/tests/simulation`.
 
-use gossip::core::Node;
-use gossip_sim::fault::{Fault, Scenario};
-use gossip_sim::run::{Batch, env, run, run_seeds};
+use std::ops::Range;
+use std::time::Duration;
 
-#[test]
-fn seeds() {
-    let outcome = run_seeds(Batch {
+use gossip::mix::Version::{Today, V0_1, V0_2};
+use gossip::mix::{self, Version};
+use gossip_sim::fault::{Fault, Scenario};
+use gossip_sim::pools::pools_are_exact;
+use gossip_sim::run::{Batch, env, run, run_seeds};
+use gossip_sim::world::{World, config};
+
+fn random_schedules(versions: &'static [Version]) {
+    let batch = Batch {
         first: env("SIM_FIRST", 1),
         count: env("SIM_SEEDS", 12),
         hosts_max: env("SIM_HOSTS", u64::MAX),
         recorded: false,
         writes: env("SIM_WRITES", 0),
         threads: env("SIM_THREADS", 2),
-    });
-    println!("{} seeds with nodes of both kinds", outcome.seeds);
+    };
+    let outcome = mix::with(versions, || run_seeds(batch));
+    println!("{} seeds with {versions:?}", outcome.seeds);
     assert!(outcome.failures.is_empty(), "{} seeds failed: {}", outcome.failures.len(), outcome.failures[0]);
     assert!(outcome.seeds > 0, "no seed is as wanted");
 }
 
-/// An old node that does not vote does not keep the operator from raising the level. It stays a member, trusted by all, without views.
+/// Version 0.1.0 keeps the level at 0 and turns newer features off, so the last release also runs without it.
+#[test]
+fn seeds_with_the_last_release() {
+    random_schedules(&[Today, V0_2]);
+}
+
+#[test]
+fn seeds_with_all_releases() {
+    random_schedules(&[Today, V0_1, V0_2]);
+}
+
+fn play(versions: &'static [Version], scenario: &Scenario) -> World {
+    let world = mix::with(versions, || run(scenario, false, &|_| {}));
+    world.unwrap_or_else(|failure| panic!("seed {}: {}", scenario.seed, failure.what))
+}
+
+/// How many of these hosts run this version.
+fn count(world: &World, hosts: Range<usize>, version: Version) -> usize {
+    let nodes = world.hosts[hosts].iter().filter_map(|host| host.node.as_ref());
+    nodes.filter(|node| node.version() == version).count()
+}
+
+fn level(world: &World, host: usize) -> u8 {
+    world.view(host).map_or(0, |view| view.level().get())
+}
+
+/// A node of 0.1.0 that does not vote does not keep the operator from raising the level. It stays a member, trusted by all, without views.
 #[test]
 fn old_nodes_stay_members_when_the_level_is_raised() {
     let mut left_over = 0;
     for seed in 1..9 {
-        let scenario = Scenario::calm(seed, 5, 100).voters(1).with(60, 61, Fault::Raise(0));
-        let world = run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{seed}: {}", failure.what));
-        let level = |host| world.view(host).map_or(0, |view: &std::sync::Arc<gossip::View>| view.level().get());
-        let old = |host: &usize| matches!(world.hosts[*host].node, Some(Node::Old(_)));
-        let raised = !old(&0);
-        left_over += (1..5).filter(|host| raised && old(host)).count();
+        let world =
+            play(&[Today, V0_1], &Scenario::calm(seed, 5, 100).voters(1).with(60, 61, Fault::Raise(0)));
+        let old = |host: usize| count(&world, host..host + 1, V0_1) == 1;
+        let raised = !old(0);
+        left_over += (1..5).filter(|host| raised && old(*host)).count();
         for host in 0..5 {
-            assert_eq!(level(host), u8::from(raised && !old(&host)), "n{host} of seed {seed}");
+            assert_eq!(level(&world, host), u8::from(raised && !old(host)), "n{host} of seed {seed}");
         }
     }
     assert!(left_over > 2, "{left_over}");
@@ -42,13 +73,59 @@ fn old_nodes_stay_members_when_the_level_is_raised() {
 
 /// The run itself checks that all know and trust each other in the end, and that they have one view.
 #[test]
-fn both_kinds_meet_and_decide() {
-    let world = run(&Scenario::calm(2, 9, 100).voters(5), false, &|_| {});
-    let world = world.unwrap_or_else(|failure| panic!("{}", failure.what));
-    let old = |of: std::ops::Range<usize>| {
-        world.hosts[of].iter().filter(|host| matches!(host.node, Some(Node::Old(_)))).count()
-    };
-    assert!((1..5).contains(&old(0..5)), "{} of 5 voters are of the release", old(0..5));
-    assert!((1..4).contains(&old(5..9)), "{} of 4 others are of the release", old(5..9));
-    assert!((0..9).all(|host| world.view(host).is_some()), "everybody follows the history");
+fn each_release_meets_today_and_decides() {
+    for (versions, raised) in [(&[Today, V0_1], 0), (&[Today, V0_2], 1)] {
+        let world = play(versions, &Scenario::calm(2, 9, 100).voters(5).with(60, 61, Fault::Raise(0)));
+        let (voters, others) = (count(&world, 0..5, versions[1]), count(&world, 5..9, versions[1]));
+        assert!((1..5).contains(&voters), "{voters} of 5 voters run {:?}", versions[1]);
+        assert!((1..4).contains(&others), "{others} of 4 others run {:?}", versions[1]);
+        for host in 0..9 {
+            assert!(world.view(host).is_some(), "n{host} has no view beside {:?}", versions[1]);
+            assert_eq!(level(&world, host), raised, "n{host} beside {:?}", versions[1]);
+        }
+    }
+}
+
+/// A node of a release would bring a forgotten member back by hearsay, so forgetting waits for it, but only while it runs.
+#[test]
+fn without_voters_members_are_forgotten_once_no_old_node_runs() {
+    const OLD: usize = 3;
+    const CRASHED: usize = 4;
+    const NEWCOMER: usize = 5;
+    for release in [&[V0_1], &[V0_2]] {
+        let config = config(100).forget_after(Duration::from_secs(5)).build().expect("valid");
+        let mut world = World::new(config, 6, 1);
+        let start = |world: &mut World, host: usize| {
+            mix::with(if host == OLD { release } else { &[Today] }, || world.start(host, 1));
+            world.drain(host);
+        };
+        let listing = |world: &World, member: usize| -> Vec<usize> {
+            let lists = |host: &usize| world.hosts[*host].node.as_ref()?.member(&world.hosts[member].id);
+            (0..6).filter(|host| *host != OLD && lists(host).is_some()).collect()
+        };
+        (0..NEWCOMER).for_each(|host| start(&mut world, host));
+        world.run_for(Duration::from_secs(10));
+        assert_eq!(count(&world, 0..6, release[0]), 1);
+
+        world.crash(CRASHED);
+        world.run_for(Duration::from_secs(30));
+        assert_eq!(listing(&world, CRASHED), [0, 1, 2], "while {release:?} runs");
+
+        start(&mut world, NEWCOMER);
+        world.run_for(Duration::from_secs(5));
+        assert!(
+            world.hosts[NEWCOMER].node.as_ref().is_some_and(|node| node.is_ready()),
+            "beside {release:?}"
+        );
+        assert_eq!(pools_are_exact(&world), Ok(()), "beside {release:?}");
+
+        world.crash(OLD);
+        world.run_for(Duration::from_secs(30));
+        assert_eq!(
+            (listing(&world, CRASHED), listing(&world, OLD)),
+            (vec![], vec![]),
+            "after {release:?} has crashed"
+        );
+        assert_eq!(pools_are_exact(&world), Ok(()), "after {release:?} has crashed");
+    }
 }

@@ -1,8 +1,9 @@
-//! `gossip` as the simulator sees it, in which a [`core::Node`] is one of today or one of the first release.
+//! `gossip` as the simulator sees it, in which a [`core::Node`] is one of today or one of a release.
 
+pub mod mix;
 mod node;
-mod old;
-mod translate;
+mod v0_1;
+mod v0_2;
 
 pub use today::*;
 

@@ -1,60 +1,79 @@
-//! A node of either kind, with those methods of today's that the simulator calls.
+//! A node of any version, with those methods of today's that the simulator calls.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
 use today::core::quorum::{Durable, Moment, Wanted};
-use today::core::{Member, Over, Setup, Transmit, Why};
+use today::core::{Member, Over, Setup, Transmit};
 use today::wire::Minor;
 use today::{
-    BootId, DATAGRAM_MAX, Epoch, Event, Identity, LeaseName, NodeId, Now, Record, Standing, Suspicion,
-    Verdict, View,
+    DATAGRAM_MAX, Epoch, Event, Identity, LeaseName, NodeId, Now, Record, Standing, Suspicion, Verdict, View,
 };
 
-use crate::old::Old;
+use crate::mix::{self, Version};
+use crate::{v0_1, v0_2};
 
-/// A node of today, or one of the release.
+/// A node of today, or one of a release.
 #[derive(Debug, Clone)]
 pub enum Node {
     Today(Box<today::core::Node>),
-    Old(Box<Old>),
+    V0_1(Box<v0_1::Old>),
+    V0_2(Box<v0_2::Old>),
+}
+
+/// Evaluates the first expression for a node of today, and the second for one of a release.
+macro_rules! split {
+    ($of:expr, $node:pat => $today:expr, $old:expr) => {
+        match $of {
+            Node::Today($node) => $today,
+            #[allow(unused_variables, reason = "a release may lack what is asked for")]
+            Node::V0_1($node) => $old,
+            #[allow(unused_variables, reason = "a release may lack what is asked for")]
+            Node::V0_2($node) => $old,
+        }
+    };
 }
 
 /// Calls the method of this name, of whichever node it is.
 macro_rules! either {
     ($node:expr, $method:ident $arguments:tt) => {
-        match $node {
-            Node::Today(node) => node.$method $arguments,
-            Node::Old(node) => node.$method $arguments,
-        }
+        split!($node, node => node.$method $arguments, node.$method $arguments)
     };
 }
 
-/// The same for a command, whose errors have two types.
+/// The same for a command, whose error has another type in each version.
 macro_rules! command {
     ($node:expr, $method:ident $arguments:tt) => {
-        match $node {
-            Node::Today(node) => node.$method $arguments.map_err(|error| error.to_string()),
-            Node::Old(node) => node.$method $arguments,
-        }
+        split!($node, node => node.$method $arguments.map_err(|error| error.to_string()), node.$method $arguments)
     };
 }
 
 impl Node {
-    /// Half of all processes run the release. The boot id decides, as it stays the same for the whole life of a process. Its last
-    /// bytes say what a node of today reads. The release does not start from a disk that follows views of a higher level.
+    /// The boot id chooses the version, as it stays the same for as long as a process runs. A release does not start from a disk
+    /// that follows views of a level that it does not know.
     pub fn new(now: Now, mut setup: Setup) -> Self {
-        let mut random = [0; 11];
-        random.copy_from_slice(&setup.identity.boot.0[..11]);
-        if random[0] % 2 == 0 || !Old::reads(&setup.durable) {
-            setup.identity.boot = Minor::announce(random);
-            return Self::Today(Box::new(today::core::Node::new(now, setup)));
+        let random = mix::random_part(setup.identity.boot);
+        match mix::choose(random) {
+            Version::V0_1 if v0_1::Old::reads(&setup.durable) => {
+                Self::V0_1(Box::new(v0_1::Old::new(now, &setup)))
+            }
+            Version::V0_2 if v0_2::Old::reads(&setup.durable) => {
+                Self::V0_2(Box::new(v0_2::Old::new(now, &setup)))
+            }
+            _ => {
+                setup.identity.boot = Minor::announce(random);
+                Self::Today(Box::new(today::core::Node::new(now, setup)))
+            }
         }
-        let mut unmarked = [0; 16];
-        unmarked[..11].copy_from_slice(&random);
-        setup.identity.boot = BootId(unmarked);
-        Self::Old(Box::new(Old::new(now, &setup)))
+    }
+
+    pub fn version(&self) -> Version {
+        match self {
+            Self::Today(_) => Version::Today,
+            Self::V0_1(_) => Version::V0_1,
+            Self::V0_2(_) => Version::V0_2,
+        }
     }
 
     pub fn handle_arrived(&mut self, now: Now, arrived: Duration, from: SocketAddr, bytes: &[u8]) {
@@ -97,28 +116,16 @@ impl Node {
         either!(self, is_stopped())
     }
 
-    /// The release never waits before its next life, as today's does not after one that was well.
     pub fn is_well(&self) -> bool {
-        match self {
-            Self::Today(node) => node.is_well(),
-            Self::Old(_) => true,
-        }
+        either!(self, is_well())
     }
 
-    /// The release does not say why a life is over.
     pub fn over(&self) -> Option<Over> {
-        match self {
-            Self::Today(node) => node.over(),
-            Self::Old(node) => node.over().map(|highest| Over { highest, why: Why::TooLow }),
-        }
+        either!(self, over())
     }
 
-    /// The release looks names up only while no seed answers.
     pub fn takes_seeds(&mut self) -> bool {
-        match self {
-            Self::Today(node) => node.takes_seeds(),
-            Self::Old(_) => false,
-        }
+        either!(self, takes_seeds())
     }
 
     pub fn revision(&self) -> u64 {
@@ -134,10 +141,7 @@ impl Node {
     }
 
     pub fn members(&self) -> impl Iterator<Item = Member> {
-        let members: Vec<Member> = match self {
-            Self::Today(node) => node.members().collect(),
-            Self::Old(node) => node.members(),
-        };
+        let members: Vec<Member> = split!(self, node => node.members().collect(), node.members());
         members.into_iter()
     }
 
@@ -154,26 +158,17 @@ impl Node {
     }
 
     pub fn counters(&self) -> Counters {
-        let rejected = match self {
-            Self::Today(node) => node.counters().rejected_all(),
-            Self::Old(node) => node.rejected_all(),
-        };
+        let rejected = split!(self, node => node.counters().rejected_all(), node.rejected_all());
         Counters { rejected }
     }
 
-    /// The release knows nothing of others' clocks.
+    /// Version 0.1.0 has no cluster time, and that of 0.2.0 cannot be converted to today's type.
     pub fn clock(&self) -> today::core::Clock {
-        match self {
-            Self::Today(node) => node.clock(),
-            Self::Old(_) => today::core::Clock::UNKNOWN,
-        }
+        split!(self, node => node.clock(), today::core::Clock::UNKNOWN)
     }
 
     pub fn member_clocks(&self, now: Now) -> Vec<today::MemberClock> {
-        match self {
-            Self::Today(node) => node.member_clocks(now),
-            Self::Old(_) => Vec::new(),
-        }
+        split!(self, node => node.member_clocks(now), Vec::new())
     }
 
     pub fn quorum(&self) -> Quorum<'_> {
@@ -212,12 +207,17 @@ impl Node {
         command!(self, change_voters(now, names))
     }
 
-    /// The release has no such command.
     pub fn raise_level(&mut self, now: Now) -> Result<(), String> {
-        match self {
-            Self::Today(node) => node.raise_level(now).map_err(|error| error.to_string()),
-            Self::Old(_) => Err("unknown command".into()),
-        }
+        command!(self, raise_level(now))
+    }
+
+    pub fn forget(&mut self, now: Now, id: &NodeId) -> Result<(), String> {
+        split!(self, node => node.forget(now, id).map_err(|error| error.to_string()), Err("unknown command".into()))
+    }
+
+    /// Whether the node has caught up with the cluster.
+    pub fn is_ready(&self) -> bool {
+        either!(self, is_ready())
     }
 
     pub fn introduce_all(&mut self, now: Now, roster: &Roster) {
@@ -253,38 +253,23 @@ pub struct Quorum<'a>(&'a Node);
 
 impl<'a> Quorum<'a> {
     pub fn view(self) -> Option<&'a Arc<View>> {
-        match self.0 {
-            Node::Today(node) => node.quorum().view(),
-            Node::Old(node) => node.view(),
-        }
+        split!(self.0, node => node.quorum().view(), node.view())
     }
 
     pub fn leases(self) -> impl Iterator<Item = (&'a LeaseName, Wanted)> {
-        let leases: Vec<_> = match self.0 {
-            Node::Today(node) => node.quorum().leases().collect(),
-            Node::Old(node) => node.leases().iter().map(|(lease, wanted)| (lease, *wanted)).collect(),
-        };
+        let leases: Vec<_> = split!(self.0, node => node.quorum().leases().collect(), node.leases().iter().map(|(lease, wanted)| (lease, *wanted)).collect());
         leases.into_iter()
     }
 
     pub fn holds(self, lease: &LeaseName) -> Option<Epoch> {
-        match self.0 {
-            Node::Today(node) => node.quorum().holds(lease),
-            Node::Old(node) => node.holds(lease),
-        }
+        split!(self.0, node => node.quorum().holds(lease), node.holds(lease))
     }
 
     pub fn lease_until(self) -> Moment {
-        match self.0 {
-            Node::Today(node) => node.quorum().lease_until(),
-            Node::Old(node) => node.lease_until(),
-        }
+        split!(self.0, node => node.quorum().lease_until(), node.lease_until())
     }
 
     pub fn standing(self) -> Standing {
-        match self.0 {
-            Node::Today(node) => node.quorum().standing(),
-            Node::Old(node) => node.standing(),
-        }
+        split!(self.0, node => node.quorum().standing(), node.standing())
     }
 }

@@ -1,23 +1,22 @@
-//! A node of the release, spoken to in today's types.
+//! A node of a release, with today's types. This file is compiled once for each release, whose module adds what differs.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use released::core::Node;
 use today::core::quorum::{Durable, Moment, Wanted};
 use today::core::{Member, Setup, Transmit};
 use today::{
-    DATAGRAM_MAX, Epoch, Event, Identity, Incarnation, LeaseName, NodeId, Now, Record, Standing, Suspicion,
-    Verdict, View,
+    DATAGRAM_MAX, Epoch, Event, Identity, LeaseName, NodeId, Now, Record, Standing, Suspicion, Verdict, View,
 };
 
-use crate::translate as to;
+use super::released::core::Node;
+use super::{released, translate as to};
 
 /// The node, and what it would show by reference, in today's types.
 #[derive(Debug, Clone)]
 pub struct Old {
-    node: Node,
+    pub(super) node: Node,
     identity: Identity,
     record: (Arc<released::Record>, Arc<Record>),
     view: Option<(Arc<released::View>, Arc<View>)>,
@@ -27,9 +26,10 @@ pub struct Old {
 
 impl Old {
     pub fn new(now: Now, setup: &Setup) -> Self {
-        let node = Node::new(to::now(now), to::setup(setup));
+        let setup = to::setup(setup);
+        let identity = to::today(&setup.identity);
+        let node = Node::new(to::now(now), setup);
         let record = (node.record().clone(), to::today(node.record()));
-        let identity = setup.identity.clone();
         let mut old = Self { node, identity, record, view: None, leases: Vec::new(), writing: None };
         old.look();
         old
@@ -37,7 +37,9 @@ impl Old {
 
     /// Whether the release can start from this disk.
     pub fn reads(durable: &Durable) -> bool {
-        released::wire::unpack::<released::core::quorum::Durable>(&today::wire::pack(durable)).is_ok()
+        let level = durable.view.as_ref().map_or(0, |view| view.level().get());
+        level <= super::LEVEL_MAX
+            && released::wire::unpack::<released::core::quorum::Durable>(&today::wire::pack(durable)).is_ok()
     }
 
     /// Changes the node, and notes what it shows from then on.
@@ -90,22 +92,16 @@ impl Old {
         self.node.poll_timeout()
     }
 
-    /// Its driver does not sort datagrams.
-    pub fn heartbeats_can_wait(&self, _now: Duration) -> bool {
-        false
-    }
-
     pub fn can_wait(&self, now: Duration) -> bool {
         self.node.can_wait(now)
     }
 
-    pub fn is_stopped(&self) -> bool {
-        self.node.is_stopped()
+    pub fn is_ready(&self) -> bool {
+        self.node.is_ready()
     }
 
-    /// The highest incarnation that others know, if this life is over.
-    pub fn over(&self) -> Option<Incarnation> {
-        self.node.over().map(|over| to::today(&over.highest))
+    pub fn is_stopped(&self) -> bool {
+        self.node.is_stopped()
     }
 
     pub fn revision(&self) -> u64 {
@@ -170,7 +166,7 @@ impl Old {
 
 /// Commands.
 impl Old {
-    fn command<T, E: ToString>(
+    pub(super) fn command<T, E: ToString>(
         &mut self,
         order: impl FnOnce(&mut Node) -> Result<T, E>,
     ) -> Result<T, String> {

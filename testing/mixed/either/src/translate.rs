@@ -1,4 +1,4 @@
-//! From the types of the release to those of today, and back.
+//! From the types of a release to those of today, and back. This file is compiled once for each release.
 //!
 //! What has a form on the wire or on the disk passes through it. That is a test as well: both must read what the other writes.
 
@@ -7,6 +7,8 @@ use serde::de::DeserializeOwned;
 use today::core::quorum::{LeaseState, Wanted};
 use today::core::{Link, Member, Setup};
 use today::{Event, Now, Verdict};
+
+use super::released;
 
 /// Something of the release, as today's code reads it.
 pub(crate) fn today<T: DeserializeOwned>(of: &impl Serialize) -> T {
@@ -22,17 +24,12 @@ pub(crate) fn now(Now { boot, raw, wall }: Now) -> released::Now {
     released::Now { boot, raw, wall }
 }
 
-/// A configuration cannot be read back as a whole: this sets what `gossip_sim::run` does.
+/// The boot id announces what the release reads.
 pub(crate) fn setup(setup: &Setup) -> released::core::Setup {
-    let interval = setup.config.interval();
-    let config = released::Config::builder(setup.config.cluster())
-        .interval(interval)
-        .seed_retry_max(20 * interval)
-        .full_mesh_max(setup.config.full_mesh_max())
-        .voters(setup.config.voters().iter().map(|name| name.as_str()));
+    let boot = super::boot_id(crate::mix::random_part(setup.identity.boot));
     released::core::Setup {
-        config: config.build().expect("today's is valid, too"),
-        identity: released(&setup.identity),
+        config: super::config(&setup.config).build().expect("today's is valid, too"),
+        identity: released::Identity { boot, ..released(&setup.identity) },
         addr: setup.addr,
         seeds: setup.seeds.clone(),
         metadata: released(&setup.metadata),
@@ -62,7 +59,7 @@ pub(crate) fn verdict(of: released::Verdict) -> Verdict {
 }
 
 pub(crate) fn wanted(of: released::core::quorum::Wanted) -> Wanted {
-    use released::core::quorum::Wanted as Of;
+    use super::released::core::quorum::Wanted as Of;
     match of {
         Of::Grant { request } => Wanted::Grant { request },
         Of::Held { token } => Wanted::Held { token: today(&token) },
@@ -71,7 +68,7 @@ pub(crate) fn wanted(of: released::core::quorum::Wanted) -> Wanted {
 }
 
 fn lease_state(of: released::LeaseState) -> LeaseState {
-    use released::LeaseState as Of;
+    use super::released::LeaseState as Of;
     match of {
         Of::Granted => LeaseState::Granted,
         Of::Endangered { remaining } => LeaseState::Endangered { remaining },
@@ -84,7 +81,7 @@ fn lease_state(of: released::LeaseState) -> LeaseState {
 
 /// An event. Those on which neither the simulator nor a checker acts are left out.
 pub(crate) fn event(of: &released::Event) -> Option<Event> {
-    use released::Event as Of;
+    use super::released::Event as Of;
     Some(match of {
         Of::Started { incarnation } => Event::Started { incarnation: today(incarnation) },
         Of::Ready => Event::Ready,
