@@ -1,9 +1,9 @@
 //! Whose turn it is when many want one lease.
 
-use gossip::core::quorum::{Delta, Message, Wish};
+use gossip::core::quorum::{Delta, Message, Output, Recipient, Wish};
 use gossip::{BootId, Identity, NodeId};
 
-use crate::bench::Bench;
+use crate::bench::{Bench, settings};
 use crate::names::{MS, disk, id, lease, life};
 
 fn contender(number: u8) -> Identity {
@@ -16,8 +16,12 @@ fn contender(number: u8) -> Identity {
 }
 
 fn ask(voter: &mut Bench, number: u8) {
+    request(voter, number, 1);
+}
+
+fn request(voter: &mut Bench, node: u8, number: u64) {
     let wish = Wish::Acquire { lease: lease() };
-    voter.hear(number, Message::Request { owner: contender(number), number: 1, wish });
+    voter.hear(node, Message::Request { owner: contender(node), number, wish });
 }
 
 /// Lets the voter decide who gets the lease, and takes it back at once.
@@ -75,6 +79,51 @@ fn a_lease_is_not_kept_for_those_who_have_given_up() {
     assert_eq!(grant(&mut voter), contender(20).id);
     ask(&mut voter, 20);
     assert_eq!(voter.proposal(1), None, "m21 may come");
-    voter.pass(60 * MS);
+    voter.pass(settings().ballot_timeout);
     assert!(matches!(voter.proposal(1), Some(Delta::Acquire { owner, .. }) if owner == contender(20)));
+}
+
+#[test]
+fn a_waiter_announces_itself_to_all_voters_three_times() {
+    let mut waiter = Bench::new("x", 8, 1);
+    waiter.learn(Delta::Acquire { lease: lease(), owner: contender(20), request: 1 });
+    waiter.write(true);
+    assert!(waiter.quorum.acquire(&lease()));
+    assert_eq!(waiter.said(), [], "a node that is not in quorum could not use a grant");
+    for _ in 0..50 {
+        waiter.vouched();
+        waiter.wait(100 * MS);
+    }
+    let requests = waiter.outputs().into_iter().filter_map(|output| match output {
+        Output::Send { to, message: Message::Request { .. } } => Some(to),
+        _ => None,
+    });
+    assert_eq!(requests.collect::<Vec<_>>(), [1, 2, 3].map(|voter| Recipient::Voter(disk(voter))).repeat(3));
+}
+
+/// The node that gets a lease for which these requests (node, number) arrived while it was held. When it is released,
+/// m21 repeats its request at once, and m20 100 ms later.
+fn winner(requests: &[(u8, u64)]) -> NodeId {
+    let mut voter = Bench::new("a", 1, 1);
+    voter.grant(1);
+    for &(node, number) in requests {
+        request(&mut voter, node, number);
+        voter.pass(400 * MS);
+    }
+    voter.learn(Delta::Release { lease: lease(), owner: voter.owner(), token: voter.chain.epoch });
+    voter.write(true);
+    for node in [21, 20] {
+        voter.wait(MS);
+        let numbers = requests.iter().filter(|(of, _)| *of == node).map(|(_, number)| *number);
+        request(&mut voter, node, numbers.max().expect("a request"));
+        voter.pass(100 * MS);
+    }
+    grant(&mut voter)
+}
+
+#[test]
+fn waiters_are_served_in_order_of_arrival() {
+    assert_eq!(winner(&[(20, 1), (21, 1)]), contender(20).id);
+    assert_eq!(winner(&[(20, 1), (21, 1), (20, 1)]), contender(20).id, "a duplicate keeps its place");
+    assert_eq!(winner(&[(20, 1), (21, 1), (20, 2)]), contender(21).id, "a new request does not");
 }

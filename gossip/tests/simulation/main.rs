@@ -26,6 +26,7 @@ mod full_record;
 mod held_leases;
 mod hints;
 mod joining;
+mod lease_order;
 mod lease_traffic;
 mod levels;
 mod mass;

@@ -18,6 +18,9 @@ use crate::core::standing::{Denial, LeaseState, Standing};
 /// when the operator no longer expects it.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
 
+/// How often a node tells all voters that it waits for a held lease, so that one lost datagram does not cost its place.
+const ANNOUNCEMENTS: u8 = 3;
+
 /// The local state of a lease.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Wanted {
@@ -46,6 +49,8 @@ pub(crate) struct Leases {
     /// The requests that are not about a lease: to leave, to change the voters (or abort a change), to change the lease
     /// length, and to raise the cluster version. There is at most one of each.
     pending: Vec<PendingRequest>,
+    /// For each recently requested lease: how many announcements are left, and the earliest time of the next.
+    announcements: BTreeMap<LeaseName, (u8, Duration)>,
     last_number: u64,
     /// When to send the requests again.
     due: Option<Duration>,
@@ -165,6 +170,7 @@ impl Leases {
 
     fn want(&mut self, lease: LeaseName) {
         let request = self.next_number();
+        self.announcements.insert(lease.clone(), (ANNOUNCEMENTS, Duration::ZERO));
         self.wanted.insert(lease, Wanted::Grant { request });
     }
 
@@ -299,6 +305,7 @@ impl Leases {
     /// Sends all requests that can be granted now to one voter, if the retry timer is due.
     pub(crate) fn send_requests(&mut self, cx: &mut Context, standing: Standing) {
         let (now, timeout) = (cx.now.boot, 2 * cx.settings.ballot_timeout);
+        self.announce(cx, standing);
         if self.due.take_if(|due| *due <= now).is_none() {
             return;
         }
@@ -323,6 +330,21 @@ impl Leases {
         for (number, wish) in requests {
             cx.send(Recipient::Voter(voter), Message::Request { owner: cx.identity.clone(), number, wish });
         }
+    }
+
+    /// Sends the request for a lease that another node holds to all voters, which record its place in the queue (T5).
+    fn announce(&mut self, cx: &mut Context, standing: Standing) {
+        self.announcements.retain(|lease, (left, not_before)| {
+            let Some(&Wanted::Grant { request: number }) = self.wanted.get(lease) else { return false };
+            // The lease may be free by the time that the request arrives, and a grant outside the quorum is lost.
+            let due = standing == Standing::InQuorum && cx.now.boot >= *not_before;
+            if let Some(view) = cx.view().filter(|view| due && view.leases.contains(lease)).cloned() {
+                let (owner, wish) = (cx.identity.clone(), Wish::Acquire { lease: lease.clone() });
+                cx.send_voters(&view, &Message::Request { owner, number, wish });
+                (*left, *not_before) = (*left - 1, cx.now.boot + cx.settings.ballot_timeout);
+            }
+            *left > 0
+        });
     }
 
     fn requests(&self, view: &View, standing: Standing) -> Vec<(u64, Wish)> {

@@ -74,7 +74,7 @@ impl RequestQueue {
         }
         match kind {
             Wish::Change { voters, .. } => return reconfig.on_request(cx, &view, (*from, *number), voters),
-            Wish::Acquire { lease } => self.waiters.ask(lease, &owner.id, cx.now.boot),
+            Wish::Acquire { lease } => self.waiters.ask(lease, owner, *number, cx.now.boot),
             _ => {}
         }
         let known =
@@ -150,8 +150,7 @@ impl RequestQueue {
     fn may_propose(&mut self, cx: &Context, delta: &Delta, urgent: impl Fn(&Context) -> bool) -> bool {
         let (now, timeout) = (cx.now.boot, cx.settings.ballot_timeout);
         if let Delta::Acquire { lease, owner, .. } = delta {
-            self.reserved =
-                self.waiters.reserved(lease, self.waiters.since(lease, &owner.id), now, timeout / 4);
+            self.reserved = self.waiters.reserved(lease, self.waiters.since(lease, &owner.id), now, timeout);
             if self.reserved.is_some() || (urgent(cx) && now < *self.held_back.get_or_insert(now) + timeout) {
                 return false;
             }

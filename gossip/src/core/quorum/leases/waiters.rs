@@ -1,45 +1,56 @@
-//! The order in which nodes have asked this voter for each lease.
+//! The order in which nodes have asked this voter for each lease (T5).
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 use crate::core::chain::{LeaseName, View};
-use crate::core::identity::NodeId;
+use crate::core::identity::{Identity, Incarnation, NodeId};
 
 /// Nodes that have requested a lease and have not been granted it since.
 ///
-/// A node sends its request only when the lease is free. All waiters then send at about the same time, so without this
-/// record the nearest one would always win.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub(crate) struct Waiters {
-    /// When each node asked first, and when it asked last.
-    asked: BTreeMap<(LeaseName, NodeId), (Duration, Duration)>,
-    /// When these leases became free.
-    freed: BTreeMap<LeaseName, Duration>,
+/// All waiters repeat their requests at about the same time when the lease becomes free, so without this record the
+/// nearest one would always win.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Waiters {
+    asked: BTreeMap<(LeaseName, NodeId), Waiter>,
+    /// When these leases became free, and when this voter could first have granted them.
+    freed: BTreeMap<LeaseName, (Duration, Option<Duration>)>,
+}
+
+#[derive(Debug, Clone, Copy)]
+struct Waiter {
+    /// The incarnation of the node, and the number of its request.
+    request: (Incarnation, u64),
+    /// When the first and the latest copy of the request arrived.
+    first: Duration,
+    last: Duration,
 }
 
 impl Waiters {
     /// The maximum size of each map. Beyond that, the oldest entry is dropped.
     const MAX: usize = 256;
 
-    /// Records a request for a lease.
-    pub(crate) fn ask(&mut self, lease: &LeaseName, owner: &NodeId, now: Duration) {
-        self.asked.entry((lease.clone(), owner.clone())).or_insert((now, now)).1 = now;
+    /// Records a request for a lease. A new request of the same node goes to the end of the queue.
+    pub(super) fn ask(&mut self, lease: &LeaseName, owner: &Identity, number: u64, now: Duration) {
+        let new = Waiter { request: (owner.incarnation, number), first: now, last: now };
+        let known = self.asked.entry((lease.clone(), owner.id.clone())).or_insert(new);
+        *known = if new.request > known.request { new } else { Waiter { last: now, ..*known } };
         if self.asked.len() > Self::MAX {
-            let oldest = self.asked.iter().min_by_key(|(_, (_, last))| *last).map(|(key, _)| key.clone());
+            let oldest = self.asked.iter().min_by_key(|(_, waiter)| waiter.last).map(|(key, _)| key.clone());
             oldest.map(|key| self.asked.remove(&key));
         }
     }
 
-    /// Records the leases that a new view grants or frees.
-    pub(crate) fn adopt(&mut self, before: Option<&View>, view: &View, now: Duration) {
-        for (lease, grant) in view.leases.iter() {
-            self.asked.remove(&(lease.clone(), grant.owner.id.clone()));
-            self.freed.remove(lease);
-        }
+    /// Records the leases that a new view grants or frees, and drops the waiters that it has a tombstone for.
+    pub(super) fn adopt(&mut self, before: Option<&View>, view: &View, now: Duration) {
+        self.asked.retain(|(lease, id), Waiter { request: (incarnation, _), .. }| {
+            let owns = |owner: &Identity| owner.id == *id && owner.incarnation >= *incarnation;
+            !view.is_gone(id, *incarnation) && !view.leases.get(lease).is_some_and(|grant| owns(&grant.owner))
+        });
+        self.freed.retain(|lease, _| !view.leases.contains(lease));
         let held = before.into_iter().flat_map(|before| before.leases.keys());
         for lease in held.filter(|lease| !view.leases.contains(lease)) {
-            self.freed.insert(lease.clone(), now);
+            self.freed.insert(lease.clone(), (now, None));
             if self.freed.len() > Self::MAX {
                 let oldest = self.freed.iter().min_by_key(|(_, at)| **at).map(|(lease, _)| lease.clone());
                 oldest.map(|lease| self.freed.remove(&lease));
@@ -48,31 +59,32 @@ impl Waiters {
     }
 
     /// Since when a node has waited for a lease.
-    pub(crate) fn since(&self, lease: &LeaseName, owner: &NodeId) -> Duration {
-        self.asked.get(&(lease.clone(), owner.clone())).map_or(Duration::MAX, |(first, _)| *first)
+    pub(super) fn since(&self, lease: &LeaseName, owner: &NodeId) -> Duration {
+        self.asked.get(&(lease.clone(), owner.clone())).map_or(Duration::MAX, |waiter| waiter.first)
     }
 
     /// Until when a free lease is reserved for nodes that have waited since before `since` and have not repeated their
     /// request yet. They have `grace` to learn that the lease is free.
-    pub(crate) fn reserved(
+    pub(super) fn reserved(
         &mut self,
         lease: &LeaseName,
         since: Duration,
         now: Duration,
         grace: Duration,
     ) -> Option<Duration> {
-        let freed = *self.freed.get(lease)?;
-        let until = freed + grace;
-        let expected = |(of, _): &(LeaseName, NodeId), first: Duration, last: Duration| {
-            of == lease && first < since && last <= freed
+        let (freed, grantable) = self.freed.get_mut(lease)?;
+        // If the first voter is down, all requests reach this one late, so the time counts from the first of them.
+        let (freed, until) = (*freed, *grantable.get_or_insert(now) + grace);
+        let expected = |(of, _): &(LeaseName, NodeId), waiter: &Waiter| {
+            of == lease && waiter.first < since && waiter.last <= freed
         };
         if now >= until {
             // Those nodes no longer want the lease.
-            self.asked.retain(|key, (first, last)| !expected(key, *first, *last));
+            self.asked.retain(|key, waiter| !expected(key, waiter));
             self.freed.remove(lease);
             return None;
         }
-        self.asked.iter().any(|(key, (first, last))| expected(key, *first, *last)).then_some(until)
+        self.asked.iter().any(|(key, waiter)| expected(key, waiter)).then_some(until)
     }
 }
 
@@ -80,7 +92,7 @@ impl Waiters {
 mod tests {
     use super::*;
     use crate::core::chain::{Delta, Founders, Voters, VouchFor};
-    use crate::core::identity::{BootId, Identity, Incarnation, StorageId};
+    use crate::core::identity::{BootId, StorageId};
 
     /// A program may use a lease once and never again, for each of its jobs.
     #[test]
