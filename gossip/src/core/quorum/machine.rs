@@ -71,7 +71,7 @@ impl<R: Register> Quorum<R> {
             started: now.boot,
             hash,
             newest_hash: hash,
-            outdated: found.view.as_ref().is_some_and(|view| view.level() > Minor::OURS),
+            outdated: found.view.as_ref().is_some_and(|view| view.level() > Minor::LEVEL),
             hard_state: Journal::new(found, identity.storage != StorageId::default()),
             outputs: Outputs::default(),
             rng: Rng::new(rng_seed),

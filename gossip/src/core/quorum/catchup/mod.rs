@@ -100,7 +100,7 @@ impl Catchup {
             cx.refused += 1;
             return None;
         };
-        if view.level() > Minor::OURS {
+        if view.level() > Minor::LEVEL {
             self.mark_outdated(cx);
             return None;
         }
@@ -132,7 +132,7 @@ impl Catchup {
         };
         let view: Option<View> = wire::unpack(&bytes).ok();
         // A snapshot that matches its hash and cannot be read is not corrupt: a later release has written it.
-        if view.as_ref().is_none_or(|view| view.level() > Minor::OURS) && hash::bytes(&bytes) == hash {
+        if view.as_ref().is_none_or(|view| view.level() > Minor::LEVEL) && hash::bytes(&bytes) == hash {
             self.mark_outdated(cx);
             return None;
         }

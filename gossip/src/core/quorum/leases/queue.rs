@@ -201,7 +201,7 @@ fn voters_support(cx: &Context, seen: &dyn Witness, view: &View, version: Minor)
         let able = || heard.is_some_and(|heard| Minor::announced(heard.boot) >= version);
         *storage == cx.identity.storage || (seen.trusts(storage, name) && able())
     };
-    version <= Minor::OURS && view.electorate.voters.iter().all(supports)
+    version <= Minor::LEVEL && view.electorate.voters.iter().all(supports)
 }
 
 /// Whether a process can read the views after this one. Otherwise it would never learn that it owns a lease, and the
