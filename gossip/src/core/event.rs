@@ -240,6 +240,15 @@ pub enum Event {
     /// Another node has shown that this cluster has a history of decisions, and for ten seconds or more nobody has sent it. Until
     /// then this node knows of no voters, founds nothing, and has no lease.
     HistoryAwaited,
+    /// This node has bootstrapped a cluster alone, and another cluster of the same name lists it as a voter. Most likely the node has lost
+    /// its data directory, and was started with the options that once created that other cluster.
+    ///
+    /// The node has ended its leases, and neither votes nor vouches until it is restarted. Stop it, delete its data directory, and start
+    /// it without [`founders`](crate::ConfigBuilder::founders) and with a seed of the other cluster.
+    DuplicateCluster {
+        /// The id of the other cluster.
+        genesis: GenesisId,
+    },
     /// A member cannot follow what the voters decide, since it runs a release from before the present level of views
     /// ([`View::level`]): upgrade it. It remains a member, is heard and judged, and gets neither a vote nor a new lease.
     ///

@@ -264,8 +264,8 @@ impl Node {
                 }
                 Timer::Warn => self.watch.warn(&mut self.cx),
                 Timer::Call => {
-                    let absent = self.absent_voters();
-                    self.seeds.call(&mut self.cx, &self.directory, &self.watch, &absent);
+                    let absent = !self.absent_voters().is_empty();
+                    self.seeds.call(&mut self.cx, &self.directory, &self.watch, absent);
                 }
                 Timer::Resume => self.end_pause(),
                 Timer::Quorum => self.run_quorum(),
@@ -313,6 +313,7 @@ impl Node {
         if self.watch.has_renewed_for_long() && !self.quorum.relies_on_vouchers() {
             self.pace();
         }
+        self.call_absent_voters();
         self.look_at_clocks();
         self.directory.members.forget_left(self.cx.now.boot, self.cx.config.left_kept);
         if self.is_voter() && !self.directory.is_full_mesh() {

@@ -140,17 +140,16 @@ impl Seeds {
 impl Seeds {
     /// Calls all seeds until one has answered. After that, at a slower pace and for ever, it calls one member that
     /// seems to be gone and one seed, so that parts of a cluster that have lost each other meet again. Now and then it
-    /// also calls the address of a dead node, and more often where `absent` voters were last heard: each of them counts.
+    /// also calls the address of a dead node. The rounds are more frequent while a voter is absent.
     pub(super) fn call(
         &mut self,
         cx: &mut Context,
         directory: &Directory,
         watch: &Watch,
-        absent: &[(SocketAddr, Key)],
+        voter_is_absent: bool,
     ) {
         let own = directory.own().addr;
-        absent.iter().for_each(|voter| self.call_member(cx, directory, *voter));
-        let often = if absent.is_empty() { Duration::MAX } else { ABSENT * cx.config.interval };
+        let often = if voter_is_absent { ABSENT * cx.config.interval } else { Duration::MAX };
         let pace = cx.config.seed_retry_max.min(often);
         if let Some(member) = self.next_buried() {
             self.outdated = true;

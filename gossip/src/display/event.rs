@@ -87,6 +87,7 @@ impl Display for Event {
             | Self::Votes { .. }
             | Self::HistoryAbandoned { .. }
             | Self::HistoryAwaited
+            | Self::DuplicateCluster { .. }
             | Self::Outdated { .. }
             | Self::VotersAwaited { .. }
             | Self::FoundersMissing { .. }
@@ -128,6 +129,11 @@ fn write_decided(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
         }
         Event::Votes { votes } => write!(f, "voters: {votes}"),
         Event::HistoryAbandoned { view } => write!(f, "history {} is given up, after {view}", view.genesis),
+        Event::DuplicateCluster { genesis } => write!(
+            f,
+            "this node has bootstrapped a second cluster although it is a voter of cluster {genesis}, and has ended its leases: stop it, \
+             delete its data directory, and start it without initial voters and with a seed of that cluster"
+        ),
         Event::HistoryAwaited => f.write_str(
             "this cluster has voters, and nobody says who they are: start them, or a former member",
         ),

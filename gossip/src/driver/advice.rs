@@ -28,6 +28,7 @@ pub(super) fn warn_of(event: &Event) {
                 "this seed belongs to a cluster with another name: compare the names, or give another seed";
             tracing::warn!(%addr, advice, "gossip.seed_of_other_cluster");
         }
+        Event::DuplicateCluster { .. } => tracing::error!(advice = %event, "gossip.duplicate_cluster"),
         Event::HistoryAwaited => {
             let advice = "start the voters, or a node that was a member before. If all disks are new, give all nodes another key: somebody \
                           repeats old datagrams";

@@ -118,6 +118,7 @@ impl Report {
             },
             Event::Votes { votes } => Self::votes(votes),
             Event::HistoryAbandoned { view } => Self::HistoryAbandoned(View::from(&**view)),
+            Event::DuplicateCluster { .. } => Self::DuplicateCluster { message: event.to_string() },
             Event::HistoryAwaited => Self::HistoryAwaited {
                 message: "this cluster has voters, and nobody says who they are: start them, or a node that was a member before. If all \
                           disks are new, give all nodes another key, since somebody repeats old datagrams"

@@ -306,6 +306,12 @@ pub enum Report {
         /// What to do.
         message: String,
     },
+    /// The node has bootstrapped a second cluster although it is a voter of another, and has ended its leases.
+    #[non_exhaustive]
+    DuplicateCluster {
+        /// The id of the other cluster, and what to do.
+        message: String,
+    },
     /// A member cannot follow what the voters decide: it runs too old a release.
     #[non_exhaustive]
     Outdated {

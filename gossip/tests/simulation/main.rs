@@ -29,6 +29,7 @@ mod joining;
 mod lease_order;
 mod lease_traffic;
 mod levels;
+mod lone_founder;
 mod mass;
 mod membership;
 mod mercy;

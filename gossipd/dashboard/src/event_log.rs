@@ -212,6 +212,7 @@ fn describe(own: &NodeId, report: &Report) -> Option<Phrase> {
         Report::FoundersMissing { message, .. }
         | Report::FoundersDiffer { message, .. }
         | Report::HistoryAwaited { message, .. }
+        | Report::DuplicateCluster { message, .. }
         | Report::VotersAwaited { message, .. }
         | Report::LeaseLengthUnfit { message, .. }
         | Report::ClocksDisagree { message, .. } => note(message),

@@ -5,12 +5,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::Node;
-use crate::core::chain::GenesisId;
+use crate::core::chain::{Epoch, GenesisId};
 use crate::core::directory::greet::{caller, history};
 use crate::core::directory::members::Learnt;
 use crate::core::event::{Event, Refusal};
 use crate::core::identity::{Identity, Life};
 use crate::core::opinion::Opinion;
+use crate::core::quorum::Recipient;
 use crate::core::record::{Record, Status};
 use crate::core::watch::Liveness;
 use crate::wire::{self, Caller, DATAGRAM_MAX, Frame, Head, History, Item, Minor, Reject, Tag};
@@ -43,7 +44,7 @@ impl Node {
         }
         let mut refusal = self.objection(record, namesake, !unknown);
         if refusal.is_none() && !unknown {
-            if self.is_foreign(from, frame, follows) {
+            if self.is_foreign(from, frame, record, follows) {
                 return;
             }
             refusal = self.take_in(record);
@@ -111,7 +112,13 @@ impl Node {
 
     /// Whether the sender follows another history, so that it belongs to another cluster, whatever that is called. Both
     /// sides report that. Without it, one node that knows both clusters would merge them for good.
-    fn is_foreign(&mut self, from: SocketAddr, frame: &Frame, follows: Option<History>) -> bool {
+    fn is_foreign(
+        &mut self,
+        from: SocketAddr,
+        frame: &Frame,
+        sender: &Record,
+        follows: Option<History>,
+    ) -> bool {
         let Some(theirs) = follows.and_then(|history| history.genesis) else { return false };
         let genesis = if self.cx.config.abandoned == Some(theirs) {
             self.directory.history.unwrap_or(GenesisId(0))
@@ -121,6 +128,9 @@ impl Node {
         if genesis != theirs {
             self.cx.send(from, frame.from.tag(), &Head::Refused(Refusal::OtherCluster { genesis }), &[]);
             self.report_foreign(from, frame.from, theirs);
+            self.warn_foreign_voter(Recipient::Sender(from, frame.from.tag()), &sender.identity.id);
+        } else {
+            self.quorum.hear_of_history(Some(Epoch::GENESIS));
         }
         genesis != theirs
     }
@@ -228,7 +238,7 @@ impl Node {
         let is_stranger = self.directory.members.listed(key).is_none();
         let expected = self.seeds.expected_at(from);
         if (is_stranger && expected.is_some_and(|expected| expected != key))
-            || self.is_foreign(from, frame, follows)
+            || self.is_foreign(from, frame, record, follows)
         {
             return;
         }

@@ -12,7 +12,8 @@ use crate::core::event::{Event, Refusal};
 use crate::core::identity::{Identity, Key, Life, NodeId, StorageId};
 use crate::core::life::Why;
 use crate::core::quorum::{
-    Cause, Durable, Envelope, GenesisId, Gone, Message, Moment, Output, Recipient, Standing, View, Voters,
+    Cause, Durable, Envelope, GenesisId, Gone, Message, Moment, Names, Output, Recipient, Standing, View,
+    Voters,
 };
 use crate::core::timer::Timer;
 use crate::core::watch::peer::Peer;
@@ -21,6 +22,9 @@ use crate::wire::{Frame, Head, Heartbeat, Minor, Tag, Voucher};
 
 /// The shortest time between two turns of the quorum.
 const GRAIN: Duration = Duration::from_millis(1);
+
+/// The number of intervals between two join requests to an absent voter. A sole initial voter listens for twice as long (I5).
+const ABSENT_VOTER_INTERVALS: u64 = 5;
 
 /// Turns and messages.
 impl Node {
@@ -61,7 +65,12 @@ impl Node {
         // A voter still votes when its life is over and it is no longer a member. Any other stranger has to introduce
         // itself first.
         let voter = self.quorum.view().is_some_and(|view| view.electorate.vouches(&envelope.from));
-        let honest = storage.map_or(voter, |storage| storage == envelope.from);
+        // A node of another cluster is never a member, but may report that this node duplicates that cluster (I5).
+        let foreign = certain
+            && matches!(envelope.message, Message::Misfounded { .. })
+            && self.quorum.view().is_some()
+            && self.cx.config.abandoned != Some(envelope.genesis);
+        let honest = storage.map_or(voter || foreign, |storage| storage == envelope.from);
         if !meant || !honest || self.directory.disks.refuses(frame.from) {
             self.cx.counters.senseless += 1;
             return;
@@ -306,6 +315,26 @@ impl Node {
             .iter()
             .filter(|(disk, name)| !self.directory.runs_from(name.key(), **disk));
         absent.filter_map(|(disk, name)| Some((self.directory.voter_addrs.of(*disk)?, name.key()))).collect()
+    }
+
+    /// Sends join requests to the absent voters, so that one that has lost its storage finds this cluster before it bootstraps another.
+    pub(super) fn call_absent_voters(&mut self) {
+        if self.watch.beat.seq().is_multiple_of(ABSENT_VOTER_INTERVALS) {
+            for voter in self.absent_voters() {
+                self.seeds.call_member(&mut self.cx, &self.directory, voter);
+            }
+        }
+    }
+
+    /// Tells a node of another cluster if its name is that of a voter here (I5).
+    pub(super) fn warn_foreign_voter(&mut self, to: Recipient, name: &NodeId) {
+        let mut names = Names::default();
+        if self.quorum.view().is_some()
+            && self.electorate().contains(&name.key())
+            && names.insert(name.clone(), ())
+        {
+            self.send_quorum(to, Message::Misfounded { names });
+        }
     }
 
     pub(super) fn is_voter(&self) -> bool {

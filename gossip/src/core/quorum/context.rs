@@ -32,6 +32,8 @@ pub(super) struct Context {
     /// Whether the cluster version is too high for this release. The node then stays at the last view that it could
     /// read, and does not vote.
     pub(super) outdated: bool,
+    /// Whether this node's cluster has turned out to duplicate another (I5). The node then neither votes nor vouches.
+    pub(super) duplicate: bool,
 }
 
 impl Context {
@@ -47,7 +49,7 @@ impl Context {
 
     /// The stored view, if this node votes under it.
     pub(super) fn voting(&self) -> Option<&Arc<View>> {
-        let may = !self.hard_state.is_broken() && !self.outdated;
+        let may = !self.hard_state.is_broken() && !self.outdated && !self.duplicate;
         self.view().filter(|view| may && view.electorate.votes(&self.identity.storage))
     }
 

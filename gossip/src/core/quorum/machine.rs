@@ -75,6 +75,7 @@ impl<R: Register> Quorum<R> {
             hard_state: Journal::new(found, identity.storage != StorageId::default()),
             outputs: Outputs::default(),
             rng: Rng::new(rng_seed),
+            duplicate: false,
             refused: 0,
             identity,
             settings,
@@ -201,6 +202,11 @@ impl<R: Register> Quorum<R> {
                 let before = cx.view().cloned();
                 self.bootstrap.on_announcement(cx, sender, from, founders, complete);
                 self.on_stored(before.as_deref());
+            }
+            Message::Misfounded { ref names } if Bootstrap::is_duplicate(cx, envelope.genesis, names) => {
+                cx.duplicate = true;
+                cx.emit(Event::DuplicateCluster { genesis: envelope.genesis });
+                self.vouchers.drop_received(cx, &mut self.leases);
             }
             Message::Misfounded { ref names } => self.bootstrap.on_conflict(cx, from, names),
             Message::Register { base, hash, ref message } => {

@@ -32,7 +32,8 @@ pub enum Message {
         /// Whether the sender has received the same list from all nodes on it.
         complete: bool,
     },
-    /// Bootstrap conflict, between nodes with different lists: the names on the sender's list.
+    /// Bootstrap conflict, between nodes with different lists: the names on the sender's list. To a node of another
+    /// cluster: the receiver's name, which is that of a voter in the sender's cluster.
     Misfounded {
         /// The names.
         names: Names,

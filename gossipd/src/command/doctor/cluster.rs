@@ -178,7 +178,9 @@ fn events(state: &AgentState) -> Vec<Finding> {
             Report::VotersAwaited { names, message, .. } => {
                 format!("{}: {message}", names.iter().map(ToString::to_string).collect::<Vec<_>>().join(", "))
             }
-            Report::ClocksDisagree { message, .. } => message.clone(),
+            Report::ClocksDisagree { message, .. } | Report::DuplicateCluster { message, .. } => {
+                message.clone()
+            }
             Report::StorageFailed { .. } => {
                 "the disk has failed: repair it, and restart the agent".to_owned()
             }

@@ -15,6 +15,9 @@ use super::output::Output;
 use crate::core::chain::{Epoch, Founders, GenesisId, Names, View, Voters};
 use crate::core::identity::{NodeId, StorageId};
 
+/// For how many intervals a sole initial voter listens for an existing cluster before it creates one (I5).
+const LISTEN_INTERVALS: u32 = 10;
+
 #[derive(Debug, Clone, Default)]
 pub(super) struct Bootstrap {
     /// The storage ids that are known to have the same list.
@@ -47,6 +50,11 @@ impl Bootstrap {
     /// Until there is a cluster: persists the list of initial voters, and announces it to the others.
     pub(super) fn handle_timeout(&mut self, cx: &mut Context, seen: &dyn Witness) {
         if self.is_over(cx) || cx.settings.founders.is_empty() || cx.now.boot < self.next_announcement {
+            return;
+        }
+        if cx.settings.founders.len() == 1
+            && cx.now.boot < cx.started + LISTEN_INTERVALS * cx.settings.interval
+        {
             return;
         }
         self.next_announcement = cx.now.boot + 2 * cx.settings.interval;
@@ -135,6 +143,16 @@ impl Bootstrap {
         if cx.view().is_none() {
             self.diagnostics.report_conflict(cx, from, names.keys().cloned().collect(), None);
         }
+    }
+
+    /// Whether this node has bootstrapped a cluster alone and is still its only voter, while the cluster `other`, which
+    /// has these voters, lists its name too (I5). It has then most likely lost its storage and started with its old
+    /// options.
+    pub(super) fn is_duplicate(cx: &Context, other: GenesisId, voters: &Names) -> bool {
+        let (Some(view), Some(list)) = (cx.voting(), own_list(cx)) else { return false };
+        let alone =
+            list.id() == view.genesis && list.voters.len() == 1 && view.electorate.voters == list.voters;
+        alone && other != view.genesis && other != GenesisId(0) && voters.contains(&cx.identity.id)
     }
 
     /// Creates view 0 if all nodes on the list have agreed to it.

@@ -110,7 +110,7 @@ impl Vouchers {
     }
 
     pub(super) fn give(&mut self, cx: &Context, to: &Identity, receipt: Moment) -> Option<(Epoch, VouchFor)> {
-        let view = cx.view().filter(|_| !cx.hard_state.is_broken())?;
+        let view = cx.view().filter(|_| !cx.hard_state.is_broken() && !cx.duplicate)?;
         let given = self.given.vouch(view, &cx.identity.storage, to, receipt);
         // A node that does not support the cluster version still gets vouchers, and must be able to decode them.
         given.then_some((view.electorate.since, view.vouch_for.at(Minor::FIRST)))
@@ -126,7 +126,14 @@ impl Vouchers {
 
     /// Drops vouchers that will not be renewed. A lease granted on the basis of them could expire at once.
     pub(super) fn waive(&mut self, cx: &mut Context, leases: &mut Leases) {
-        if let Some(view) = cx.view().filter(|_| !self.are_expected(leases)) {
+        if !self.are_expected(leases) {
+            self.drop_received(cx, leases);
+        }
+    }
+
+    /// Drops all received vouchers, which ends this node's leases at once.
+    pub(super) fn drop_received(&mut self, cx: &mut Context, leases: &mut Leases) {
+        if let Some(view) = cx.view() {
             self.received = Vouched::default();
             self.received.adopt(view);
             self.update_standing(cx, leases);
