@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 use str0m_netem::{GilbertElliot, Input, Netem, NetemConfig, Output, Probability, RandomLoss};
 
 #[cfg(feature = "faults")]
-pub use crate::driver::faults::{Direction, LinkFaults};
+pub use crate::driver::net::faults::{Direction, LinkFaults};
 
 /// What is wrong with a link.
 ///

@@ -117,7 +117,6 @@
 
 mod config;
 pub mod core;
-mod display;
 #[cfg(feature = "tokio")]
 mod driver;
 mod error;
@@ -128,9 +127,9 @@ mod handle;
 mod hash;
 mod holder;
 pub mod metrics;
+mod output;
 pub mod pool;
 mod range;
-pub mod report;
 #[cfg(feature = "seal")]
 pub mod seal;
 pub mod wire;
@@ -143,11 +142,11 @@ pub use config::{Config, ConfigBuilder};
 pub use error::{CommandError, ConfigError, IdError, MetadataError, SetError, TellError};
 
 #[cfg(feature = "tokio")]
+pub use driver::encryption::KeysInUse;
+#[cfg(feature = "tokio")]
 pub use driver::error::{KeyFileError, StartError, StopReason, Stopped, StorageError};
 #[cfg(feature = "tokio")]
 pub use driver::handover::{Handover, HandoverError};
-#[cfg(feature = "tokio")]
-pub use driver::sealing::KeysInUse;
 #[cfg(feature = "tokio")]
 pub use driver::{OnEviction, OnWrongClock};
 #[cfg(feature = "tower")]
@@ -160,18 +159,19 @@ pub use handle::{
 #[cfg(feature = "stream")]
 pub use handle::{ChangeStream, EventStream, MemberStream};
 pub use holder::{Holder, LeaseWait};
+pub use output::report;
 
-pub use crate::core::clock::Now;
-pub use crate::core::clocks::{Ahead, Bounds, MemberClock, Order};
-pub use crate::core::counters::Counters;
-pub use crate::core::event::{Event, Refusal, Verdict};
-pub use crate::core::identity::{BootId, Identity, Incarnation, NodeId, StorageId, Version};
-pub use crate::core::level::ViewLevel;
-pub use crate::core::opinion::{Opinion, Suspicion};
+pub use crate::core::clock_offset::{Ahead, Bounds, MemberClock, Order};
+pub use crate::core::events::counters::Counters;
+pub use crate::core::events::event::{Event, Refusal, Verdict};
+pub use crate::core::events::votes::{VoterCondition, Votes};
 pub use crate::core::quorum::{
     Denial, Epoch, GenesisId, LeaseName, LeaseState, Standing, StorageState, View,
 };
-pub use crate::core::record::{Metadata, MetadataChange, Pause, Record, Status};
-pub use crate::core::votes::{VoterCondition, Votes};
+pub use crate::core::status::cluster_version::ViewLevel;
+pub use crate::core::types::identity::{BootId, Identity, Incarnation, NodeId, StorageId, Version};
+pub use crate::core::types::opinion::{Opinion, Suspicion};
+pub use crate::core::types::record::{Metadata, MetadataChange, Pause, Record, Status};
+pub use crate::core::types::time::Now;
 pub use crate::core::{Link, Member};
 pub use crate::wire::DATAGRAM_MAX;

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use super::Config;
-use crate::core::chain::GenesisId;
+use crate::core::view::GenesisId;
 
 impl Config {
     /// Starts a configuration for the cluster with this name, with the default settings.

@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use super::{Cluster, Config, ConfigBuilder};
-use crate::core::chain::{VOTERS_MAX, VouchFor};
-use crate::core::identity::NodeId;
 use crate::core::quorum::Demands;
+use crate::core::types::identity::NodeId;
+use crate::core::view::{VOTERS_MAX, VouchFor};
 use crate::error::ConfigError;
 use crate::range::{count, duration, number};
 use crate::wire::{DATAGRAM_MAX, SEAL_LEN};

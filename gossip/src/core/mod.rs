@@ -23,34 +23,18 @@
 //!
 //! All rooms share the `context`: identity, time, and the ways out.
 
-pub(crate) mod chain;
-pub(crate) mod clock;
-pub(crate) mod clocks;
-mod comebacks;
+pub(crate) mod clock_offset;
 mod context;
-pub(crate) mod counters;
-mod directory;
-pub(crate) mod event;
-mod health;
-mod hints;
-pub(crate) mod identity;
-pub(crate) mod level;
-mod life;
+mod detection;
+pub(crate) mod events;
+mod lifecycle;
+mod membership;
 mod node;
-pub(crate) mod opinion;
-mod outbox;
 pub(crate) mod paxos;
-mod place;
 pub mod quorum;
-mod reading;
-pub(crate) mod record;
-mod rng;
-mod seeds;
-mod sight;
-pub(crate) mod standing;
-mod timer;
-pub(crate) mod votes;
-mod watch;
+pub(crate) mod status;
+pub(crate) mod types;
+pub(crate) mod view;
 
 /// Consensus on the next view, as programs see it: the trait [`Register`](register::Register), and the embedded engine behind it,
 /// [`Paxos`](register::Paxos).
@@ -62,12 +46,12 @@ pub mod register {
     pub use super::quorum::{Desk, Register};
 }
 
-pub use self::clocks::Clock;
-pub use self::comebacks::Comebacks;
-pub use self::directory::roster::Roster;
-pub use self::life::{End, Over, Why};
+pub use self::clock_offset::Clock;
+pub use self::context::outbox::Transmit;
+pub use self::detection::between_looks;
+pub use self::lifecycle::rejoin_backoff::Comebacks;
+pub use self::lifecycle::{End, Over, Why};
+pub use self::membership::roster::Roster;
 pub use self::node::handover::Handover;
 pub use self::node::member::{Link, Member};
 pub use self::node::{Node, Setup};
-pub use self::outbox::Transmit;
-pub use self::watch::between_looks;

@@ -6,8 +6,8 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use rustix::time::{ClockId, clock_gettime};
 
 use crate::Now;
-use crate::core::clock::Moment;
-use crate::core::clocks;
+use crate::core::clock_offset;
+use crate::core::types::time::Moment;
 
 /// For how long this thread has used a processor since it began. `None` where the system does not say.
 pub(super) fn busy() -> Option<Duration> {
@@ -25,7 +25,7 @@ pub(super) fn busy() -> Option<Duration> {
 pub(crate) struct Clocks {
     origin: Reading,
     #[cfg(feature = "faults")]
-    faults: Option<super::faults::LinkFaults>,
+    faults: Option<crate::driver::net::faults::LinkFaults>,
 }
 
 impl Clocks {
@@ -53,7 +53,7 @@ impl Clocks {
 
     /// Sets the wall clock wrong whenever these faults say so.
     #[cfg(feature = "faults")]
-    pub(crate) fn set_faults(&mut self, faults: Option<super::faults::LinkFaults>) {
+    pub(crate) fn set_faults(&mut self, faults: Option<crate::driver::net::faults::LinkFaults>) {
         self.faults = faults;
     }
 
@@ -102,13 +102,14 @@ impl Clocks {
         let wall = UNIX_EPOCH + now.wall?;
         // The system's clock is right, whatever the faults say.
         #[cfg(feature = "faults")]
-        let wall = shifted(wall, -self.faults.as_ref().map_or(0, super::faults::LinkFaults::clock));
+        let wall =
+            shifted(wall, -self.faults.as_ref().map_or(0, crate::driver::net::faults::LinkFaults::clock));
         Some(wall.duration_since(UNIX_EPOCH).ok()?.saturating_sub(stamp))
     }
 
     #[cfg(feature = "faults")]
     fn wrongly(&self, wall: SystemTime) -> SystemTime {
-        shifted(wall, self.faults.as_ref().map_or(0, super::faults::LinkFaults::clock))
+        shifted(wall, self.faults.as_ref().map_or(0, crate::driver::net::faults::LinkFaults::clock))
     }
 
     #[cfg(not(feature = "faults"))]
@@ -126,7 +127,7 @@ fn shifted(wall: SystemTime, by: i64) -> SystemTime {
 }
 
 /// The longest that reading the clocks may take.
-const READING: Duration = Duration::from_micros(clocks::READING as u64);
+const READING: Duration = Duration::from_micros(clock_offset::READING as u64);
 
 #[derive(Debug, Clone, Copy)]
 struct Reading {

@@ -7,7 +7,7 @@ use tokio::sync::{mpsc, oneshot};
 
 use super::handover::Handover;
 use super::leases::{Answer, Owned};
-use super::{feeds, sealing};
+use super::{encryption, feeds};
 use crate::core::Node as Core;
 use crate::{CommandError, LeaseName, Now};
 
@@ -27,7 +27,7 @@ pub(crate) enum Command {
     /// Look at the handles of leases, because one has died, and say when that is done.
     Settle(Option<oneshot::Sender<()>>),
     /// Something about keys.
-    Keys(sealing::Ask),
+    Keys(encryption::Ask),
     /// Something about pools or watches on lease holders.
     Feeds(feeds::Request),
     /// Announce a pause of this length, and stop so that another process can continue.

@@ -14,7 +14,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::clock::Clocks;
-use crate::core::clock::Moment;
+use crate::core::types::time::Moment;
 use crate::seal::Counts;
 use crate::{Config, NodeId, core, wire};
 

@@ -15,7 +15,7 @@ use zeroize::Zeroizing;
 
 use super::command::Command;
 use super::error::KeyFileError;
-use super::sealing;
+use crate::driver::encryption;
 use crate::seal::{Entry, Keys};
 
 /// How often the file is read.
@@ -123,7 +123,7 @@ fn read(path: &Path) -> io::Result<Text> {
 #[derive(Debug)]
 pub(crate) struct Reader {
     path: PathBuf,
-    asks: mpsc::Sender<sealing::Answer>,
+    asks: mpsc::Sender<encryption::Answer>,
 }
 
 impl Reader {
@@ -142,7 +142,7 @@ impl Reader {
     }
 
     /// Reads the file now. The task gets the outcome, and then answers.
-    pub(crate) fn ask(&self, answer: sealing::Answer) {
+    pub(crate) fn ask(&self, answer: encryption::Answer) {
         if let Err(mpsc::SendError(answer)) = self.asks.send(answer) {
             let source = Arc::new(io::Error::other("the thread that reads it has ended"));
             _ = answer.send(Err(KeyFileError::Io { path: self.path.clone(), source }));
@@ -153,7 +153,7 @@ impl Reader {
 fn follow(
     file: &KeyFile,
     mut known: Known,
-    asked: &mpsc::Receiver<sealing::Answer>,
+    asked: &mpsc::Receiver<encryption::Answer>,
     commander: &commands::WeakSender<Command>,
 ) {
     loop {
@@ -172,7 +172,7 @@ fn follow(
         }
         drop(text);
         let Some(commander) = commander.upgrade() else { return };
-        if commander.blocking_send(Command::Keys(sealing::Ask::Take(outcome, answer))).is_err() {
+        if commander.blocking_send(Command::Keys(encryption::Ask::Take(outcome, answer))).is_err() {
             return;
         }
     }

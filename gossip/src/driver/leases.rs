@@ -10,10 +10,10 @@ use std::time::Duration;
 
 use tokio::sync::{mpsc, oneshot};
 
-use super::board::{Board, Grip};
 use super::command::{Command, ask};
 use crate::core::Node as Core;
 use crate::core::quorum::{LEASES_MAX, Wanted};
+use crate::driver::shared_status::{Board, Grip};
 use crate::{CommandError, Denial, Epoch, LeaseName};
 
 /// The owner's end of a grant. Dropping it gives the lease back.

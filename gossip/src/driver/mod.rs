@@ -4,38 +4,26 @@
 //! hands commands, datagrams and time to the core, sends the datagrams that the core produces, and publishes events and
 //! the revision that subscribers watch. It decides nothing about the cluster: the core does.
 
-mod advice;
-mod alarm;
-mod attention;
-mod batch;
-mod blocked;
-pub(crate) mod board;
+mod blocked_runtime;
 pub(crate) mod clock;
 pub(crate) mod command;
+pub(crate) mod disk_thread;
+mod dns;
+pub(crate) mod encryption;
 pub(crate) mod error;
-#[cfg(feature = "faults")]
-pub(crate) mod faults;
 pub(crate) mod feeds;
 pub(crate) mod handover;
-pub(crate) mod keeper;
 pub(crate) mod key_file;
 pub(crate) mod leases;
-mod link;
-mod names;
+pub(crate) mod net;
 mod no_voters;
-#[cfg(unix)]
-mod readable;
-pub(crate) mod sealing;
 pub(crate) mod seeds;
-pub(crate) mod socket;
-pub(crate) mod sorter;
-#[cfg(unix)]
-mod stamp;
+pub(crate) mod shared_status;
 pub(crate) mod storage;
+pub(crate) mod storage_writer;
 mod task;
-mod throttle;
-pub(crate) mod udp;
-pub(crate) mod worker;
+mod timer;
+mod wakeups;
 mod wrong_clock;
 
 pub(crate) use command::{Command, ask};

@@ -11,8 +11,8 @@ use tokio::time::timeout;
 
 use super::command::Command;
 use super::error::StartError;
-use super::names::{Answers, Names};
-use super::socket::is_own;
+use crate::driver::dns::{Answers, Names};
+use crate::driver::net::socket::is_own;
 
 /// How long a starting node waits for slow names if it already has the address of another seed.
 const ALL_NAMES_WAIT: Duration = Duration::from_secs(1);

@@ -4,7 +4,7 @@ use std::net::{Ipv4Addr, SocketAddr};
 use std::path::PathBuf;
 use std::time::Duration;
 
-use crate::driver::socket::SocketOptions;
+use crate::driver::net::socket::SocketOptions;
 use crate::driver::{OnEviction, OnWrongClock};
 use crate::{Config, ConfigBuilder};
 

@@ -1,8 +1,8 @@
 //! The keys of the cluster, as a running node uses them.
 
 use super::{Node, NodeError};
+use crate::driver::encryption::{Ask, KeysInUse};
 use crate::driver::error::Stopped;
-use crate::driver::sealing::{Ask, KeysInUse};
 use crate::driver::{Command, ask};
 
 /// Encryption.

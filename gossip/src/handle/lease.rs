@@ -3,8 +3,8 @@
 use std::fmt;
 use std::time::Duration;
 
-use crate::driver::board::Grip;
 use crate::driver::leases::Owned;
+use crate::driver::shared_status::Grip;
 use crate::{Epoch, GenesisId, LeaseName};
 
 /// A lease that a majority of voters has granted to this process. Made by [`Node::acquire`](crate::Node::acquire).

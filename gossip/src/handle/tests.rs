@@ -5,7 +5,7 @@ use std::net::UdpSocket;
 use std::time::Duration;
 
 use super::*;
-use crate::core::identity::Life;
+use crate::core::types::identity::Life;
 use crate::wire::{self, Encoder, Head};
 use crate::{Config, DATAGRAM_MAX, Incarnation, OnEviction, Refusal};
 

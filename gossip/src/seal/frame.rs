@@ -4,7 +4,7 @@ use super::entry::Entry;
 use super::key::Key;
 use crate::DATAGRAM_MAX;
 use crate::config::Cluster;
-use crate::core::identity::Life;
+use crate::core::types::identity::Life;
 use crate::wire::frame::{NAMES, SEALED, TRAILER_LEN, checksum};
 use crate::wire::{Minor, Reject, SEAL_LEN, Tag};
 

@@ -7,7 +7,7 @@ use aes_gcm_siv::aead::{AeadInOut, KeyInit};
 use aes_gcm_siv::{Aes256GcmSiv, Nonce};
 
 use super::frame::{HEADER_LEN, TAG_LEN};
-use crate::core::identity::NodeId;
+use crate::core::types::identity::NodeId;
 
 /// A key of one cluster. Its memory is zeroed when it is dropped.
 #[derive(Clone)]

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::entry::Entry;
 use super::window::ReplayWindow;
-use crate::core::identity::Life;
+use crate::core::types::identity::Life;
 use crate::wire::{Minor, Tag};
 
 /// What a datagram reveals about its sender's keys and protocol version.

@@ -7,7 +7,7 @@ use super::frame::{self, COUNT_MAX, Header};
 use super::keys::{Keys, Listed};
 use super::peers::{KeyOffer, Peers, by_tag};
 use crate::config::{Cluster, Config};
-use crate::core::identity::Life;
+use crate::core::types::identity::Life;
 use crate::wire::{self, Minor, Reject, Tag};
 use crate::{DATAGRAM_MAX, Identity};
 

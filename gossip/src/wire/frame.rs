@@ -10,7 +10,7 @@ use super::limits::Tag;
 use super::message::{Head, Item};
 use super::minor::Minor;
 use crate::config::{Cluster, Config};
-use crate::core::identity::Life;
+use crate::core::types::identity::Life;
 
 /// "φ" in UTF-8.
 pub(crate) const MAGIC: [u8; 2] = [0xcf, 0x86];

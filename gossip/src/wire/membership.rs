@@ -1,6 +1,6 @@
 //! The kinds of [`More`](super::More) that minor version 2 adds for membership.
 
-use crate::core::identity::{Incarnation, Key};
+use crate::core::types::identity::{Incarnation, Key};
 
 /// What the sender has found out about one member. A receiver takes it as a reason to probe the member, not as a fact.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -7,12 +7,12 @@ use serde::{Deserialize, Serialize};
 
 use super::limits::{Age, Count, HeartbeatInterval, Micros, Padding, Tag};
 use super::minor::Minor;
-use super::more::More;
-use crate::core::event::Refusal;
-use crate::core::identity::{Incarnation, Key, Life, Version};
-use crate::core::opinion::Opinions;
+use crate::core::events::event::Refusal;
 use crate::core::quorum::{Envelope, Epoch, Standing, VOTERS_MAX, VouchFor};
-use crate::core::record::Record;
+use crate::core::types::identity::{Incarnation, Key, Life, Version};
+use crate::core::types::opinion::Opinions;
+use crate::core::types::record::Record;
+use crate::wire::extensions::More;
 
 /// What a datagram is about. The order of the variants is part of the wire format. New messages are kinds of [`More`].
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]

@@ -23,7 +23,7 @@
 //! | anything in views or deltas | from a higher level on ([`Minor::LEVEL`]): voters compare hashes of them |
 //! | anything else in state files | with another format (`driver::storage`) |
 
-use crate::core::identity::BootId;
+use crate::core::types::identity::BootId;
 
 /// A minor version of the wire format, up to which a node can read datagrams.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]

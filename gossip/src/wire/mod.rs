@@ -25,30 +25,30 @@
 //! The module is public for tools: dissectors, fuzzers, simulators. Its types are as stable as the rest of the API: only those that are
 //! `#[non_exhaustive]` grow.
 
+mod broadcast;
+pub(crate) mod classify;
+mod extensions;
 pub(crate) mod frame;
-mod hint;
 mod limits;
 mod membership;
 mod message;
 mod minor;
-mod more;
 mod pack;
-pub(crate) mod sorting;
 
+pub use broadcast::Hint;
+pub use classify::looks_like_heartbeat;
+pub use extensions::{History, More, Pace, Time};
 pub use frame::{Encoder, Frame, Reject, decode, reseal};
-pub use hint::Hint;
 pub use limits::{Age, Bytes, Count, HeartbeatInterval, Micros, Padding, Tag};
 pub use membership::{Caller, Reach, Reachability};
 pub use message::{Ack, Bucket, Contact, Head, Heartbeat, Item, Stamp, Sums, Survey, Voucher};
 pub use minor::Minor;
-pub use more::{History, More, Pace, Time};
 pub use pack::{UnpackError, pack, unpack};
-pub use sorting::looks_like_heartbeat;
 
-pub use crate::core::identity::{Key, Life};
-pub use crate::core::opinion::{Doubt, Doubts, Level, Opinions};
 pub use crate::core::paxos::{Ballot, RegisterMessage, Round};
 pub use crate::core::quorum::{Envelope, Message, Standing};
+pub use crate::core::types::identity::{Key, Life};
+pub use crate::core::types::opinion::{Doubt, Doubts, Level, Opinions};
 
 /// The largest datagram, in bytes: it passes every path that IPv6 allows, with room for tunnels.
 pub const DATAGRAM_MAX: usize = 1200;

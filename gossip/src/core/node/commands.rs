@@ -8,22 +8,22 @@ use std::time::Duration;
 use super::Node;
 use super::member::{Link, Member};
 use crate::config::Config;
-use crate::core::clock::Now;
-use crate::core::clocks::{Clock, MemberClock};
-use crate::core::counters::Counters;
-use crate::core::directory::roster::Roster;
-use crate::core::directory::slot::Slot;
-use crate::core::event::Verdict;
-use crate::core::health::Look;
-use crate::core::identity::{Identity, Key, NodeId};
-use crate::core::level::{self, ViewLevel};
-use crate::core::life::{End, Over};
-use crate::core::opinion::{Opinion, Suspicion};
+use crate::core::clock_offset::{Clock, MemberClock};
+use crate::core::context::timers::Timer;
+use crate::core::detection::between_looks;
+use crate::core::events::counters::Counters;
+use crate::core::events::event::Verdict;
+use crate::core::events::votes::Votes;
+use crate::core::lifecycle::{End, Over};
+use crate::core::membership::roster::Roster;
+use crate::core::membership::slot::Slot;
 use crate::core::quorum::{Names, Quorum, Standing};
-use crate::core::record::{Pause, Record, Status};
-use crate::core::timer::Timer;
-use crate::core::votes::Votes;
-use crate::core::watch::between_looks;
+use crate::core::status::cluster_version::{self, ViewLevel};
+use crate::core::status::voter_health::Look;
+use crate::core::types::identity::{Identity, Key, NodeId};
+use crate::core::types::opinion::{Opinion, Suspicion};
+use crate::core::types::record::{Pause, Record, Status};
+use crate::core::types::time::Now;
 use crate::error::{CommandError, SetError, TellError};
 use crate::wire::{Head, Item, Minor};
 
@@ -298,7 +298,7 @@ impl Node {
         if view.level() >= Minor::LEVEL {
             return Ok(());
         }
-        if !level::voters_read(&view, &self.directory, Minor::LEVEL) {
+        if !cluster_version::voters_read(&view, &self.directory, Minor::LEVEL) {
             return Err(CommandError::Behind);
         }
         self.quorum.raise_level(Minor::LEVEL);

@@ -4,12 +4,12 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 
 use super::Node;
-use crate::core::directory::members::Learnt;
-use crate::core::directory::sync;
-use crate::core::event::{Event, Refusal};
-use crate::core::life::End;
-use crate::core::opinion::Opinions;
-use crate::core::record::{Record, Status};
+use crate::core::events::event::{Event, Refusal};
+use crate::core::lifecycle::End;
+use crate::core::membership::anti_entropy;
+use crate::core::membership::members::Learnt;
+use crate::core::types::opinion::Opinions;
+use crate::core::types::record::{Record, Status};
 use crate::wire::{Frame, Head, Item, Minor, More, Tag};
 
 impl Node {
@@ -47,12 +47,14 @@ impl Node {
                 self.on_check_answer(*nonce, *life, (from, frame.from));
             }
             Head::Summary { bucket, sums } => {
-                peer().into_iter().for_each(|to| sync::on_summary(cx, members, to, *bucket, sums));
+                peer().into_iter().for_each(|to| anti_entropy::on_summary(cx, members, to, *bucket, sums));
             }
             Head::Versions { first, last } => {
-                peer().into_iter().for_each(|to| sync::on_versions(cx, members, to, (*first, *last), items));
+                peer()
+                    .into_iter()
+                    .for_each(|to| anti_entropy::on_versions(cx, members, to, (*first, *last), items));
             }
-            Head::Want => peer().into_iter().for_each(|to| sync::on_want(cx, members, to, items)),
+            Head::Want => peer().into_iter().for_each(|to| anti_entropy::on_want(cx, members, to, items)),
             Head::Delta => self.on_delta(from, frame, items),
             Head::Leave => self.on_leave(from, frame, items),
             Head::LeaveAck { version } => self.course.on_leave_ack(frame.from, *version),

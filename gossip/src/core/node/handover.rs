@@ -7,9 +7,9 @@
 use serde::{Deserialize, Serialize};
 
 use super::{Node, Setup};
-use crate::core::clock::Now;
-use crate::core::identity::{Identity, StorageId, Version};
 use crate::core::quorum::{QuorumHandover, View};
+use crate::core::types::identity::{Identity, StorageId, Version};
+use crate::core::types::time::Now;
 
 /// The volatile state with which another process continues a node's incarnation. Made by [`Node::handover`].
 ///

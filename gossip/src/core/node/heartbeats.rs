@@ -3,9 +3,9 @@
 use std::net::SocketAddr;
 
 use super::Node;
-use crate::core::event::{Event, Refusal};
-use crate::core::identity::Life;
-use crate::core::watch::{is_same_place, written_after};
+use crate::core::detection::{is_same_place, written_after};
+use crate::core::events::event::{Event, Refusal};
+use crate::core::types::identity::Life;
 use crate::wire::{Frame, Head, Heartbeat, Item, Minor, More, Survey};
 
 impl Node {

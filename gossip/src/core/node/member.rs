@@ -3,9 +3,9 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::core::event::Verdict;
-use crate::core::opinion::Opinion;
-use crate::core::record::{Record, Status};
+use crate::core::events::event::Verdict;
+use crate::core::types::opinion::Opinion;
+use crate::core::types::record::{Record, Status};
 
 /// One member, as this node knows it.
 #[derive(Debug, Clone)]
@@ -64,9 +64,9 @@ pub struct Link {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::core::chain::Epoch;
     use crate::core::context::tests::record;
-    use crate::core::record::Pause;
+    use crate::core::types::record::Pause;
+    use crate::core::view::Epoch;
 
     fn member(change: impl FnOnce(&mut Member)) -> bool {
         let mut member = Member {

@@ -6,17 +6,17 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::Node;
-use crate::core::clock::Now;
-use crate::core::directory::disks;
-use crate::core::event::{Event, Refusal};
-use crate::core::identity::{Identity, Key, Life, NodeId, StorageId};
-use crate::core::life::Why;
+use crate::core::context::timers::Timer;
+use crate::core::detection::peer::Peer;
+use crate::core::events::event::{Event, Refusal};
+use crate::core::lifecycle::Why;
+use crate::core::membership::storage_rollback;
 use crate::core::quorum::{
     Cause, Durable, Envelope, GenesisId, Gone, Message, Moment, Names, Output, Recipient, Standing, View,
     Voters,
 };
-use crate::core::timer::Timer;
-use crate::core::watch::peer::Peer;
+use crate::core::types::identity::{Identity, Key, Life, NodeId, StorageId};
+use crate::core::types::time::Now;
 use crate::hash;
 use crate::wire::{Frame, Head, Heartbeat, Minor, Tag, Voucher};
 
@@ -418,7 +418,7 @@ impl Node {
         if self.course.objected_up_to().is_some_and(|known| known >= highest) {
             return;
         }
-        let (reason, why) = match disks::rewound(owner, &self.cx.identity) {
+        let (reason, why) = match storage_rollback::rewound(owner, &self.cx.identity) {
             Some(highest) => (Refusal::Rewound { highest }, Why::Rewound),
             None => (Refusal::Incarnation { highest }, Why::TooLow),
         };

@@ -14,14 +14,14 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::Node;
-use crate::core::clock::Now;
-use crate::core::directory::members::Learnt;
-use crate::core::directory::unreachable::Mark;
-use crate::core::identity::{Key, Life, NodeId};
-use crate::core::opinion::Doubt;
-use crate::core::record::{Record, Status};
-use crate::core::watch::checks::{CHECKS_MAX, Cause, Target};
-use crate::core::watch::peer::Peer;
+use crate::core::detection::peer::Peer;
+use crate::core::detection::reachability_check::{CHECKS_MAX, Cause, Target};
+use crate::core::membership::members::Learnt;
+use crate::core::membership::unreachable::Mark;
+use crate::core::types::identity::{Key, Life, NodeId};
+use crate::core::types::opinion::Doubt;
+use crate::core::types::record::{Record, Status};
+use crate::core::types::time::Now;
 use crate::error::CommandError;
 use crate::wire::{Head, Item, Minor, More, Reach, Reachability, Tag};
 

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::ballot::{Ballot, RegisterMessage};
-use crate::core::chain::Delta;
+use crate::core::view::Delta;
 
 /// The acceptor's state: what a voter has promised and accepted for the view after its stored one.
 ///

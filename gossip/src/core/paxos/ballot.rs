@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::core::chain::Delta;
-use crate::core::identity::{Incarnation, StorageId};
+use crate::core::types::identity::{Incarnation, StorageId};
+use crate::core::view::Delta;
 
 /// One attempt to decide a view. Ballots are ordered, and unique because each has its proposer's storage id and incarnation (P1).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use super::acceptor::Ballots;
 use super::ballot::{Ballot, RegisterMessage, Round};
-use crate::core::chain::{Delta, View, majority};
-use crate::core::identity::{Incarnation, StorageId};
-use crate::core::rng::Rng;
+use crate::core::context::rng::Rng;
+use crate::core::types::identity::{Incarnation, StorageId};
+use crate::core::view::{Delta, View, majority};
 
 /// The context of one call into the engine.
 #[derive(Debug)]
@@ -42,7 +42,7 @@ pub struct Paxos {
     timeout: Duration,
     phase: Phase,
     /// The highest round seen.
-    pub(in crate::core) round: Round,
+    pub(crate) round: Round,
     /// The number of consecutive failed ballots. Each doubles the backoff.
     failed_ballots: u32,
     /// How many of those timed out. Each doubles the length of a phase.

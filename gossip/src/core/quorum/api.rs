@@ -8,10 +8,10 @@ use super::leases::holder::Wanted;
 use super::machine::Quorum;
 use super::message::{Envelope, Message, Recipient, Wish};
 use super::register::Register;
-use crate::core::chain::{Epoch, GenesisId, LeaseName, Names, View, VouchFor};
-use crate::core::clock::{Moment, Now};
-use crate::core::identity::{Identity, Incarnation, NodeId, StorageId};
-use crate::core::standing::Standing;
+use crate::core::types::identity::{Identity, Incarnation, NodeId, StorageId};
+use crate::core::types::standing::Standing;
+use crate::core::types::time::{Moment, Now};
+use crate::core::view::{Epoch, GenesisId, LeaseName, Names, View, VouchFor};
 use crate::error::ConfigError;
 use crate::wire::Minor;
 

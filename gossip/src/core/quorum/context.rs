@@ -8,11 +8,11 @@ use super::message::{Message, Recipient};
 use super::observations::Witness;
 use super::output::{Output, Outputs};
 use super::settings::Settings;
-use crate::core::chain::View;
-use crate::core::clock::Now;
-use crate::core::event::Event;
-use crate::core::identity::Identity;
-use crate::core::rng::Rng;
+use crate::core::context::rng::Rng;
+use crate::core::events::event::Event;
+use crate::core::types::identity::Identity;
+use crate::core::types::time::Now;
+use crate::core::view::View;
 
 #[derive(Debug, Clone)]
 pub(super) struct Context {

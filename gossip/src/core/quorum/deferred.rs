@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::core::chain::{Epoch, VOTERS_MAX};
-use crate::core::identity::StorageId;
 use crate::core::paxos::RegisterMessage;
+use crate::core::types::identity::StorageId;
+use crate::core::view::{Epoch, VOTERS_MAX};
 
 /// The newest such message of each voter.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]

@@ -6,16 +6,16 @@ use serde::{Deserialize, Serialize};
 
 use super::machine::Quorum;
 use super::vouchers::received::{Exported, Vouched};
-use crate::core::chain::{Epoch, LeaseName, View};
-use crate::core::identity::Identity;
 use crate::core::paxos::Round;
-use crate::core::standing::Standing;
+use crate::core::types::identity::Identity;
+use crate::core::types::standing::Standing;
+use crate::core::view::{Epoch, LeaseName, View};
 
 /// What the next process needs of the quorum's volatile state. It loses the rest, as after any restart.
 #[derive(Debug, Serialize, Deserialize)]
-pub(in crate::core) struct QuorumHandover {
+pub(crate) struct QuorumHandover {
     /// The stored view. A node without storage has no other copy of it.
-    pub(in crate::core) view: Arc<View>,
+    pub(crate) view: Arc<View>,
     leases: Vec<(LeaseName, Epoch)>,
     vouchers: Exported,
     /// The highest Paxos round so far. An incarnation must not use a ballot twice (P1).
@@ -25,7 +25,7 @@ pub(in crate::core) struct QuorumHandover {
 impl QuorumHandover {
     /// Whether the incarnation can continue from this view: it is no older than the one that the previous process has
     /// shown to others, and it still has a grant of that process. An eviction would have freed all of them.
-    pub(in crate::core) fn continues_in(&self, view: &View, own: &Identity) -> bool {
+    pub(crate) fn continues_in(&self, view: &View, own: &Identity) -> bool {
         view.genesis == self.view.genesis
             && view.epoch >= self.view.epoch
             && self.leases.iter().any(|(lease, token)| {
@@ -36,7 +36,7 @@ impl QuorumHandover {
 
 impl Quorum {
     /// `None` unless this node holds a lease now.
-    pub(in crate::core) fn handover(&self) -> Option<QuorumHandover> {
+    pub(crate) fn handover(&self) -> Option<QuorumHandover> {
         let leases: Vec<_> =
             self.leases().filter_map(|(lease, _)| Some((lease.clone(), self.holds(lease)?))).collect();
         let view = self.view().filter(|_| !leases.is_empty())?.clone();
@@ -46,7 +46,7 @@ impl Quorum {
 
     /// Continues from the previous process. If the vouchers have expired meanwhile, the leases are released, as after a
     /// long pause.
-    pub(in crate::core) fn take_over(&mut self, handover: QuorumHandover) {
+    pub(crate) fn take_over(&mut self, handover: QuorumHandover) {
         let Some(view) = self.view().cloned() else { return };
         self.register.round = handover.round;
         self.vouchers.take_over(Vouched::import(handover.vouchers), &view);

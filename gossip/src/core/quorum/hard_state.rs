@@ -8,9 +8,9 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::core::chain::{Epoch, Founders, View, VouchFor};
-use crate::core::identity::Incarnation;
 use crate::core::paxos::{Ballots, RegisterMessage};
+use crate::core::types::identity::Incarnation;
+use crate::core::view::{Epoch, Founders, View, VouchFor};
 
 /// Everything that a node must remember across restarts, besides its identity.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default, Serialize, Deserialize)]

@@ -17,12 +17,12 @@ use super::reconfig::Reconfig;
 use super::register::{Desk, Register};
 use super::settings::Settings;
 use super::vouchers::Vouchers;
-use crate::core::chain::{Delta, Epoch, GenesisId, View};
-use crate::core::clock::Now;
-use crate::core::event::Event;
-use crate::core::identity::{Identity, StorageId};
+use crate::core::context::rng::Rng;
+use crate::core::events::event::Event;
 use crate::core::paxos::{Paxos, RegisterMessage};
-use crate::core::rng::Rng;
+use crate::core::types::identity::{Identity, StorageId};
+use crate::core::types::time::Now;
+use crate::core::view::{Delta, Epoch, GenesisId, View};
 use crate::wire::Minor;
 
 /// During a mass failure, messages trigger at most this many evaluations of the rules in one interval.

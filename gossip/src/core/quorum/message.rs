@@ -4,11 +4,11 @@ use std::net::SocketAddr;
 
 use serde::{Deserialize, Serialize};
 
-use crate::core::chain::{Delta, Epoch, Founders, GenesisId, LeaseName, Names, Subject, VouchFor};
-use crate::core::identity::{Identity, NodeId, StorageId};
-use crate::core::opinion::Opinion;
 use crate::core::paxos::RegisterMessage;
-use crate::core::standing::Denial;
+use crate::core::types::identity::{Identity, NodeId, StorageId};
+use crate::core::types::opinion::Opinion;
+use crate::core::types::standing::Denial;
+use crate::core::view::{Delta, Epoch, Founders, GenesisId, LeaseName, Names, Subject, VouchFor};
 use crate::wire::{Bytes, Minor, Tag};
 
 /// A quorum message with the sender's cluster id and storage id.
@@ -235,5 +235,5 @@ pub enum Recipient {
     /// The node at this address, which sent the message that is being answered.
     Sender(SocketAddr, Tag),
     /// The member with this name.
-    Member(crate::core::identity::Key),
+    Member(crate::core::types::identity::Key),
 }

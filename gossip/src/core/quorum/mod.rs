@@ -37,16 +37,16 @@ mod register;
 mod settings;
 mod vouchers;
 
-pub use super::chain::{
+pub use crate::core::types::standing::{Denial, LeaseState, Standing, Standing as QuorumStatus};
+pub use crate::core::types::time::Moment;
+pub use crate::core::view::{
     Cause, Delta, Electorate, Epoch, Founders, GONE_MAX, GenesisId, Gone, Grant, Inapplicable, LEASES_MAX,
     LeaseName, Names, SUSPENDED_MAX, Subject, Subjects, Suspension, Table, VOTERS_MAX, View, Voters,
     VouchFor, majority,
 };
-pub use super::chain::{
+pub use crate::core::view::{
     Electorate as VoterConfig, GenesisId as ClusterId, Gone as Tombstone, VouchFor as LeaseLength,
 };
-pub use super::standing::{Denial, LeaseState, Standing, Standing as QuorumStatus};
-pub use crate::core::clock::Moment;
 
 pub(super) use handover::QuorumHandover;
 pub use hard_state::{Durable, Journal, Journal as HardState, StorageState};

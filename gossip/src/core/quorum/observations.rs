@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use crate::core::chain::Subject;
-use crate::core::identity::{Identity, Key, NodeId, StorageId};
-use crate::core::opinion::Opinion;
+use crate::core::types::identity::{Identity, Key, NodeId, StorageId};
+use crate::core::types::opinion::Opinion;
+use crate::core::view::Subject;
 
 /// A node's own observation of a subject. Also named [`Observation`](super::Observation).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

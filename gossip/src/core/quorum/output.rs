@@ -5,9 +5,9 @@ use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use super::message::{Message, Recipient};
-use crate::core::chain::View;
-use crate::core::event::Event;
-use crate::core::identity::{Incarnation, Key};
+use crate::core::events::event::Event;
+use crate::core::types::identity::{Incarnation, Key};
+use crate::core::view::View;
 
 /// An output of the quorum's state machine.
 #[derive(Debug, Clone, PartialEq)]

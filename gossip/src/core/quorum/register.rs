@@ -7,10 +7,10 @@ use std::time::Duration;
 use super::hard_state::Journal;
 use super::message::{Message, Recipient};
 use super::output::{Output, Outputs};
-use crate::core::chain::{Delta, View};
-use crate::core::identity::{Incarnation, StorageId};
+use crate::core::context::rng::Rng;
 use crate::core::paxos::{Paxos, RegisterMessage, Turn};
-use crate::core::rng::Rng;
+use crate::core::types::identity::{Incarnation, StorageId};
+use crate::core::view::{Delta, View};
 
 /// A consensus engine, which decides the one delta that follows each view.
 ///

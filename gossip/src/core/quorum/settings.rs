@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use crate::core::chain::VouchFor;
-use crate::core::identity::NodeId;
+use crate::core::types::identity::NodeId;
+use crate::core::view::VouchFor;
 use crate::error::ConfigError;
 use crate::range::duration;
 

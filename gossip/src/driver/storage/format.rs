@@ -22,9 +22,9 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::State;
-use crate::core::chain::{Delta, Founders, View, VouchFor};
 use crate::core::quorum::Durable;
 use crate::core::register::{Ballot, Ballots};
+use crate::core::view::{Delta, Founders, View, VouchFor};
 use crate::driver::error::StorageError;
 use crate::wire::{self, Minor};
 use crate::{NodeId, StorageId};

@@ -5,9 +5,9 @@ use std::time::Duration;
 use tokio::sync::oneshot;
 
 use super::Task;
+use crate::driver::encryption::Sealing;
 use crate::driver::error::StopReason;
 use crate::driver::handover::{Handover, Parts};
-use crate::driver::sealing::Sealing;
 
 impl Task {
     /// Announces a pause and answers with the handover. Returns the reason to stop, after which nothing may be sent. A node that has

@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use super::Task;
 use crate::Now;
-use crate::driver::batch::Batch;
-use crate::driver::sorter::Queue;
+use crate::driver::net::batch::Batch;
+use crate::driver::net::heartbeat_filter::Queue;
 
 /// The socket is given up after this many errors without a single datagram in between.
 const RECEIVE_ERRORS_MAX: u32 = 64;

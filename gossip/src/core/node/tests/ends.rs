@@ -3,12 +3,12 @@
 use std::time::Duration;
 
 use crate::config::Config;
-use crate::core::clock::Now;
-use crate::core::directory::members::Learnt;
-use crate::core::event::{Event, Refusal};
-use crate::core::identity::{BootId, Identity, Incarnation, Life, NodeId, StorageId};
+use crate::core::events::event::{Event, Refusal};
+use crate::core::membership::members::Learnt;
 use crate::core::quorum::{Cause, Delta, Durable, Epoch, Founders, Gone, View, Voters, VouchFor};
-use crate::core::record::{Metadata, Record};
+use crate::core::types::identity::{BootId, Identity, Incarnation, Life, NodeId, StorageId};
+use crate::core::types::record::{Metadata, Record};
+use crate::core::types::time::Now;
 use crate::core::{End, Node, Over, Setup, Why};
 use crate::wire::{Frame, Head, Minor};
 

@@ -5,12 +5,12 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use crate::config::Config;
-use crate::core::clock::Now;
-use crate::core::identity::{BootId, Identity, Incarnation, NodeId, StorageId};
+use crate::core::context::rng::Rng;
 use crate::core::quorum::{Durable, Epoch, LeaseName, Message};
-use crate::core::record::Metadata;
 use crate::core::register::{Ballot, RegisterMessage};
-use crate::core::rng::Rng;
+use crate::core::types::identity::{BootId, Identity, Incarnation, NodeId, StorageId};
+use crate::core::types::record::Metadata;
+use crate::core::types::time::Now;
 use crate::core::{Handover, Node, Setup};
 use crate::wire::{self, DATAGRAM_MAX, Head, Minor};
 

@@ -4,13 +4,13 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use crate::config::Config;
-use crate::core::chain::{Founders, GenesisId, Voters, VouchFor};
-use crate::core::clock::Now;
 use crate::core::context::tests::{addr, identity};
-use crate::core::event::{Event, Refusal};
-use crate::core::identity::{BootId, Identity, Incarnation, StorageId};
+use crate::core::events::event::{Event, Refusal};
 use crate::core::quorum::Durable;
-use crate::core::record::Metadata;
+use crate::core::types::identity::{BootId, Identity, Incarnation, StorageId};
+use crate::core::types::record::Metadata;
+use crate::core::types::time::Now;
+use crate::core::view::{Founders, GenesisId, Voters, VouchFor};
 use crate::core::{Node, Setup};
 
 /// A few nodes on a network without delay.

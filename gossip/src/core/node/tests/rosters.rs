@@ -5,10 +5,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use crate::config::Config;
-use crate::core::clock::Now;
-use crate::core::identity::{BootId, Identity, Incarnation, Key, NodeId, StorageId, Version};
 use crate::core::quorum::Durable;
-use crate::core::record::{Metadata, Record, Status};
+use crate::core::types::identity::{BootId, Identity, Incarnation, Key, NodeId, StorageId, Version};
+use crate::core::types::record::{Metadata, Record, Status};
+use crate::core::types::time::Now;
 use crate::core::{Node, Roster, Setup};
 
 const NOW: Duration = Duration::ZERO;

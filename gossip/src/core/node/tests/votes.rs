@@ -4,13 +4,13 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use crate::config::Config;
-use crate::core::clock::Now;
-use crate::core::identity::{BootId, Identity, Incarnation, NodeId, StorageId, Version};
-use crate::core::opinion::Opinion;
 use crate::core::quorum::{
     Delta, Durable, Envelope, Founders, Message, Subject, Subjects, View, Voters, VouchFor,
 };
-use crate::core::record::{Metadata, Record, Status};
+use crate::core::types::identity::{BootId, Identity, Incarnation, NodeId, StorageId, Version};
+use crate::core::types::opinion::Opinion;
+use crate::core::types::record::{Metadata, Record, Status};
+use crate::core::types::time::Now;
 use crate::core::{Node, Setup};
 use crate::wire::{Frame, Head, Minor, decode};
 

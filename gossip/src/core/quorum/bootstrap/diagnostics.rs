@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use crate::core::chain::{Founders, Names, VouchFor};
-use crate::core::event::Event;
-use crate::core::identity::{NodeId, StorageId};
+use crate::core::events::event::Event;
 use crate::core::quorum::context::Context;
 use crate::core::quorum::message::{Message, Recipient};
+use crate::core::types::identity::{NodeId, StorageId};
+use crate::core::view::{Founders, Names, VouchFor};
 
 /// The time between two checks: long enough for nodes that are started together, by hand or by a supervisor.
 const CHECK_INTERVAL: Duration = Duration::from_secs(10);

@@ -12,8 +12,8 @@ use super::context::Context;
 use super::message::{Envelope, Message, Recipient};
 use super::observations::Witness;
 use super::output::Output;
-use crate::core::chain::{Epoch, Founders, GenesisId, Names, View, Voters};
-use crate::core::identity::{NodeId, StorageId};
+use crate::core::types::identity::{NodeId, StorageId};
+use crate::core::view::{Epoch, Founders, GenesisId, Names, View, Voters};
 
 /// For how many intervals a sole initial voter listens for an existing cluster before it creates one (I5).
 const LISTEN_INTERVALS: u32 = 10;

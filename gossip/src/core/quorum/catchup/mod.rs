@@ -9,9 +9,9 @@ use std::time::Duration;
 use self::snapshot::{Download, Header, Snapshots};
 use super::context::Context;
 use super::message::{Message, Recipient};
-use crate::core::chain::{Delta, Epoch, GenesisId, View};
-use crate::core::event::Event;
-use crate::core::identity::Identity;
+use crate::core::events::event::Event;
+use crate::core::types::identity::Identity;
+use crate::core::view::{Delta, Epoch, GenesisId, View};
 use crate::hash;
 use crate::wire::{self, Bytes, Minor};
 

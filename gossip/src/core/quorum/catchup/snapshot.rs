@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use crate::core::chain::Epoch;
 use crate::core::quorum::context::Context;
 use crate::core::quorum::message::{Message, Recipient};
+use crate::core::view::Epoch;
 use crate::wire::{self, Bytes};
 
 /// How long a snapshot is kept after the last request for a part of it.

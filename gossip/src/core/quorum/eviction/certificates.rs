@@ -5,10 +5,10 @@ use std::time::Duration;
 
 use super::opinion::{Evidence, suspended};
 use super::state::Eviction;
-use crate::core::chain::{Delta, Epoch, Subject, Subjects, View, majority};
-use crate::core::identity::StorageId;
-use crate::core::opinion::Opinion;
 use crate::core::quorum::{context::Context, message::Message, observations::Sighting, vouchers::Vouchers};
+use crate::core::types::identity::StorageId;
+use crate::core::types::opinion::Opinion;
+use crate::core::view::{Delta, Epoch, Subject, Subjects, View, majority};
 
 impl Eviction {
     /// Certifies every suspended subject for which all of these hold:

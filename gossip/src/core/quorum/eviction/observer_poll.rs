@@ -9,11 +9,11 @@ use std::time::Duration;
 use super::opinion::Evidence;
 use super::state::{Eviction, ROUNDS_MAX, SLOW_QUERY_INTERVALS};
 use super::tally::ObserverPoll;
-use crate::core::chain::{Subject, VOTERS_MAX};
-use crate::core::identity::{Incarnation, NodeId};
-use crate::core::opinion::Opinion;
 use crate::core::quorum::message::{Message, Recipient};
 use crate::core::quorum::{context::Context, output::Output, vouchers::Vouchers};
+use crate::core::types::identity::{Incarnation, NodeId};
+use crate::core::types::opinion::Opinion;
+use crate::core::view::{Subject, VOTERS_MAX};
 
 /// How often the observers are polled within one ballot timeout, and the subject probed within another, so that one
 /// lost datagram does not change the outcome.

@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use crate::core::chain::{Epoch, Subject, View, majority};
-use crate::core::identity::StorageId;
-use crate::core::opinion::Opinion;
 use crate::core::quorum::message::{Message, Recipient};
 use crate::core::quorum::{context::Context, observations::Witness, vouchers::Vouchers};
+use crate::core::types::identity::StorageId;
+use crate::core::types::opinion::Opinion;
+use crate::core::view::{Epoch, Subject, View, majority};
 
 /// For this many intervals after its return, a voter counts as having only just come back (D6).
 const RECOVERY_INTERVALS: u32 = 10;

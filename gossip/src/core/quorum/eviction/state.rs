@@ -5,10 +5,10 @@ use std::hash::{Hash, Hasher};
 use std::time::Duration;
 
 use super::tally::ObserverPoll;
-use crate::core::chain::{Epoch, SUSPENDED_MAX, Subject, Subjects, View, majority};
-use crate::core::identity::StorageId;
-use crate::core::opinion::Opinion;
 use crate::core::quorum::context::Context;
+use crate::core::types::identity::StorageId;
+use crate::core::types::opinion::Opinion;
+use crate::core::view::{Epoch, SUSPENDED_MAX, Subject, Subjects, View, majority};
 
 /// The maximum number of rounds, and of polls. Suspended subjects always have a round and take a quarter at most, so
 /// the voter can measure the silence of the next subjects while it decides on these.

@@ -8,11 +8,11 @@ use std::collections::BTreeSet;
 
 use super::opinion::{Evidence, suspended};
 use super::state::{Eviction, ROUNDS_MAX, SLOW_QUERY_INTERVALS, SuspicionRound};
-use crate::core::chain::{Delta, SUSPENDED_MAX, Subject, Subjects, View};
-use crate::core::identity::{Identity, StorageId};
-use crate::core::opinion::Opinion;
 use crate::core::quorum::message::{Message, Recipient};
 use crate::core::quorum::{context::Context, observations::Witness};
+use crate::core::types::identity::{Identity, StorageId};
+use crate::core::types::opinion::Opinion;
+use crate::core::view::{Delta, SUSPENDED_MAX, Subject, Subjects, View};
 
 /// The number of intervals between two queries in a new round.
 const QUERY_INTERVALS: u32 = 2;

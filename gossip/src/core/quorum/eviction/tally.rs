@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use crate::core::identity::Key;
-use crate::core::opinion::Opinion;
 use crate::core::quorum::message::Recipient;
+use crate::core::types::identity::Key;
+use crate::core::types::opinion::Opinion;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct ObserverPoll {

@@ -7,12 +7,12 @@ use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 use std::time::Duration;
 
-use crate::core::chain::{Epoch, Grant, LEASES_MAX, LeaseName, Names, View, Voters, VouchFor};
-use crate::core::event::Event;
-use crate::core::identity::Identity;
+use crate::core::events::event::Event;
 use crate::core::quorum::context::Context;
 use crate::core::quorum::message::{Message, Recipient, Wish};
-use crate::core::standing::{Denial, LeaseState, Standing};
+use crate::core::types::identity::Identity;
+use crate::core::types::standing::{Denial, LeaseState, Standing};
+use crate::core::view::{Epoch, Grant, LEASES_MAX, LeaseName, Names, View, Voters, VouchFor};
 
 /// A request for other voters or for a higher cluster version expires after this time, so that it cannot take effect
 /// when the operator no longer expects it.

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use crate::core::chain::{LeaseName, View};
-use crate::core::identity::{Identity, Incarnation, NodeId};
+use crate::core::types::identity::{Identity, Incarnation, NodeId};
+use crate::core::view::{LeaseName, View};
 
 /// Nodes that have requested a lease and have not been granted it since.
 ///
@@ -91,8 +91,8 @@ impl Waiters {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::core::chain::{Delta, Founders, Voters, VouchFor};
-    use crate::core::identity::{BootId, StorageId};
+    use crate::core::types::identity::{BootId, StorageId};
+    use crate::core::view::{Delta, Founders, Voters, VouchFor};
 
     /// A program may use a lease once and never again, for each of its jobs.
     #[test]

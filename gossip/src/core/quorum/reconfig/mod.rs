@@ -11,10 +11,10 @@ use std::time::Duration;
 use super::context::Context;
 use super::message::{Message, Recipient};
 use super::observations::Witness;
-use crate::core::chain::{Delta, Epoch, Names, View, Voters, majority};
-use crate::core::clock::Moment;
-use crate::core::identity::{Identity, NodeId, StorageId};
-use crate::core::standing::Denial;
+use crate::core::types::identity::{Identity, NodeId, StorageId};
+use crate::core::types::standing::Denial;
+use crate::core::types::time::Moment;
+use crate::core::view::{Delta, Epoch, Names, View, Voters, majority};
 use crate::wire::Minor;
 
 /// A joint configuration is aborted if no switch follows within this many lease lengths.

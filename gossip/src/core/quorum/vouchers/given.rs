@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 use std::time::Duration;
 
-use crate::core::chain::{Subject, View};
-use crate::core::clock::Moment;
-use crate::core::identity::{Identity, Incarnation, NodeId, StorageId};
+use crate::core::types::identity::{Identity, Incarnation, NodeId, StorageId};
+use crate::core::types::time::Moment;
+use crate::core::view::{Subject, View};
 
 /// Until when this voter has vouched for each incarnation, under any view.
 #[doc(hidden)]

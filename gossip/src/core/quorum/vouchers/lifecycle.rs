@@ -2,10 +2,10 @@
 
 use std::hash::{Hash, Hasher};
 
-use crate::core::chain::{Cause, Epoch, Gone, View};
-use crate::core::identity::{Identity, Incarnation};
 use crate::core::quorum::context::Context;
-use crate::core::standing::Standing;
+use crate::core::types::identity::{Identity, Incarnation};
+use crate::core::types::standing::Standing;
+use crate::core::view::{Cause, Epoch, Gone, View};
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Lifecycle {

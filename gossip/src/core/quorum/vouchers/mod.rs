@@ -12,11 +12,11 @@ use self::{given::Vouching, lifecycle::Lifecycle, received::Vouched};
 use super::context::Context;
 use super::leases::holder::Leases;
 use super::settings::lease_of;
-use crate::core::chain::{Cause, Epoch, View, VouchFor};
-use crate::core::clock::Moment;
-use crate::core::event::Event;
-use crate::core::identity::{Identity, StorageId};
-use crate::core::standing::Standing;
+use crate::core::events::event::Event;
+use crate::core::types::identity::{Identity, StorageId};
+use crate::core::types::standing::Standing;
+use crate::core::types::time::Moment;
+use crate::core::view::{Cause, Epoch, View, VouchFor};
 use crate::wire::Minor;
 
 #[derive(Debug, Clone)]

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 use std::time::Duration;
 
-use crate::core::chain::{Electorate, Epoch, VOTERS_MAX, View, Voters};
-use crate::core::clock::Moment;
-use crate::core::identity::StorageId;
+use crate::core::types::identity::StorageId;
+use crate::core::types::time::Moment;
+use crate::core::view::{Electorate, Epoch, VOTERS_MAX, View, Voters};
 
 /// The vouchers that this incarnation has received.
 #[doc(hidden)]

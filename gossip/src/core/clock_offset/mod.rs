@@ -1,0 +1,332 @@
+//! Bounds on the offsets between the nodes' wall clocks, and on the cluster time.
+//!
+//! From heartbeats and readings of this host's clocks, this module derives bounds on each neighbour's wall clock ([`Heard`], one
+//! per peer), the median of the voters' clocks ([`Clock`]), and events for clocks that are wrong. It computes only bounds, never
+//! estimates: it relies on causality and on clock rates within `clock_drift_max`, and neither halves a round trip nor averages.
+//!
+//! All offsets are in microseconds, relative to this node's `raw` clock, which is never slewed or set.
+
+mod alarm;
+mod bounds;
+mod cluster_clock;
+mod local;
+mod median;
+mod offset;
+mod peer_clock;
+mod send_time;
+
+use std::time::Duration;
+
+use self::alarm::{AlarmChange, Debounce, OffsetAlarm};
+pub use self::bounds::{Bounds, Order};
+pub use self::cluster_clock::Clock;
+use self::local::{ClockEvent, LocalClocks, wall_raw_offset};
+use self::median::Middle;
+pub use self::offset::Ahead;
+pub(crate) use self::peer_clock::Heard;
+use self::send_time::SendTime;
+use super::context::Context;
+use crate::core::detection::Watch;
+use crate::core::detection::peer::Peer;
+use crate::core::events::event::Event;
+use crate::core::membership::Directory;
+use crate::core::types::identity::NodeId;
+use crate::core::types::time::{Moment, Now};
+use crate::core::view::View;
+use crate::wire::{Age, Heartbeat, Time};
+
+/// The longest that reading all clocks may take, in microseconds. A slower reading is discarded.
+pub(crate) const READING: i64 = 20;
+/// A wall clock that has jumped by more than this many microseconds counts as stepped.
+const STEP_MIN_US: i64 = 1_000;
+/// How many intervals a neighbour's clock sample, or this node's cluster time, stays valid without an update.
+const SAMPLE_TTL: u32 = 20;
+/// The same for a cluster time that neighbours relay from the voters. It is longer, since each hop takes a few intervals.
+const RELAY_TTL: u32 = 60;
+
+/// A neighbour's wall clock.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct MemberClock {
+    /// The neighbour.
+    pub id: NodeId,
+    /// How far its clock is ahead of this host's.
+    pub ahead: Ahead,
+    /// How far its clock is ahead of the cluster time, if that is known.
+    pub off: Option<Ahead>,
+    /// The maximum age of the neighbour's last sample. A later change to its clock is not reflected here.
+    pub age: Duration,
+}
+
+#[derive(Debug, Clone)]
+pub(crate) struct Clocks {
+    local: LocalClocks,
+    alarm: OffsetAlarm,
+    /// The cluster time as of the last tick.
+    clock: Clock,
+    /// The cluster time that a neighbour last relayed, for use when this node does not hear a majority of the voters.
+    relayed: Option<RelayedTime>,
+    disagreement: Debounce,
+    /// Whether a majority of the voters' clocks may be within the limit. Otherwise no single clock is reported as wrong.
+    agree: bool,
+}
+
+/// How far the cluster time is ahead of this node's `raw` clock, according to a neighbour.
+#[derive(Debug, Clone, Copy)]
+struct RelayedTime {
+    ahead: Ahead,
+    at: i64,
+    /// When the voters' clocks were sampled for this value.
+    as_of: i64,
+}
+
+impl Default for Clocks {
+    fn default() -> Self {
+        Self {
+            local: LocalClocks::default(),
+            alarm: OffsetAlarm::default(),
+            clock: Clock::UNKNOWN,
+            relayed: None,
+            disagreement: Debounce::default(),
+            agree: true,
+        }
+    }
+}
+
+/// This host's own clocks.
+impl Clocks {
+    /// Processes each reading of the clocks, and detects a step of the wall clock or a suspend of the host.
+    pub(crate) fn read(&mut self, cx: &mut Context, watch: &mut Watch) {
+        match self.local.read(cx.now, cx.config.clock_drift_max) {
+            ClockEvent::Nothing => {}
+            ClockEvent::Stepped(by) => cx.events.push(Event::ClockStepped { id: cx.identity.id.clone(), by }),
+            ClockEvent::Suspended => {
+                (self.clock, self.relayed) = (Clock::UNKNOWN, None);
+                watch.peers.iter_mut().for_each(|peer| peer.clock.forget());
+            }
+        }
+    }
+
+    /// The arrival time to use for a datagram with the receive timestamp `arrived`. Timestamps come from the wall clock, so if
+    /// that was stepped since, only the current time is a safe upper bound.
+    pub(crate) fn arrived(&self, cx: &Context, arrived: Duration) -> Duration {
+        // Datagrams are never left unread for longer than an interval.
+        if self.local.was_stepped_within(cx.config.interval, cx.now.boot) { cx.now.boot } else { arrived }
+    }
+
+    /// The wall clock reading to send to neighbours, or `None` while this host's clocks are not steady.
+    pub(crate) fn shown(&self, now: Now) -> Option<u64> {
+        let wall = now.wall.filter(|_| self.local.is_steady())?;
+        u64::try_from(wall.as_micros()).ok()
+    }
+}
+
+/// Heartbeats. This path must not allocate.
+impl Clocks {
+    /// Processes the clock readings in a neighbour's heartbeat, which acknowledges one that this node sent at `acked`.
+    pub(crate) fn hear(
+        &mut self,
+        cx: &mut Context,
+        peer: &mut Peer,
+        beat: &Heartbeat,
+        acked: Moment,
+        time: Option<&Time>,
+        name: impl Fn() -> Option<NodeId>,
+    ) {
+        let drift = cx.config.clock_drift_max;
+        let held = Duration::from_micros(beat.ack.map_or(0, |ack| u64::from(ack.held)));
+        let Some(sent_at) = SendTime::between(acked.raw, held, self.arrived_raw(cx), drift) else {
+            peer.clock.forget();
+            return;
+        };
+        peer.clock.expire(sent_at, beat.interval.get());
+        peer.clock.record_heartbeat(beat.sent.get(), sent_at, drift);
+        if let Some(time) = time {
+            self.adopt_relayed_time(cx, sent_at, time, beat.interval.get());
+        }
+        let Some(survey) = &beat.survey else { return };
+        let set = peer.clock.record_wall(survey.wall.map(Duration::from_micros), sent_at, drift);
+        let stepped = set.and_then(|by| Some(Event::ClockStepped { id: name()?, by }));
+        cx.events.extend(stepped);
+        let change = match (peer.clock.wall(sent_at.latest, drift), self.clock.raw_offset(cx.now)) {
+            (Some((wall, _)), Some(time)) if self.agree => {
+                let ahead = wall.minus(time);
+                peer.clock.alarm.check(ahead, cx.config.clock_offset_max).map(|change| (change, ahead))
+            }
+            _ => {
+                peer.clock.alarm.skip();
+                None
+            }
+        };
+        cx.events.extend(change.and_then(|change| Some(alarm_event(change, name()?))));
+    }
+
+    /// An upper bound on when the current datagram arrived, on the `raw` clock.
+    fn arrived_raw(&self, cx: &Context) -> Duration {
+        let ago = offset::micros(cx.now.boot.saturating_sub(cx.arrived));
+        // The elapsed time comes from the `boot` clock, which may be slewed.
+        let ago =
+            if self.local.is_steady() { ago - offset::max_drift(cx.config.clock_drift_max, ago) } else { 0 };
+        cx.now.raw.saturating_sub(Duration::from_micros(ago.unsigned_abs()))
+    }
+
+    /// Adopts the cluster time that a neighbour relays, if it rests on newer samples than the current one. After a voter's clock
+    /// is stepped, the new value thus replaces the old one that nodes keep relaying to each other.
+    fn adopt_relayed_time(&mut self, cx: &Context, sent_at: SendTime, time: &Time, interval: Duration) {
+        let Some(age) = time.age.get(interval).filter(|_| time.earliest.abs() <= offset::MAX_US) else {
+            return;
+        };
+        let as_of = sent_at.earliest - offset::micros(age);
+        let known = self.relayed.filter(|relayed| relayed.as_of >= as_of);
+        if known.is_none() && sent_at.latest - as_of <= offset::micros(RELAY_TTL * cx.config.interval) {
+            let ahead = Ahead {
+                at_least: time.earliest - sent_at.latest,
+                at_most: time.earliest + i64::from(time.width) - sent_at.earliest,
+            };
+            self.relayed = Some(RelayedTime { ahead, at: sent_at.earliest, as_of });
+        }
+    }
+
+    /// The cluster time to relay to a neighbour that does not hear the voters.
+    pub(crate) fn tell(&self, cx: &Context) -> Option<Time> {
+        let now = cx.now;
+        let ahead = self.clock.raw_offset(now).filter(|_| self.local.is_steady())?;
+        let raw = offset::micros(now.raw);
+        let age = Duration::from_micros(u64::try_from(raw - self.clock.as_of).unwrap_or(0));
+        Some(Time {
+            earliest: raw + ahead.at_least,
+            width: u32::try_from(ahead.at_most + 1 - ahead.at_least).ok()?,
+            age: Age::at_least(Some(age), cx.config.interval),
+        })
+    }
+}
+
+/// The cluster time, and the detection of wrong clocks.
+impl Clocks {
+    /// The current cluster clock.
+    pub(crate) fn clock(&self, cx: &Context, sources: (&Directory, &Watch), view: Option<&View>) -> Clock {
+        let (drift, now) = (cx.config.clock_drift_max, offset::micros(cx.now.raw));
+        let clock = Clock {
+            middle: Middle::UNKNOWN,
+            at: cx.now.into(),
+            as_of: now,
+            drift,
+            good_for: SAMPLE_TTL * cx.config.interval,
+        };
+        if let Some(view) = view {
+            let votes = view.electorate.votes(&cx.identity.storage);
+            let others = voters(cx, sources, view).map(|peer| wall_offset(cx, peer?));
+            let middle = Middle::of(others, votes);
+            if middle.with(wall_raw_offset(cx.now), 0).is_some() {
+                return Clock { middle, ..clock };
+            }
+            // A relayed time may still be based on this voter's own clock from before the step.
+            if votes
+                && self.local.was_stepped_within((RELAY_TTL + SAMPLE_TTL) * cx.config.interval, cx.now.boot)
+            {
+                return clock;
+            }
+        }
+        let relayed = self
+            .relayed
+            .filter(|relayed| now - relayed.as_of <= offset::micros(RELAY_TTL * cx.config.interval));
+        relayed.map_or(clock, |relayed| {
+            let ahead = relayed.ahead.widened(offset::max_drift(drift, now - relayed.at));
+            Clock { middle: Middle::relayed(ahead), as_of: relayed.as_of, ..clock }
+        })
+    }
+
+    /// Updates the cluster clock, once per interval. With `surveys`, at every fourth heartbeat, it also checks for wrong clocks.
+    pub(crate) fn look(
+        &mut self,
+        cx: &mut Context,
+        sources: (&Directory, &Watch),
+        view: Option<&View>,
+        surveys: bool,
+    ) {
+        let drift = cx.config.clock_drift_max;
+        self.local.tick(cx.now.into(), drift);
+        self.clock = self.clock(cx, sources, view);
+        if !surveys {
+            return;
+        }
+        let limit = cx.config.clock_offset_max;
+        let (time, own) = (self.clock.raw_offset(cx.now), self.clock.ahead(cx.now));
+        let (Some(time), Some(own)) = (time, own) else {
+            self.alarm.skip();
+            self.disagreement.restart();
+            return;
+        };
+        if let Some(view) = view {
+            let others = voters(cx, sources, view).flatten().filter_map(|peer| wall_offset(cx, peer));
+            let wrong = others.filter(|wall| wall.minus(time).is_beyond(limit)).count();
+            let own = view.electorate.votes(&cx.identity.storage) && own.is_beyond(limit);
+            let voters = view.electorate.voters.iter().len();
+            self.agree = voters - (wrong + usize::from(own)).min(voters) > voters / 2;
+        }
+        if self.agree {
+            if self.disagreement.clear() {
+                cx.events.push(Event::ClocksAgree);
+            }
+            let change = self.alarm.check(own, limit).map(|change| (change, own));
+            cx.events.extend(change.map(|change| alarm_event(change, cx.identity.id.clone())));
+        } else {
+            self.alarm.skip();
+            if self.disagreement.observe() {
+                cx.events.push(Event::ClocksDisagree);
+            }
+        }
+    }
+
+    /// Whether this host's wall clock is known to be wrong.
+    pub(crate) fn is_off(&self) -> bool {
+        self.alarm.is_off() && self.agree
+    }
+
+    /// The clocks of all neighbours that have a recent sample.
+    pub(crate) fn neighbours(
+        &self,
+        cx: &Context,
+        sources: (&Directory, &Watch),
+        view: Option<&View>,
+        now: Now,
+    ) -> Vec<MemberClock> {
+        let (directory, watch) = sources;
+        let time = self.clock(cx, sources, view).raw_offset(now);
+        let Some(own) = wall_raw_offset(now) else { return Vec::new() };
+        let known = watch.peers.iter().filter(|peer| peer.neighbour).filter_map(|peer| {
+            let (wall, age) = peer.clock.wall(offset::micros(now.raw), cx.config.clock_drift_max)?;
+            let id = directory.members.record(peer.key)?.identity.id.clone();
+            let off = time.map(|time| wall.minus(time));
+            let is_recent = age <= SAMPLE_TTL * peer.detector.interval();
+            is_recent.then_some(MemberClock { id, ahead: wall.minus(own), off, age })
+        });
+        known.collect()
+    }
+}
+
+/// The other voters, `None` for each that is not a peer. They are matched by storage id, so that no clock counts twice.
+fn voters<'a>(
+    cx: &'a Context,
+    (directory, watch): (&'a Directory, &'a Watch),
+    view: &'a View,
+) -> impl Iterator<Item = Option<&'a Peer>> {
+    let others = view.electorate.voters.iter().filter(|(storage, _)| **storage != cx.identity.storage);
+    others.map(move |(storage, name)| {
+        let peer = watch.peers.iter().find(|peer| peer.key == name.key())?;
+        let identity = &directory.members.record(peer.key)?.identity;
+        (identity.storage == *storage && identity.life() == peer.life).then_some(peer)
+    })
+}
+
+/// How far a peer's wall clock is ahead of this node's `raw` clock, if the peer has sent a recent sample.
+fn wall_offset(cx: &Context, peer: &Peer) -> Option<Ahead> {
+    let (wall, age) = peer.clock.wall(offset::micros(cx.now.raw), cx.config.clock_drift_max)?;
+    (age <= SAMPLE_TTL * peer.detector.interval()).then_some(wall)
+}
+
+fn alarm_event((change, ahead): (AlarmChange, Ahead), id: NodeId) -> Event {
+    match change {
+        AlarmChange::Off => Event::ClockOff { id, ahead },
+        AlarmChange::Good => Event::ClockGood { id },
+    }
+}

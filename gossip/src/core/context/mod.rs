@@ -1,0 +1,151 @@
+//! What all rooms of a node share: who the node is, what time it is, and the ways out.
+//!
+//! A room gets this as an argument, next to what it handles. Never here: anything that only one room knows.
+
+pub(crate) mod outbox;
+pub(crate) mod rng;
+pub(crate) mod timers;
+
+use std::net::SocketAddr;
+use std::time::Duration;
+
+use crate::config::Config;
+use crate::core::context::outbox::{Outbox, Outgoing};
+use crate::core::context::rng::Rng;
+use crate::core::context::timers::Timers;
+use crate::core::events::counters::Counters;
+use crate::core::events::event::Events;
+use crate::core::types::identity::{Identity, Key, Life};
+use crate::core::types::time::Now;
+use crate::wire::{DATAGRAM_MAX, Encoder, Head, Item, Minor, Tag};
+
+#[derive(Debug, Clone)]
+pub(crate) struct Context {
+    pub(crate) config: Config,
+    pub(crate) identity: Identity,
+    /// The hash of this node's name.
+    pub(crate) key: Key,
+    /// The fingerprint of this life.
+    pub(crate) life: Life,
+    pub(crate) now: Now,
+    /// When the datagram that is being handled arrived at this host.
+    pub(crate) arrived: Duration,
+    pub(crate) timers: Timers,
+    pub(crate) rng: Rng,
+    pub(crate) outbox: Outbox,
+    pub(crate) events: Events,
+    /// How long a node that is still heard may hear nobody, or have no majority, before it counts as silent (T4). It is never
+    /// shorter than a lease.
+    pub(crate) deaf_after: Duration,
+    pub(crate) counters: Counters,
+    /// Changes whenever the records or opinions known here change.
+    pub(crate) revision: u64,
+}
+
+impl Context {
+    pub(crate) fn new(now: Now, config: Config, identity: Identity, rng_seed: u64) -> Self {
+        Self {
+            key: identity.id.key(),
+            life: identity.life(),
+            identity,
+            now,
+            arrived: now.boot,
+            timers: Timers::default(),
+            rng: Rng::new(rng_seed),
+            outbox: Outbox::new(),
+            events: Events::new(config.events_max),
+            deaf_after: config.deaf_after,
+            counters: Counters::default(),
+            revision: 0,
+            config,
+        }
+    }
+
+    /// Takes a reading of the clocks. If a clock goes back, its highest reading so far is used.
+    pub(crate) fn advance(&mut self, now: Now) {
+        let (boot, raw) = (now.boot.max(self.now.boot), now.raw.max(self.now.raw));
+        self.now = Now { boot, raw, wall: now.wall };
+    }
+
+    /// Sends a datagram with as many of these items as fit. Returns how many did.
+    pub(crate) fn send(&mut self, to: SocketAddr, tag: Tag, head: &Head, items: &[Item]) -> usize {
+        self.write(to, tag, Minor::FIRST, head, |encoder| {
+            items.iter().take_while(|item| encoder.push(item)).count()
+        })
+    }
+
+    /// Like [`send`](Self::send), for a receiver that reads all items of this release.
+    pub(crate) fn send_newest(&mut self, to: SocketAddr, tag: Tag, head: &Head, items: &[Item]) {
+        self.write(to, tag, Minor::OURS, head, |encoder| items.iter().all(|item| encoder.push(item)));
+    }
+
+    /// Sends items in as many datagrams as they need, `max` at most.
+    pub(crate) fn send_all(&mut self, to: SocketAddr, tag: Tag, head: &Head, mut items: &[Item], max: usize) {
+        for _ in 0..max {
+            if items.is_empty() {
+                return;
+            }
+            // Every single item fits in an empty datagram, so this advances.
+            let fitted = self.send(to, tag, head, items);
+            items = &items[fitted..];
+        }
+    }
+
+    /// Sends a datagram with this head and what `fill` adds to it, leaving out what the receiver cannot read.
+    pub(crate) fn write<T>(
+        &mut self,
+        to: SocketAddr,
+        tag: Tag,
+        reads: Minor,
+        head: &Head,
+        fill: impl FnOnce(&mut Encoder<'_>) -> T,
+    ) -> T {
+        let mut buf = [0; DATAGRAM_MAX];
+        let mut encoder = Encoder::new(&self.config, &mut buf, self.life, tag, head).to_reader(reads);
+        let filled = fill(&mut encoder);
+        let len = encoder.finish();
+        self.outbox.push(Outgoing::Written(to, buf[..len].into()));
+        filled
+    }
+}
+
+/// For the tests of rooms.
+#[cfg(test)]
+#[allow(clippy::expect_used, reason = "helpers of tests are tests")]
+pub(crate) mod tests {
+    use std::sync::Arc;
+
+    use super::*;
+    use crate::core::types::identity::{BootId, Incarnation, NodeId, StorageId, Version};
+    use crate::core::types::record::{Metadata, Record, Status};
+
+    /// The first life of node `n<number>`, on a disk of its own.
+    pub(crate) fn identity(number: u8) -> Identity {
+        Identity {
+            id: NodeId::new(format!("n{number}")).expect("a name"),
+            storage: StorageId([number; 16]),
+            incarnation: Incarnation::FIRST,
+            boot: BootId([number; 16]),
+        }
+    }
+
+    pub(crate) fn addr(number: u8) -> SocketAddr {
+        SocketAddr::from(([10, 0, 0, number], 7000))
+    }
+
+    pub(crate) fn record(number: u8) -> Arc<Record> {
+        Arc::new(Record {
+            identity: identity(number),
+            version: Version::FIRST,
+            addr: addr(number),
+            status: Status::Running,
+            metadata: Metadata::default(),
+        })
+    }
+
+    /// What the rooms of node `n<number>` share as its life begins.
+    pub(crate) fn context(number: u8, config: &crate::config::ConfigBuilder) -> Context {
+        let config = config.clone().build().expect("a valid configuration");
+        Context::new(Now::from(Duration::ZERO), config, identity(number), 1)
+    }
+}

@@ -1,0 +1,74 @@
+//! Former peers that have become unreachable.
+//!
+//! They get no heartbeats. Their state is kept, so that a member that returns still has its detector, its count of recent suspicions and
+//! its newest sequence number. The doubt about each stays published until the other members have made their own checks.
+
+use std::collections::VecDeque;
+use std::time::Duration;
+
+use super::Watch;
+use super::peer::Peer;
+use crate::core::context::Context;
+use crate::core::types::identity::{Key, Life};
+use crate::core::types::opinion::{Doubt, Doubts, Opinion};
+use crate::core::types::record::Record;
+
+/// The latest former peers, oldest first, each with the time at which it was retired.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Retired(VecDeque<(Peer, Duration)>);
+
+impl Retired {
+    /// Leaves room among the published doubts for the current neighbours.
+    const MAX: usize = Doubts::COUNT_MAX / 2;
+
+    pub(super) fn doubts(&self) -> impl Iterator<Item = Doubt> {
+        self.0.iter().filter(|(peer, _)| peer.is_doubted()).map(|(peer, _)| peer.doubt())
+    }
+
+    /// Takes out the former state of a member that becomes a peer again. The time in between does not count as silence.
+    pub(super) fn resume(&mut self, cx: &Context, record: &Record, neighbour: bool) -> Option<Peer> {
+        let at = self.0.iter().position(|(peer, _)| peer.life == record.identity.life())?;
+        let (former, _) = self.0.remove(at)?;
+        let (now, opinion) = (cx.now.boot, former.opinion);
+        let mut peer = Peer { addr: record.addr, neighbour: false, probe: None, excused: None, ..former };
+        peer.stall(now.saturating_sub(peer.silent_for(Duration::ZERO)));
+        // A member that fails again and again stays suspected until it has shown enough heartbeats.
+        let flaps = opinion == Opinion::Suspect && peer.lapses_lately(now, cx.config.interval) > 1;
+        peer.opinion = if flaps { Opinion::Suspect } else { Opinion::Unsure };
+        Some(Peer { neighbour, published: flaps, met: now, look_at: Duration::MAX, ..peer })
+    }
+}
+
+impl Watch {
+    /// Stops sending heartbeats to an unreachable member.
+    pub(crate) fn retire(&mut self, key: Key, now: Duration) {
+        let Some(peer) = self.peers.remove(key) else { return };
+        if self.retired.0.len() >= Retired::MAX {
+            self.retired.0.pop_front();
+        }
+        self.retired.0.push_back((peer, now));
+    }
+
+    /// Withdraws the doubts about retired peers that are not `wanted` any more, given since when each is retired. Returns whether there
+    /// were any.
+    pub(crate) fn withdraw_doubts(&mut self, wanted: impl Fn(Life, Duration) -> bool) -> bool {
+        let unwanted =
+            self.retired.0.iter_mut().filter(|(peer, since)| peer.is_doubted() && !wanted(peer.life, *since));
+        unwanted.map(|(peer, _)| peer.published = false).count() > 0
+    }
+
+    /// Forms the opinion that follows from a failed check of a neighbour. A node that hears nobody may be cut off itself.
+    pub(crate) fn give_up_on(&mut self, cx: &mut Context, key: Key) {
+        let Some(at) =
+            self.peers.iter().position(|peer| peer.key == key && peer.neighbour && peer.heard.is_some())
+        else {
+            return;
+        };
+        let silent_since = self.peers.at(at).silent_for(2 * cx.config.interval);
+        if self.trusted().any(|other| other.last_sign() > silent_since) {
+            self.form_opinion(cx, at, Opinion::Suspect);
+        } else if self.peers.at(at).listens() {
+            self.form_opinion(cx, at, Opinion::Unsure);
+        }
+    }
+}

@@ -1,0 +1,46 @@
+//! The digest of a member table, which anti-entropy compares.
+
+use std::sync::Arc;
+
+use super::trie::place;
+use crate::core::types::identity::Key;
+use crate::wire::Bucket;
+
+/// Sums of hashes over a tree of 64 × 64 parts of the key space. Copies share the parts that they have in common. A
+/// change costs three additions.
+#[derive(Debug, Clone)]
+pub(super) struct Digest {
+    leaves: Vec<Arc<[u64; 64]>>,
+    buckets: [u64; 64],
+    root: u64,
+}
+
+impl Default for Digest {
+    fn default() -> Self {
+        Self { leaves: std::iter::repeat_n(Arc::new([0; 64]), 64).collect(), buckets: [0; 64], root: 0 }
+    }
+}
+
+impl Digest {
+    pub(super) fn add(&mut self, key: Key, hash: u64) {
+        let (bucket, leaf) = place(key.0);
+        let leaf = &mut Arc::make_mut(&mut self.leaves[bucket])[leaf];
+        for sum in [leaf, &mut self.buckets[bucket], &mut self.root] {
+            *sum = sum.wrapping_add(hash);
+        }
+    }
+
+    pub(super) fn remove(&mut self, key: Key, hash: u64) {
+        self.add(key, hash.wrapping_neg());
+    }
+
+    /// The sum of the whole table.
+    pub(super) fn root(&self) -> u64 {
+        self.root
+    }
+
+    /// The sum of one bucket, or of one part of a `bucket`.
+    pub(super) fn sum(&self, bucket: Option<Bucket>, index: usize) -> u64 {
+        bucket.map_or_else(|| self.buckets[index], |bucket| self.leaves[bucket.index()][index])
+    }
+}

@@ -1,0 +1,121 @@
+//! What follows here from records and opinions of other nodes, wherever they come from.
+
+use std::sync::Arc;
+
+use super::Directory;
+use super::members::Learnt;
+use super::update_queue::{Kind, Topic};
+use crate::core::context::Context;
+use crate::core::events::event::Event;
+use crate::core::types::identity::Key;
+use crate::core::types::opinion::{Doubt, Opinion, Opinions};
+use crate::core::types::record::Record;
+use crate::core::view::View;
+
+impl Directory {
+    /// Takes another node's record if it is newer than what is known, and reports what has changed.
+    pub(crate) fn learn(&mut self, cx: &mut Context, view: Option<&View>, record: &Arc<Record>) -> Learnt {
+        let key = record.identity.id.key();
+        let mut learnt = self.members.learn(record.clone(), cx.now.boot);
+        if let Some(oldest) = self.due_to_forget(cx, true).filter(|_| matches!(learnt, Learnt::Full)) {
+            self.forget(cx, oldest, false);
+            learnt = self.members.learn(record.clone(), cx.now.boot);
+        }
+        match &learnt {
+            Learnt::New => self.on_joined(cx, key, record),
+            Learnt::Reborn(former) => {
+                self.note_disk(view, &former.identity);
+                self.note_outlived(view, &former.identity);
+                self.on_joined(cx, key, record);
+            }
+            Learnt::Newer(before) => report_change(cx, before, record),
+            Learnt::Left(before) => {
+                self.note_disk(view, &before.identity);
+                let identity = &before.identity;
+                cx.events.push(Event::Left { id: identity.id.clone(), incarnation: identity.incarnation });
+                self.leave_rings(key);
+            }
+            Learnt::Collision => cx.counters.conflicts += 1,
+            Learnt::Full => cx.counters.members_refused += 1,
+            Learnt::Conflict { .. }
+            | Learnt::Forgotten
+            | Learnt::Known
+            | Learnt::Older
+            | Learnt::Over { .. } => {}
+        }
+        learnt
+    }
+
+    fn on_joined(&mut self, cx: &mut Context, key: Key, record: &Record) {
+        let identity = &record.identity;
+        cx.events.push(Event::Joined {
+            id: identity.id.clone(),
+            incarnation: identity.incarnation,
+            addr: record.addr,
+        });
+        self.rings.add(key);
+    }
+
+    /// Notes that a record has been learnt, and passes it on if `tell` is true.
+    pub(crate) fn pass_on(&mut self, cx: &mut Context, record: &Record, tell: bool) {
+        self.changed(cx);
+        if tell {
+            let key = record.identity.id.key();
+            self.news.push(Topic { key, kind: Kind::Record, stamp: record.stamp() });
+        }
+    }
+
+    /// Takes another observer's opinions if they are newer than what is known, reports what has changed, and passes them
+    /// on if `tell` is true. Returns whether they accuse somebody whom nobody else does.
+    pub(crate) fn learn_opinions(&mut self, cx: &mut Context, opinions: &Arc<Opinions>, tell: bool) -> bool {
+        let Some(before) = self.members.learn_opinions(opinions) else { return false };
+        self.changed(cx);
+        if tell {
+            self.news.push(Topic { key: opinions.observer, kind: Kind::Opinions, stamp: opinions.stamp() });
+        }
+        let mut targets: Vec<Key> = opinions.doubts.iter().map(|doubt| doubt.target).collect();
+        targets.extend(before.iter().flat_map(|set| set.doubts.iter()).map(|doubt| doubt.target));
+        targets.sort_unstable();
+        targets.dedup();
+        for target in targets {
+            self.report_opinion(cx, before.as_deref(), opinions, target);
+        }
+        self.members.accuses_first(before.as_deref(), opinions)
+    }
+
+    /// Reports what has changed in another observer's opinion of one target.
+    fn report_opinion(&self, cx: &mut Context, before: Option<&Opinions>, after: &Opinions, target: Key) {
+        let before = before.and_then(|set| set.of(target));
+        let after_doubt = after.of(target);
+        let said = |doubt: Option<&Doubt>| doubt.map(|d| (d.incarnation, d.opinion));
+        let (Some(subject), true) = (self.members.of(target), said(before) != said(after_doubt)) else {
+            return;
+        };
+        let Some(observer) = self.members.of(after.observer) else { return };
+        let incarnation = subject.record.identity.incarnation;
+        if after_doubt.or(before).is_none_or(|doubt| doubt.incarnation != incarnation) {
+            return;
+        }
+        cx.events.push(Event::Opinion {
+            observer: observer.record.identity.id.clone(),
+            target: subject.record.identity.id.clone(),
+            incarnation,
+            opinion: after_doubt.map_or(Opinion::Trust, |doubt| doubt.opinion),
+            phi: after_doubt.map_or(0.0, |doubt| doubt.level.phi()),
+        });
+    }
+}
+
+fn report_change(cx: &mut Context, before: &Record, record: &Record) {
+    let id = || record.identity.id.clone();
+    if before.addr != record.addr {
+        cx.events.push(Event::AddrChanged { id: id(), addr: record.addr });
+    }
+    if before.metadata != record.metadata || before.status != record.status {
+        cx.events.push(Event::Updated { id: id() });
+    }
+    if before.metadata != record.metadata {
+        let changes = before.metadata.changes_to(&record.metadata).into();
+        cx.events.push(Event::MetadataChanged { id: id(), changes });
+    }
+}

@@ -1,0 +1,72 @@
+//! Moves members between reachable, unreachable and forgotten, reports each move, and gossips it.
+
+use std::net::SocketAddr;
+
+use super::Directory;
+use super::update_queue::{Kind, Topic};
+use crate::core::context::Context;
+use crate::core::events::event::Event;
+use crate::core::types::identity::{Identity, Key, Version};
+use crate::wire::Reach;
+
+impl Directory {
+    /// Takes a member off the rings. It was last heard at `addr`. Returns whether it was reachable.
+    pub(crate) fn mark_unreachable(&mut self, cx: &mut Context, key: Key, addr: SocketAddr) -> bool {
+        let moved = key != self.own && self.members.mark_unreachable(key, addr, cx.now.boot);
+        if moved {
+            self.leave_rings(key);
+            self.report_reach(cx, key, Reach::Unreachable);
+        }
+        moved
+    }
+
+    /// Puts a member back on the rings. Returns whether it was unreachable.
+    pub(crate) fn mark_reachable(&mut self, cx: &mut Context, key: Key) -> bool {
+        let moved = self.members.mark_reachable(key);
+        if moved {
+            self.rings.add(key);
+            self.report_reach(cx, key, Reach::Reachable);
+        }
+        moved
+    }
+
+    /// Replaces an unreachable member by a tombstone. If an operator has `requested` that, the other members are told.
+    pub(crate) fn forget(&mut self, cx: &mut Context, key: Key, requested: bool) {
+        let Some(record) = self.members.forget(key) else { return };
+        let Identity { id, incarnation, .. } = record.identity.clone();
+        cx.events.push(Event::Forgotten { id, incarnation });
+        cx.revision += 1;
+        if requested {
+            self.news.push(Topic {
+                key,
+                kind: Kind::Reach(Reach::Forgotten),
+                stamp: (incarnation, Version::FIRST),
+            });
+        }
+    }
+
+    /// Whether only a verdict may remove a crashed member: the cluster has voters, or is waiting for its initial ones.
+    pub(crate) fn has_voters(&self, cx: &Context) -> bool {
+        self.history.is_some() || !cx.config.founders.is_empty()
+    }
+
+    /// The member that has been unreachable longest, if this node is to forget it now: its time is up, or its slot is `wanted`.
+    pub(crate) fn due_to_forget(&self, cx: &Context, wanted: bool) -> Option<Key> {
+        let oldest = self.members.unreachable().oldest_first().next().filter(|_| !self.has_voters(cx))?;
+        // A legacy member keeps the record, so its digest would differ from this node's for ever.
+        let expired =
+            cx.now.boot.saturating_sub(oldest.since) >= cx.config.forget_after && !self.members.has_legacy();
+        (expired || wanted).then_some(oldest.key)
+    }
+
+    fn report_reach(&mut self, cx: &mut Context, key: Key, reach: Reach) {
+        let Some(record) = self.members.record(key) else { return };
+        let Identity { id, incarnation, .. } = record.identity.clone();
+        cx.events.push(match reach {
+            Reach::Reachable => Event::Reachable { id, incarnation },
+            _ => Event::Unreachable { id, incarnation },
+        });
+        self.news.push(Topic { key, kind: Kind::Reach(reach), stamp: (incarnation, Version::FIRST) });
+        self.changed(cx);
+    }
+}

@@ -1,0 +1,66 @@
+//! Lists of members that many nodes share.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use super::Directory;
+use super::members::Members;
+use crate::core::context::Context;
+use crate::core::types::identity::Key;
+use crate::core::types::record::{Record, Status};
+
+/// A list of members that many nodes are to know from the start, such as the nodes of a deployment. All nodes that take
+/// it in share its memory.
+///
+/// ```
+/// use gossip::core::Roster;
+///
+/// assert!(Roster::new([]).is_empty());
+/// ```
+#[derive(Debug, Clone)]
+pub struct Roster {
+    members: Members,
+}
+
+impl Roster {
+    /// Creates a roster from records. If several records have the same name, the newest counts. Farewells are skipped.
+    pub fn new(records: impl IntoIterator<Item = Arc<Record>>) -> Self {
+        let mut members = Members::new(usize::MAX);
+        for record in records.into_iter().filter(|record| record.status != Status::Left) {
+            members.learn(record, Duration::ZERO);
+        }
+        Self { members }
+    }
+
+    /// The number of members on the roster.
+    pub fn len(&self) -> usize {
+        self.members.len()
+    }
+
+    /// The records on the roster.
+    pub(crate) fn records(&self) -> impl Iterator<Item = Arc<Record>> {
+        self.members.iter().map(|(_, slot)| slot.record.clone())
+    }
+
+    /// Whether the roster is empty.
+    pub fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+}
+
+impl Directory {
+    /// Takes over a whole roster, which costs no more than a few pointers until one of its entries changes. Returns false,
+    /// and changes nothing, if this node already knows others, or if the roster does not fit.
+    pub(crate) fn take_over(&mut self, cx: &Context, roster: &Roster) -> bool {
+        let known = roster.members.record(self.own).is_none_or(|record| record.identity == cx.identity);
+        let fits = roster.members.len() < cx.config.members_max;
+        if !self.members.is_untouched() || !known || !fits {
+            return false;
+        }
+        let own = self.own().clone();
+        self.members.take_over(&roster.members, own, cx.now.boot);
+        let others: Vec<Key> = self.members.keys().filter(|&key| key != self.own).collect();
+        others.into_iter().for_each(|key| self.rings.add(key));
+        true
+    }
+}

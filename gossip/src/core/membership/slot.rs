@@ -1,0 +1,49 @@
+//! One entry of the member table.
+
+use std::sync::Arc;
+
+use crate::core::types::identity::Key;
+use crate::core::types::opinion::Opinions;
+use crate::core::types::record::Record;
+use crate::hash;
+use crate::wire::{Minor, Stamp};
+
+/// One member. Every node has a slot for every member, so slots are small.
+#[derive(Debug, Clone)]
+pub(crate) struct Slot {
+    pub(crate) record: Arc<Record>,
+    pub(crate) opinions: Option<Arc<Opinions>>,
+    /// How many observers publish that they suspect this incarnation.
+    pub(crate) accusers: u16,
+    /// How many observers publish a doubt about it: those that suspect it, and those that are unsure, for instance
+    /// because they should hear it and never have.
+    pub(crate) doubters: u16,
+}
+
+impl Slot {
+    pub(super) fn new(record: Arc<Record>) -> Self {
+        Self { record, opinions: None, accusers: 0, doubters: 0 }
+    }
+
+    /// Whether the member's release keeps unreachable members in its digest, and never forgets them.
+    pub(super) fn is_legacy(&self) -> bool {
+        Minor::announced(self.record.identity.boot) < Minor::REACHABILITY
+    }
+
+    /// Whether these opinions come from the member's current incarnation, and are newer than those stored.
+    pub(super) fn lacks(&self, set: &Opinions) -> bool {
+        let newer = self.opinions.as_ref().is_none_or(|known| known.version < set.version);
+        self.record.identity.incarnation == set.incarnation && newer
+    }
+
+    pub(super) fn hash(&self, key: Key) -> u64 {
+        let (incarnation, version) = self.record.stamp();
+        let opinions = self.opinions.as_ref().map_or(0, |o| o.version.get());
+        hash::words(&[key.0, incarnation.get(), version.get(), opinions])
+    }
+
+    pub(super) fn stamp(&self, key: Key) -> Stamp {
+        let opinions = self.opinions.as_ref().map(|o| o.stamp());
+        Stamp { key, record: self.record.stamp(), opinions }
+    }
+}

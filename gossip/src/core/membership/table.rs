@@ -1,0 +1,61 @@
+//! The part of the member table that anti-entropy compares with one peer.
+//!
+//! Unreachable members are left out, so that crashed members cost no traffic and a newcomer never learns of them. Releases before
+//! wire minor 2 keep all members in their digests, so the unreachable ones are included when the peer runs such a release.
+
+use super::digest::Digest;
+use super::slot::Slot;
+use super::trie::Trie;
+use crate::core::types::identity::Key;
+use crate::wire::{Bucket, Stamp, Sums};
+
+/// Some slots, and their digest.
+pub(super) type Part<'a> = (&'a Trie<Slot>, &'a Digest);
+
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Table<'a> {
+    reachable: Part<'a>,
+    unreachable: Option<Part<'a>>,
+}
+
+impl<'a> Table<'a> {
+    pub(super) fn new(reachable: Part<'a>, unreachable: Option<Part<'a>>) -> Self {
+        Self { reachable, unreachable }
+    }
+
+    pub(crate) fn of(self, key: Key) -> Option<&'a Slot> {
+        self.reachable.0.get(key.0).or_else(|| self.unreachable?.0.get(key.0))
+    }
+
+    /// The upper half of the digest of everything. [`Self::sums`] gives lower halves, so that two tables that agree here by
+    /// accident do not agree there.
+    pub(crate) fn digest(self) -> u32 {
+        (self.add_up(Digest::root) >> 32) as u32
+    }
+
+    /// Digests of the 64 buckets, or of the 64 parts of one bucket.
+    pub(crate) fn sums(self, bucket: Option<Bucket>) -> Sums {
+        Sums::from_fn(|index| self.add_up(|digest| digest.sum(bucket, index)) as u32)
+    }
+
+    fn add_up(self, sum: impl Fn(&Digest) -> u64) -> u64 {
+        sum(self.reachable.1).wrapping_add(self.unreachable.map_or(0, |(_, digest)| sum(digest)))
+    }
+
+    /// The members in a range of keys, in order.
+    pub(super) fn range(self, first: Key, last: Key) -> impl Iterator<Item = (Key, &'a Slot)> {
+        let within = move |(slots, _): Part<'a>| slots.range(first.0..=last.0);
+        let mut reachable = within(self.reachable).peekable();
+        let mut unreachable = self.unreachable.into_iter().flat_map(within).peekable();
+        std::iter::from_fn(move || {
+            let next = reachable.peek().map(|(key, _)| *key);
+            let earlier = unreachable.next_if(|(key, _)| next.is_none_or(|next| *key < next));
+            earlier.or_else(|| reachable.next()).map(|(key, slot)| (Key(key), slot))
+        })
+    }
+
+    /// The versions of the members in a range of keys.
+    pub(crate) fn stamps(self, first: Key, last: Key) -> impl Iterator<Item = Stamp> {
+        self.range(first, last).map(|(key, slot)| slot.stamp(key))
+    }
+}

@@ -1,0 +1,146 @@
+//! Members that answer no probe, and tombstones of those that have been forgotten.
+//!
+//! An unreachable member is still listed, but has no place on the rings, gets no heartbeats, and its opinions do not count.
+
+use std::collections::{BTreeMap, VecDeque};
+use std::net::SocketAddr;
+use std::sync::Arc;
+use std::time::Duration;
+
+use super::digest::Digest;
+use super::slot::Slot;
+use super::table::Part;
+use super::trie::Trie;
+use crate::core::types::identity::{Incarnation, Key, Life};
+use crate::core::types::record::Record;
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Unreachable {
+    slots: Trie<Slot>,
+    digest: Digest,
+    listed: Marks,
+    forgotten: Marks,
+}
+
+/// Which incarnation of a member is unreachable, since when, and where to probe it.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Mark {
+    pub(crate) key: Key,
+    pub(crate) life: Life,
+    pub(crate) incarnation: Incarnation,
+    pub(crate) addr: SocketAddr,
+    pub(crate) since: Duration,
+}
+
+/// Marks by key, and from the oldest to the newest.
+#[derive(Debug, Clone, Default)]
+struct Marks {
+    by_key: BTreeMap<Key, Mark>,
+    by_age: VecDeque<(Duration, Key)>,
+}
+
+impl Marks {
+    fn insert(&mut self, mark: Mark) {
+        let entry = (mark.since, mark.key);
+        self.by_age.insert(self.by_age.partition_point(|older| *older < entry), entry);
+        self.by_key.insert(mark.key, mark);
+    }
+
+    fn remove(&mut self, key: Key) -> Option<Mark> {
+        let mark = self.by_key.remove(&key)?;
+        self.by_age.remove(self.by_age.binary_search(&(mark.since, key)).ok()?);
+        Some(mark)
+    }
+
+    /// The mark that has `rank` newer ones.
+    fn by_rank(&self, rank: usize) -> Option<&Mark> {
+        self.by_key.get(&self.by_age.iter().nth_back(rank)?.1)
+    }
+}
+
+impl Unreachable {
+    /// How many members are unreachable. Tombstones do not count.
+    pub(crate) fn len(&self) -> usize {
+        self.slots.len()
+    }
+
+    pub(crate) fn tombstones(&self) -> usize {
+        self.forgotten.by_key.len()
+    }
+
+    pub(crate) fn slot(&self, key: Key) -> Option<&Slot> {
+        self.slots.get(key.0)
+    }
+
+    pub(crate) fn mark(&self, key: Key) -> Option<&Mark> {
+        self.listed.by_key.get(&key)
+    }
+
+    pub(crate) fn tombstone(&self, key: Key) -> Option<&Mark> {
+        self.forgotten.by_key.get(&key)
+    }
+
+    /// The unreachable members, beginning with the one that has been silent longest.
+    pub(crate) fn oldest_first(&self) -> impl Iterator<Item = &Mark> {
+        self.listed.by_age.iter().filter_map(|(_, key)| self.mark(*key))
+    }
+
+    /// Counts from the newest unreachable member to the oldest, and then through the tombstones.
+    pub(crate) fn by_rank(&self, rank: usize) -> Option<&Mark> {
+        self.listed.by_rank(rank).or_else(|| self.forgotten.by_rank(rank - self.len()))
+    }
+
+    pub(crate) fn newest(&self) -> Option<&Mark> {
+        self.by_rank(0)
+    }
+
+    pub(super) fn table(&self) -> Part<'_> {
+        (&self.slots, &self.digest)
+    }
+
+    pub(super) fn insert(&mut self, key: Key, slot: Slot, addr: SocketAddr, since: Duration) {
+        let identity = &slot.record.identity;
+        self.listed.insert(Mark {
+            key,
+            life: identity.life(),
+            incarnation: identity.incarnation,
+            addr,
+            since,
+        });
+        self.digest.add(key, slot.hash(key));
+        self.slots.insert(key.0, slot);
+    }
+
+    /// Changes the record or the opinions of a member. If the record names a new address, probes go there.
+    pub(super) fn update(&mut self, key: Key, change: impl FnOnce(&mut Slot)) {
+        let Some(slot) = self.slots.get_mut(key.0) else { return };
+        let addr = slot.record.addr;
+        self.digest.remove(key, slot.hash(key));
+        change(slot);
+        self.digest.add(key, slot.hash(key));
+        if let Some(mark) = self.listed.by_key.get_mut(&key).filter(|_| slot.record.addr != addr) {
+            mark.addr = slot.record.addr;
+        }
+    }
+
+    pub(super) fn remove(&mut self, key: Key) -> Option<Slot> {
+        let slot = self.slots.remove(key.0)?;
+        self.digest.remove(key, slot.hash(key));
+        self.listed.remove(key);
+        Some(slot)
+    }
+
+    /// Replaces a member by a tombstone. Beyond `max` tombstones, the oldest is dropped.
+    pub(super) fn forget(&mut self, key: Key, max: usize) -> Option<Arc<Record>> {
+        let mark = *self.mark(key)?;
+        if let Some(&(_, oldest)) = self.forgotten.by_age.front().filter(|_| self.tombstones() >= max) {
+            self.lift(oldest);
+        }
+        self.forgotten.insert(mark);
+        self.remove(key).map(|slot| slot.record)
+    }
+
+    pub(super) fn lift(&mut self, key: Key) {
+        self.forgotten.remove(key);
+    }
+}

@@ -1,0 +1,593 @@
+//! The state machine of one node: owns the rooms, and is the only one that routes between them.
+//!
+//! A room changes only itself, and reads others through arguments. What follows elsewhere from a change is decided here
+//! and in the files beside: what each datagram means ([`datagrams`], [`heartbeats`], [`introductions`]), what the voters say
+//! ([`quorum`]), and what the user asks for ([`commands`]).
+
+pub(crate) mod commands;
+mod datagrams;
+pub(crate) mod handover;
+mod heartbeats;
+mod join;
+pub(crate) mod member;
+mod observations;
+mod quorum;
+mod reachability;
+
+use std::net::SocketAddr;
+use std::time::Duration;
+
+use self::reachability::Retries;
+use super::context::Context;
+use super::quorum::{Durable, Quorum, Start};
+use super::register::Paxos;
+use crate::config::Config;
+use crate::core::clock_offset::Clocks;
+use crate::core::context::outbox::{Outgoing, Transmit};
+use crate::core::context::timers::Timer;
+use crate::core::detection::{Said, Watch};
+use crate::core::events::event::Event;
+use crate::core::lifecycle::Course;
+use crate::core::lifecycle::own_address::Place;
+use crate::core::lifecycle::seeds::Seeds;
+use crate::core::membership::Directory;
+use crate::core::membership::broadcast::Hints;
+use crate::core::node::observations::Sight;
+use crate::core::status::cluster_version::Ascent;
+use crate::core::status::verdicts::Reader;
+use crate::core::status::voter_health::{Health, Look};
+use crate::core::types::identity::{Identity, Key, Life, Version};
+use crate::core::types::opinion::Opinion;
+use crate::core::types::record::{Metadata, Record, Status};
+use crate::core::types::time::{Moment, Now};
+use crate::core::view::View;
+use crate::wire::{
+    self, Count, DATAGRAM_MAX, Encoder, Head, Heartbeat, HeartbeatInterval, Item, Micros, Minor, More, Pace,
+    Survey, Tag,
+};
+
+/// What a node needs to start.
+#[derive(Debug, Clone)]
+pub struct Setup {
+    /// The user's configuration.
+    pub config: Config,
+    /// The identity of the node. The incarnation must be above any that this name has had. The boot id must be random, and come from
+    /// [`Minor::announce`], which tells all members what this release reads. Otherwise the level of views is never raised.
+    pub identity: Identity,
+    /// The address at which others reach this node. An unspecified IP address is replaced by the one that the first
+    /// node to answer sees.
+    pub addr: SocketAddr,
+    /// The addresses to call first. Without any, this node is the first of its cluster.
+    pub seeds: Vec<SocketAddr>,
+    /// Metadata for all members to see.
+    pub metadata: Metadata,
+    /// What this node's stable storage holds about views and promises. Empty for a new disk, or without one.
+    pub durable: Durable,
+    /// The seed of all randomness. Equal seeds and inputs give equal outputs.
+    pub rng_seed: u64,
+}
+
+/// One node, as a state machine without input or output.
+///
+/// **After every call that takes `now`, drain the node: call [`poll_transmit`](Self::poll_transmit) until there is
+/// nothing left, then [`poll_event`](Self::poll_event) until there is nothing left. Then ask
+/// [`poll_timeout`](Self::poll_timeout) when to call [`handle_timeout`](Self::handle_timeout).** After waking up, first
+/// hand in every datagram that has arrived, and only then call `handle_timeout`. Otherwise a peer could be judged
+/// silent although its heartbeat is already here.
+///
+/// A node that has or may get a vote also has a state to keep: after each such call ask
+/// [`poll_write`](Self::poll_write) for it, and report with [`handle_written`](Self::handle_written) that it is on disk.
+/// Without that the node never votes, and no view comes into force.
+///
+/// Output that is not drained is kept within limits: beyond 1,024 datagrams and the configured number of events, the
+/// oldest are dropped and counted.
+///
+/// A clone behaves in the same way if it gets the same inputs. This lets simulators try what else might happen. At most
+/// one of the clones may ever talk to other nodes.
+///
+/// ```
+/// use std::time::Duration;
+/// use gossip::core::{Node, Setup};
+/// use gossip::{BootId, Config, Event, Identity, Incarnation, Metadata, NodeId, Now, StorageId};
+///
+/// let node = |name: &str, addr: &str, seeds: &[&str], now| -> Result<Node, Box<dyn std::error::Error>> {
+///     Ok(Node::new(now, Setup {
+///         config: Config::builder("demo").build()?,
+///         identity: Identity {
+///             id: NodeId::new(name)?,
+///             storage: StorageId::default(),
+///             incarnation: Incarnation::FIRST,
+///             boot: BootId([name.len() as u8; 16]), // from the system's randomness, really
+///         },
+///         addr: addr.parse()?,
+///         seeds: seeds.iter().map(|s| s.parse()).collect::<Result<_, _>>()?,
+///         metadata: Metadata::default(),
+///         durable: Default::default(),
+///         rng_seed: 7,
+///     }))
+/// };
+/// let now = Now::from(Duration::ZERO);
+/// let mut a = node("a", "10.0.0.1:7000", &[], now)?;
+/// let mut b = node("bb", "10.0.0.2:7000", &["10.0.0.1:7000"], now)?;
+///
+/// // A network of two, without delay.
+/// let mut buf = [0; gossip::DATAGRAM_MAX];
+/// while a.members().count() < 2 {
+///     let due = a.poll_timeout().into_iter().chain(b.poll_timeout()).min().ok_or("stopped")?;
+///     let now = Now::from(due);
+///     a.handle_timeout(now);
+///     b.handle_timeout(now);
+///     while let Some(sent) = b.poll_transmit(&mut buf) {
+///         a.handle_datagram(now, "10.0.0.2:7000".parse()?, &buf[..sent.len]);
+///     }
+///     while let Some(sent) = a.poll_transmit(&mut buf) {
+///         b.handle_datagram(now, "10.0.0.1:7000".parse()?, &buf[..sent.len]);
+///     }
+/// }
+/// assert!(matches!(a.poll_event(), Some(Event::Started { .. })));
+/// assert!(matches!(a.poll_event(), Some(Event::Ready)));
+/// assert!(matches!(a.poll_event(), Some(Event::Joined { .. })));
+/// # Ok::<(), Box<dyn std::error::Error>>(())
+/// ```
+#[derive(Debug, Clone)]
+pub struct Node {
+    cx: Context,
+    course: Course,
+    directory: Directory,
+    watch: Watch,
+    seeds: Seeds,
+    quorum: Quorum,
+    reader: Reader,
+    health: Health,
+    hints: Hints,
+    ascent: Ascent,
+    place: Place,
+    retries: Retries,
+    clocks: Clocks,
+    /// When the last datagram other than a heartbeat came or went.
+    conversed: Duration,
+    scratch: Vec<Item>,
+}
+
+/// Handling input.
+impl Node {
+    /// Creates a node whose life begins at `now`.
+    pub fn new(now: Now, setup: Setup) -> Self {
+        let Setup { config, identity, addr, seeds, metadata, mut durable, rng_seed } = setup;
+        let abandoned = durable.view.take_if(|view| Some(view.genesis) == config.abandoned);
+        if abandoned.is_some() {
+            // What was promised in it still has to run out (V3).
+            durable = Durable { vouch_for_max: durable.vouch_for_max, ..Durable::default() };
+        }
+        let start = Start {
+            identity: identity.clone(),
+            settings: config.quorum_settings(),
+            found: durable,
+            register: Paxos::new(config.ballot_timeout),
+            rng_seed: rng_seed ^ 1,
+        };
+        let record = Record {
+            identity: identity.clone(),
+            version: Version::FIRST,
+            addr,
+            status: Status::Running,
+            metadata,
+        };
+        let cx = Context::new(now, config, identity, rng_seed);
+        let mut node = Self {
+            course: Course::default(),
+            directory: Directory::new(&cx, record),
+            watch: Watch::default(),
+            seeds: Seeds::new(seeds),
+            quorum: Quorum::new(now, start),
+            reader: Reader::default(),
+            health: Health::default(),
+            hints: Hints::default(),
+            ascent: Ascent::default(),
+            place: Place::new(addr),
+            retries: Retries::default(),
+            clocks: Clocks::default(),
+            conversed: now.boot,
+            scratch: Vec::new(),
+            cx,
+        };
+        node.cx.events.push(Event::Started { incarnation: node.cx.identity.incarnation });
+        node.cx.events.extend(abandoned.map(|view| Event::HistoryAbandoned { view }));
+        if let Some(view) = node.quorum.view().cloned() {
+            node.directory.history = Some(view.genesis);
+            node.heed_owners(&view);
+            node.cx.events.push(Event::View { view: view.clone() });
+            node.check_lease_length(&view);
+        }
+        node.start();
+        node
+    }
+
+    fn start(&mut self) {
+        let now = self.cx.now.boot;
+        // The first tick comes at a random time within the first interval, so that nodes started together do not beat
+        // together.
+        let phase = self.cx.config.interval.mul_f64(self.cx.rng.unit());
+        self.cx.timers.set(Timer::Tick, now + phase);
+        self.cx.timers.set(Timer::Call, now);
+        if self.seeds.is_empty() {
+            self.become_ready();
+        } else {
+            self.quorum.set_waiting(true);
+            self.directory.seeds_awaited_until = now + Seeds::AWAITED_RETRIES * self.cx.config.seed_retry_max;
+        }
+    }
+
+    /// Handles a datagram that came from `from`. An invalid datagram changes nothing but a count.
+    pub fn handle_datagram(&mut self, now: Now, from: SocketAddr, bytes: &[u8]) {
+        self.handle_arrived(now, now.boot, from, bytes);
+    }
+
+    /// Like [`handle_datagram`](Self::handle_datagram), for a datagram that was received at `now` and had `arrived` at
+    /// this host before that, on the `boot` clock.
+    ///
+    /// The time of arrival only serves to judge how punctual the sender is, how far away, and what its clock shows. No
+    /// promise depends on it: it may come from a clock that was set meanwhile.
+    pub fn handle_arrived(&mut self, now: Now, arrived: Duration, from: SocketAddr, bytes: &[u8]) {
+        self.advance(now);
+        // Arrival times during a pause of this process do not matter: the pause is taken out of all silences.
+        let arrived = self.clocks.arrived(&self.cx, arrived);
+        self.cx.arrived = arrived.min(self.cx.now.boot).max(self.watch.pauses.accounted());
+        self.cx.counters.received += 1;
+        self.cx.counters.received_bytes += bytes.len() as u64;
+        let mut items = std::mem::take(&mut self.scratch);
+        match wire::decode(&self.cx.config, bytes, &mut items) {
+            Err(reason) => {
+                self.cx.counters.reject(reason);
+                if !self.is_stopped() {
+                    self.on_foreign(from, bytes, reason);
+                }
+            }
+            Ok(frame) if self.is_stopped() || frame.from == self.cx.life => {}
+            Ok(frame) => self.on_frame(from, &frame, &items, bytes.len()),
+        }
+        items.clear();
+        self.scratch = items;
+    }
+
+    /// Does what is due at `now`. Call this at the time that [`poll_timeout`](Self::poll_timeout) gives, or any time
+    /// later.
+    pub fn handle_timeout(&mut self, now: Now) {
+        self.advance(now);
+        let now = self.cx.now.boot;
+        while let Some(timer) = self.cx.timers.expire(now) {
+            match timer {
+                Timer::Tick => self.on_tick(),
+                Timer::Turn => self.send_heartbeats(),
+                Timer::Watch => {
+                    self.watch.on_timeout(&mut self.cx);
+                    self.publish_opinions();
+                }
+                Timer::Warn => self.watch.warn(&mut self.cx),
+                Timer::Call => {
+                    let absent = !self.absent_voters().is_empty();
+                    self.seeds.call(&mut self.cx, &self.directory, &self.watch, absent);
+                }
+                Timer::Resume => self.end_pause(),
+                Timer::Quorum => self.run_quorum(),
+            }
+        }
+    }
+
+    /// Takes a reading of the clocks, and notices whether this process has not run for a while.
+    fn advance(&mut self, now: Now) {
+        self.cx.advance(now);
+        self.clocks.read(&mut self.cx, &mut self.watch);
+        // A lease that has run out by now ends before the new input is handled.
+        self.quorum.advance(self.cx.now);
+        let due = self.cx.timers.next();
+        let late = |due| self.watch.pauses.lateness(due, self.cx.now.boot, self.cx.config.interval);
+        let Some(length) = due.and_then(late) else { return };
+        self.watch.be_late(&mut self.cx, length);
+        self.quorum.stalled(length);
+        if length >= self.cx.config.pause_reported {
+            self.cx.events.push(Event::ProcessPaused { length });
+            self.end_pause();
+        }
+    }
+
+    /// Does what is due once an interval. The work depends on the number of neighbours, not of members.
+    fn on_tick(&mut self) {
+        // If this process was late, some heartbeats of the last interval have yet to go out.
+        while self.watch.beat.is_behind(self.cx.config.interval) {
+            self.send_heartbeats();
+        }
+        let next = self.watch.beat.next(self.cx.now.into(), self.cx.config.interval);
+        self.cx.timers.set(Timer::Tick, next);
+        if self.course.is_taking_leave() {
+            self.cx.timers.unset(Timer::Turn);
+            self.say_farewell();
+            return;
+        }
+        self.send_heartbeats();
+        if self.course.is_tired(self.cx.now.boot) {
+            // Nobody has put the departure on record in time.
+            self.take_leave();
+        }
+        self.watch.look_round(&mut self.cx);
+        self.review_reachability();
+        if self.watch.has_renewed_for_long() && !self.quorum.relies_on_vouchers() {
+            self.pace();
+        }
+        self.call_absent_voters();
+        self.look_at_clocks();
+        self.directory.members.forget_left(self.cx.now.boot, self.cx.config.left_kept);
+        if self.is_voter() && !self.directory.is_full_mesh() {
+            self.watch.call_the_roll(&mut self.cx, &self.directory.members);
+        }
+        if !self.directory.is_full_mesh() && !self.is_voter() && self.watch.is_orphaned() {
+            self.quorum.follow_voters(self.watch.beat.seq().wrapping_add(self.cx.life.0));
+        }
+        self.quorum.vouch_for_self(self.cx.now.into());
+        self.run_quorum();
+        if let Some(view) = self.quorum.view().cloned() {
+            let touched = std::mem::take(&mut self.directory.members.touched);
+            let rooms = (&self.directory, &self.watch);
+            self.reader.read(&mut self.cx, rooms, touched, &view, self.quorum.standing());
+            self.reader.look_at_self(&self.cx, &self.directory, &view);
+            self.look_at_voters(&view);
+            self.look_at_level(&view);
+        }
+    }
+
+    fn send_heartbeats(&mut self) {
+        let urgent = self.directory.news.is_urgent(self.watch.peers.len()) || self.hints.is_passing();
+        self.watch.send_heartbeats(&mut self.cx, urgent);
+    }
+
+    /// Takes what a heartbeat says about clocks. This path must not allocate.
+    fn hear_clock(&mut self, at: usize, beat: &Heartbeat, asked: Moment, items: &[Item]) {
+        let time = items.iter().find_map(|item| match item {
+            Item::More(More::Time(time)) => Some(time),
+            _ => None,
+        });
+        let (members, peer) = (&self.directory.members, self.watch.peers.at(at));
+        let key = peer.key;
+        let name = || members.record(key).map(|record| record.identity.id.clone());
+        self.clocks.hear(&mut self.cx, peer, beat, asked, time, name);
+    }
+
+    /// Looks at the clocks once an interval.
+    fn look_at_clocks(&mut self) {
+        let surveys = self.watch.beat.surveys(self.cx.life, 0);
+        let view = self.quorum.view().map(|view| &**view);
+        self.clocks.look(&mut self.cx, (&self.directory, &self.watch), view, surveys);
+    }
+
+    /// Tells who cannot follow the views, and has their level raised once everybody could follow for long enough.
+    fn look_at_level(&mut self, view: &View) {
+        self.ascent.tell_outdated(&mut self.cx, view, &self.directory, &self.watch);
+        let standing = self.quorum.standing();
+        if self.is_voter() && self.ascent.is_due(&self.cx, view, &self.directory, standing) {
+            self.quorum.raise_level(Minor::LEVEL);
+            self.drain_quorum();
+        }
+    }
+
+    /// Tells how the voters are, and which of those are missing that this node has asked for.
+    fn look_at_voters(&mut self, view: &View) {
+        let Self { cx, directory, watch, quorum, reader, health, .. } = self;
+        health.look(cx, view, &Look { directory, watch, quorum, in_touch: reader.in_touch });
+        health.look_for_wanted(cx, (directory, watch), quorum.asked_for(), view.level());
+        if cx.config.readmits
+            && quorum.asked_for().is_none()
+            && view.electorate.next.is_none()
+            && let Some(names) = health.to_readmit(cx, view, directory)
+        {
+            quorum.change_voters(names);
+            self.drain_quorum();
+        }
+    }
+}
+
+/// Draining output.
+impl Node {
+    /// Writes the next datagram to send into `buf`.
+    pub fn poll_transmit(&mut self, buf: &mut [u8; DATAGRAM_MAX]) -> Option<Transmit> {
+        let transmit = loop {
+            match self.cx.outbox.pop()? {
+                // The peer may have been removed since.
+                Outgoing::Heartbeat(life, seq) => {
+                    if let Some(transmit) = self.write_heartbeat(life, seq, buf) {
+                        break transmit;
+                    }
+                }
+                Outgoing::Written(to, bytes) => {
+                    self.conversed = self.cx.now.boot;
+                    buf[..bytes.len()].copy_from_slice(&bytes);
+                    break Transmit { to, len: bytes.len() };
+                }
+            }
+        };
+        self.cx.counters.sent += 1;
+        self.cx.counters.sent_bytes += transmit.len as u64;
+        Some(transmit)
+    }
+
+    /// When to call [`handle_timeout`](Self::handle_timeout) next, on the `boot` clock. None once the node has stopped.
+    pub fn poll_timeout(&self) -> Option<Duration> {
+        self.cx.timers.next()
+    }
+
+    /// The next event, if there is one.
+    pub fn poll_event(&mut self) -> Option<Event> {
+        self.cx.events.pop()
+    }
+
+    /// Writes a heartbeat for one peer. None if the peer has been removed since.
+    fn write_heartbeat(&mut self, life: Life, seq: u64, buf: &mut [u8; DATAGRAM_MAX]) -> Option<Transmit> {
+        let now = self.cx.now.boot;
+        let at = self.watch.peers.position(life)?;
+        let interval = HeartbeatInterval::clamped(self.cx.config.interval);
+        let mesh = self.directory.is_full_mesh();
+        let pace = self.watch.peers.at(at).pacing.said();
+        let surveys = self.watch.beat.surveys(life, pace.map_or(0, Pace::skips));
+        let reads = self.watch.peers.at(at).reads;
+        let survey = surveys.then(|| Survey {
+            digest: Tag(self.directory.members.table_for(reads).digest()),
+            wall: self.clocks.shown(self.cx.now),
+            contact: if mesh { None } else { self.reader.contacts.tell(interval.get(), now) },
+        });
+        let voucher = self.write_voucher(at);
+        let peer = self.watch.peers.at(at);
+        let ack_lag = peer.acked.map(|acked| seq.saturating_sub(acked));
+        let heartbeat = Heartbeat {
+            seq: Count::clamped(seq),
+            sent: Micros::of(now),
+            interval,
+            ack: peer.ack(self.cx.now.into()),
+            ack_lag: ack_lag.and_then(|lag| u16::try_from(lag).ok()).unwrap_or(u16::MAX),
+            standing: self.quorum.standing(),
+            epoch: self.quorum.view().map(|view| view.epoch),
+            returning: !peer.neighbour,
+            voucher,
+            survey,
+        };
+        let head = Head::Heartbeat(heartbeat);
+        let mut encoder =
+            Encoder::new(&self.cx.config, buf, self.cx.life, life.tag(), &head).to_reader(peer.reads);
+        let (to, listens) = (peer.addr, peer.listens());
+        if let Some(pace) = pace {
+            encoder.push(&Item::More(More::Pace(pace)));
+        }
+        if listens {
+            self.directory.tell_news(&mut encoder, self.cx.config.retransmit, self.watch.peers.len());
+        }
+        if surveys
+            && !mesh
+            && let Some(time) = self.clocks.tell(&self.cx)
+        {
+            // News come first. If they leave no room, the next survey tells the time.
+            encoder.push(&Item::More(More::Time(time)));
+        }
+        if listens {
+            let time = (now, self.cx.config.interval);
+            self.hints
+                .fill(&mut encoder, time, || self.watch.peers.iter().filter(|peer| peer.listens()).count());
+        }
+        Some(Transmit { to, len: encoder.finish() })
+    }
+}
+
+/// What follows in other rooms.
+impl Node {
+    /// The quorum, and what the rest of the node observes for it.
+    fn quorum_and_sight(&mut self) -> (&mut Quorum, Sight<'_>) {
+        let has_majority = self.directory.members.unreachable().len() > 0 && self.has_majority();
+        let Self { cx, directory, watch, quorum, .. } = self;
+        (quorum, Sight { cx, directory, watch, judges_unreachable: has_majority })
+    }
+
+    /// Whether what an observer says may be up to date: neither this node nor two others doubt it.
+    fn is_credible(&self, observer: Key) -> bool {
+        let slot = self.directory.members.of(observer);
+        slot.is_some_and(|slot| slot.doubters < 2) && !self.watch.doubts(observer)
+    }
+
+    /// Whether most of those who observe a member trust it, in a full mesh, where each knows what all others think.
+    fn is_trusted(&self, member: Key) -> bool {
+        let observers = self.directory.observers_of(member).into_iter().filter(|&key| self.is_credible(key));
+        let doubts = |&observer: &Key| match observer == self.cx.key {
+            true => self.watch.doubts(member),
+            false => self.directory.members.doubt(observer, member).is_some(),
+        };
+        let (doubting, trusting): (Vec<Key>, Vec<Key>) = observers.partition(doubts);
+        !trusting.is_empty() && trusting.len() >= doubting.len()
+    }
+
+    /// Notes that this node knows the cluster.
+    fn become_ready(&mut self) {
+        if !self.seeds.ready {
+            self.seeds.ready = true;
+            self.quorum.set_waiting(false);
+            self.cx.events.push(Event::Ready);
+        }
+    }
+
+    /// Changes who is observed, after members or voters have changed.
+    fn meet_neighbours(&mut self) {
+        let wanted = self.directory.neighbours(self.needed());
+        self.watch.observe(&wanted, self.cx.now.boot);
+        self.report_opinions();
+        for &key in &wanted {
+            if self.watch.peers.by_key(key).is_none()
+                && let Some(record) = self.directory.members.record(key)
+            {
+                self.watch.add_peer(&self.cx, record, true);
+            }
+        }
+        let renews = self.directory.is_full_mesh() || self.is_voter();
+        self.quorum.set_renewing(renews);
+        self.pace();
+        self.publish_opinions();
+    }
+
+    /// Tells the watch with whom promises are exchanged: these links need every heartbeat.
+    fn pace(&mut self) {
+        let to_all = self.directory.is_full_mesh() && self.is_voter();
+        let voters = if self.quorum.relies_on_vouchers() { self.electorate() } else { Vec::new() };
+        self.watch.pace(&self.cx, |key| to_all || voters.contains(&key));
+        self.quorum.waive_vouchers();
+    }
+
+    /// Reports what this node has come to think of its neighbours.
+    fn report_opinions(&mut self) {
+        while let Some(said) = self.watch.poll() {
+            self.cx.counters.suspicions +=
+                u64::from(matches!(said, Said::Opinion { opinion: Opinion::Suspect, .. }));
+            let name = |key| self.directory.members.record(key).map(|record| &record.identity);
+            let event = match said {
+                Said::Opinion { key, incarnation, opinion, phi } => name(key).map(|target| Event::Opinion {
+                    observer: self.cx.identity.id.clone(),
+                    target: target.id.clone(),
+                    incarnation,
+                    opinion,
+                    phi,
+                }),
+                Said::Unobserved { key } => name(key).map(|Identity { id, incarnation, .. }| {
+                    Event::Unobserved { id: id.clone(), incarnation: *incarnation }
+                }),
+            };
+            event.into_iter().for_each(|event| self.cx.events.push(event));
+        }
+    }
+
+    /// Reports and publishes this node's opinions, if they have changed.
+    fn publish_opinions(&mut self) {
+        self.report_opinions();
+        let known = self.directory.own_opinions();
+        if let Some(opinions) = self.watch.opinions(&self.cx, known.as_deref())
+            && self.directory.publish(&mut self.cx, &opinions)
+        {
+            self.watch.accuse(&mut self.cx, &opinions);
+        }
+    }
+
+    /// Ends an announced pause.
+    fn end_pause(&mut self) {
+        if matches!(self.record().status, Status::Pausing { .. }) {
+            self.directory.rewrite(&mut self.cx, |record| record.status = Status::Running);
+        }
+    }
+
+    /// Begins to say farewell.
+    fn take_leave(&mut self) {
+        let told = self.watch.peers.iter().filter(|peer| peer.neighbour).map(|peer| peer.life).collect();
+        self.course.take_leave(&self.cx, self.directory.own(), told);
+        self.directory.changed(&mut self.cx);
+        self.say_farewell();
+    }
+
+    fn say_farewell(&mut self) {
+        let peers = self.watch.peers.iter().map(|peer| (peer.life, peer.addr));
+        self.course.say_farewell(&mut self.cx, peers);
+    }
+}
+
+#[cfg(test)]
+mod tests;

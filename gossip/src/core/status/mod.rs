@@ -1,0 +1,5 @@
+//! What this node can tell about the quorum without deciding anything: verdicts, the health of the voters and the cluster version.
+
+pub(crate) mod cluster_version;
+pub(crate) mod verdicts;
+pub(crate) mod voter_health;

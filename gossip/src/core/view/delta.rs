@@ -1,0 +1,94 @@
+//! Deltas: the changes that the voters can decide, each leading from one view to the next.
+
+use serde::{Deserialize, Serialize};
+
+use super::epoch::Epoch;
+use super::lease_length::VouchFor;
+use super::table::Table;
+use super::voters::Voters;
+use crate::core::types::identity::{Identity, Incarnation, NodeId};
+use crate::wire::Minor;
+
+/// All incarnations of a node up to and including a given one (X@i in `docs/protocol.md`). Suspensions, vouchers, certificates
+/// and evictions apply to this whole range.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub struct Subject {
+    /// The name of the node.
+    pub id: NodeId,
+    /// The highest incarnation in the range.
+    pub incarnation: Incarnation,
+}
+
+/// The subjects of one delta, limited to what fits in a datagram.
+pub type Subjects = Table<NodeId, Incarnation, 8>;
+
+/// The name of a lease: 1 to 64 bytes of UTF-8 without control characters, like a [`NodeId`].
+pub type LeaseName = NodeId;
+
+/// One decided change to the view.
+///
+/// The proposer ([`Quorum`](crate::core::quorum::Quorum)) checks that it has the evidence needed to propose a delta.
+/// [`View::after`](super::View::after) checks that the delta is valid for the view.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub enum Delta {
+    /// Voters that have stored this stop vouching for these subjects.
+    Suspend(Subjects),
+    /// Voters vouch for this subject again.
+    Restore(Subject),
+    /// Declares these subjects permanently dead, and frees their leases.
+    Evict(Subjects),
+    /// Grants a lease. Its fencing token is the epoch of the resulting view.
+    Acquire {
+        /// The lease.
+        lease: LeaseName,
+        /// The process that gets the lease.
+        owner: Identity,
+        /// The number of the request that is granted.
+        request: u64,
+    },
+    /// Releases a lease.
+    Release {
+        /// The lease.
+        lease: LeaseName,
+        /// The process that releases it.
+        owner: Identity,
+        /// The token that the lease was granted with.
+        token: Epoch,
+    },
+    /// Records the graceful leave of this subject, which is as final as an eviction.
+    Leave(Subject),
+    /// Enters a joint configuration with these next voters. A lease then needs a majority of both the current and the next voters.
+    #[doc(alias = "EnterJoint")]
+    Seal(Voters),
+    /// Aborts the joint configuration. The current voters remain.
+    #[doc(alias = "AbortJoint")]
+    Unseal,
+    /// Completes the joint configuration: the next voters replace the current ones.
+    #[doc(alias = "LeaveJoint")]
+    Change,
+    /// Sets the lease length for new vouchers. If the value carries a higher cluster version than the view's, it raises the
+    /// cluster version instead, and the length is unchanged.
+    #[doc(alias = "SetLeaseLength")]
+    SetVouch(VouchFor),
+}
+
+impl Delta {
+    /// The cluster version that a node must support to store this delta ([`View::level`](super::View::level)).
+    pub(crate) fn level(&self) -> Minor {
+        match self {
+            Self::SetVouch(length) => length.level(),
+            _ => Minor::FIRST,
+        }
+    }
+
+    /// Whether this delta evicts `node` or records its leave, either directly or through a later incarnation of the same name.
+    pub(crate) fn ends(&self, node: &Identity) -> bool {
+        match self {
+            Self::Evict(subjects) => {
+                subjects.get(&node.id).is_some_and(|highest| node.incarnation <= *highest)
+            }
+            Self::Leave(subject) => subject.id == node.id && node.incarnation <= subject.incarnation,
+            _ => false,
+        }
+    }
+}

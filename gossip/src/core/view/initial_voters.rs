@@ -1,0 +1,44 @@
+//! The initial voters, from which a cluster is bootstrapped.
+
+use serde::{Deserialize, Serialize};
+
+use super::epoch::GenesisId;
+use super::lease_length::VouchFor;
+use super::view::View;
+use super::voters::Voters;
+use crate::core::types::identity::{NodeId, StorageId};
+use crate::hash;
+
+/// The initial voters, by storage id and name, and the initial lease length.
+///
+/// Names alone are not enough: after one node's storage was wiped, a majority of the names could bootstrap a second cluster.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[doc(alias = "InitialVoters", alias = "bootstrap")]
+pub struct Founders {
+    /// The voters.
+    pub voters: Voters,
+    /// The lease length.
+    pub vouch_for: VouchFor,
+}
+
+impl Founders {
+    /// The cluster id, which is the hash of this list.
+    pub fn id(&self) -> GenesisId {
+        GenesisId(hash::bytes(&crate::wire::pack(self)))
+    }
+
+    /// The first view of the cluster.
+    pub fn view(&self) -> View {
+        View::genesis(self.id(), self.voters.clone(), self.vouch_for)
+    }
+
+    /// The names of the initial voters, ordered by storage id.
+    pub fn names(&self) -> Vec<NodeId> {
+        self.voters.iter().map(|(_, name)| name.clone()).collect()
+    }
+
+    /// Whether this storage id is on the list.
+    pub fn has(&self, storage: &StorageId) -> bool {
+        self.voters.contains(storage)
+    }
+}

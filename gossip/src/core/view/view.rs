@@ -1,0 +1,328 @@
+//! The view, which is the state that the voters have decided, and the pure function that applies a [`Delta`] to it.
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use super::delta::{Delta, LeaseName, Subject};
+use super::epoch::{Epoch, GenesisId};
+use super::lease_length::VouchFor;
+use super::table::Table;
+use super::voters::{Electorate, Voters};
+use crate::core::types::identity::{Identity, Incarnation, NodeId};
+use crate::hash;
+use crate::wire::Minor;
+
+/// The maximum number of suspensions in a view.
+pub const SUSPENDED_MAX: usize = 64;
+/// The maximum number of tombstones in a view. Beyond it, an old one is dropped and the low-water mark ([`View::floor`]) rises.
+pub const GONE_MAX: usize = 512;
+/// The maximum number of leases in a view.
+pub const LEASES_MAX: usize = 128;
+
+/// Why an incarnation ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub enum Cause {
+    /// The node was evicted.
+    Dead,
+    /// The node left gracefully.
+    Left,
+}
+
+/// A tombstone: all incarnations of a node up to and including this one have ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[doc(alias = "Tombstone")]
+pub struct Gone {
+    /// The highest incarnation that has ended.
+    pub incarnation: Incarnation,
+    /// How that incarnation ended.
+    pub cause: Cause,
+    /// The epoch of the view that decided it.
+    pub epoch: Epoch,
+}
+
+/// The suspension of a node: voters that have stored it do not vouch for the node, up to this incarnation.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct Suspension {
+    /// The highest incarnation that is suspended.
+    pub incarnation: Incarnation,
+    /// The epoch of the view that suspended it, to which certificates are bound.
+    pub since: Epoch,
+}
+
+/// The grant of a lease to its holder.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct Grant {
+    /// The process that holds the lease.
+    pub owner: Identity,
+    /// The number of the request that was granted.
+    pub request: u64,
+    /// The epoch of the view that granted the lease. It is the fencing token.
+    pub token: Epoch,
+}
+
+/// One decided state of the cluster: voters, tombstones, suspensions and leases.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct View {
+    /// The number of the view.
+    pub epoch: Epoch,
+    /// The cluster id.
+    #[doc(alias = "cluster_id")]
+    pub genesis: GenesisId,
+    /// The voter configuration, which decides the next view.
+    pub electorate: Electorate,
+    /// The lease length for new vouchers. It also carries the cluster version ([`level`](Self::level)).
+    pub vouch_for: VouchFor,
+    /// The tombstones of nodes that were evicted or have left.
+    #[doc(alias = "tombstones")]
+    pub gone: Table<NodeId, Gone, GONE_MAX>,
+    /// The low-water mark: at least the highest incarnation dropped from `gone`. An unknown node must join above it.
+    pub floor: Option<Incarnation>,
+    /// The suspended nodes, for which voters do not vouch.
+    pub suspended: Table<NodeId, Suspension, SUSPENDED_MAX>,
+    /// The holder of each lease.
+    pub leases: Table<LeaseName, Grant, LEASES_MAX>,
+}
+
+/// Why a delta is invalid for a view.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Inapplicable {
+    /// The delta is already in effect, or is obsolete.
+    Moot,
+    /// The subject of the delta, or the owner of the lease, is suspended or has a tombstone.
+    Barred,
+    /// Another node holds the lease.
+    Held,
+    /// An earlier incarnation of the leaving node still owns a lease.
+    EarlierLife,
+    /// A voter cannot leave before it is replaced.
+    Votes,
+    /// The view's table for this kind of entry is full.
+    Full,
+    /// The cluster version cannot be raised during a joint configuration.
+    Sealed,
+}
+
+impl View {
+    /// Creates the first view of a cluster.
+    pub fn genesis(id: GenesisId, voters: Voters, vouch_for: VouchFor) -> Self {
+        Self {
+            epoch: Epoch::GENESIS,
+            genesis: id,
+            electorate: Electorate { since: Epoch::GENESIS, voters, next: None },
+            vouch_for,
+            gone: Table::default(),
+            floor: None,
+            suspended: Table::default(),
+            leases: Table::default(),
+        }
+    }
+
+    /// Whether a decision made at the epoch `decided` is new to a node whose previous view was `before`.
+    pub(crate) fn is_news(&self, decided: Epoch, before: Option<&Self>) -> bool {
+        before.is_none_or(|before| before.genesis != self.genesis || decided > before.epoch)
+    }
+
+    /// The cluster version: the minor version of the wire format that the voters have agreed to rely on. A node that supports
+    /// only a lower one cannot follow this view. It never decreases.
+    ///
+    /// At version 0, views are encoded as in release 0.1.0. Anything that a later release adds to them needs a higher version.
+    #[doc(alias = "cluster_version")]
+    pub fn level(&self) -> Minor {
+        self.vouch_for.level()
+    }
+
+    /// Whether a tombstone covers this incarnation of a node. A tombstone also covers all earlier incarnations.
+    pub fn is_gone(&self, id: &NodeId, incarnation: Incarnation) -> bool {
+        self.gone.get(id).is_some_and(|gone| incarnation <= gone.incarnation)
+    }
+
+    /// The suspension that covers this incarnation of a node, if any.
+    pub fn suspension(&self, id: &NodeId, incarnation: Incarnation) -> Option<Suspension> {
+        self.suspended.get(id).copied().filter(|s| incarnation <= s.incarnation)
+    }
+
+    /// Whether this incarnation is neither suspended nor covered by a tombstone. Only then may it be granted a lease, or get
+    /// vouchers from a voter that has stored this view.
+    pub fn is_good(&self, id: &NodeId, incarnation: Incarnation) -> bool {
+        !self.is_gone(id, incarnation) && self.suspension(id, incarnation).is_none()
+    }
+
+    /// The highest incarnation of the same name that owns a lease, unless that is `node` itself or an earlier incarnation.
+    ///
+    /// A name belongs to one process at a time, so such an owner shows that `node` started without knowing its last incarnation (I2).
+    pub fn outranks(&self, node: &Identity) -> Option<&Identity> {
+        let owners = self.leases.iter().map(|(_, grant)| &grant.owner).filter(|owner| owner.id == node.id);
+        let highest = owners.max_by_key(|owner| owner.incarnation)?;
+        (highest.incarnation >= node.incarnation && highest != node).then_some(highest)
+    }
+
+    /// The hash of the whole view. A delta is sent with the hash of the view to which it applies.
+    pub fn hash(&self) -> u64 {
+        hash::bytes(&crate::wire::pack(self))
+    }
+
+    /// The view that results from applying `delta` to this one.
+    ///
+    /// # Errors
+    ///
+    /// [`Inapplicable`] if the delta is invalid for this view.
+    pub fn after(&self, delta: &Delta) -> Result<Arc<Self>, Inapplicable> {
+        let mut next = Self { epoch: self.epoch.next(), ..self.clone() };
+        match delta {
+            Delta::Suspend(subjects) => next.suspend(subjects.iter())?,
+            Delta::Restore(subject) => next.restore(subject)?,
+            Delta::Evict(subjects) => next.evict(subjects.iter())?,
+            Delta::Acquire { lease, owner, request } => next.grant(lease, owner, *request)?,
+            Delta::Release { lease, owner, token } => next.release(lease, owner, *token)?,
+            Delta::Leave(subject) => next.leave(subject)?,
+            Delta::Seal(voters) => next.enter_joint(voters)?,
+            Delta::Unseal => next.leave_joint(false)?,
+            Delta::Change => next.leave_joint(true)?,
+            Delta::SetVouch(length) => next.set_length_or_version(*length)?,
+        }
+        Ok(Arc::new(next))
+    }
+
+    fn suspend<'a>(
+        &mut self,
+        subjects: impl Iterator<Item = (&'a NodeId, &'a Incarnation)>,
+    ) -> Result<(), Inapplicable> {
+        for (id, &incarnation) in subjects {
+            if !self.is_good(id, incarnation) {
+                return Err(Inapplicable::Moot);
+            }
+            let suspension = Suspension { incarnation, since: self.epoch };
+            if !self.suspended.insert(id.clone(), suspension) {
+                return Err(Inapplicable::Full);
+            }
+        }
+        Ok(())
+    }
+
+    fn restore(&mut self, subject: &Subject) -> Result<(), Inapplicable> {
+        let in_force = self.suspended.get(&subject.id).is_some_and(|s| s.incarnation == subject.incarnation);
+        if !in_force {
+            return Err(Inapplicable::Moot);
+        }
+        self.suspended.remove(&subject.id);
+        Ok(())
+    }
+
+    fn evict<'a>(
+        &mut self,
+        subjects: impl Iterator<Item = (&'a NodeId, &'a Incarnation)>,
+    ) -> Result<(), Inapplicable> {
+        for (id, &incarnation) in subjects {
+            if self.suspended.get(id).is_none_or(|s| s.incarnation != incarnation) {
+                return Err(Inapplicable::Moot);
+            }
+            self.add_tombstone(id, incarnation, Cause::Dead);
+        }
+        Ok(())
+    }
+
+    fn leave(&mut self, subject: &Subject) -> Result<(), Inapplicable> {
+        let Subject { id, incarnation } = subject;
+        if self.is_gone(id, *incarnation) {
+            return Err(Inapplicable::Moot);
+        }
+        let votes = |voters: &Voters| voters.iter().any(|(_, name)| name == id);
+        if votes(&self.electorate.voters) || self.electorate.next.as_ref().is_some_and(votes) {
+            return Err(Inapplicable::Votes);
+        }
+        let earlier = |grant: &Grant| grant.owner.id == *id && grant.owner.incarnation < *incarnation;
+        if self.leases.iter().any(|(_, grant)| earlier(grant)) {
+            return Err(Inapplicable::EarlierLife);
+        }
+        self.add_tombstone(id, *incarnation, Cause::Left);
+        Ok(())
+    }
+
+    /// Ends all incarnations of a node up to this one, which also lifts their suspension and frees their leases.
+    fn add_tombstone(&mut self, id: &NodeId, incarnation: Incarnation, cause: Cause) {
+        if self.suspended.get(id).is_some_and(|s| s.incarnation <= incarnation) {
+            self.suspended.remove(id);
+        }
+        self.leases.retain(|_, grant| grant.owner.id != *id || grant.owner.incarnation > incarnation);
+        if self.gone.is_full() && !self.gone.contains(id) {
+            self.drop_old_tombstone();
+        }
+        let gone = Gone { incarnation, cause, epoch: self.epoch };
+        let fits = self.gone.insert(id.clone(), gone);
+        debug_assert!(fits, "a tombstone was dropped to make room");
+    }
+
+    /// Drops the tombstone with the lowest incarnation among the older half, and raises the low-water mark.
+    ///
+    /// An unknown node must join above the mark. The mark rises at every drop, so a node that has seen a given value knows of all
+    /// tombstones dropped up to then. The newer half is kept however low its incarnations are, because members that missed a
+    /// recent tombstone would otherwise list that node as alive again.
+    fn drop_old_tombstone(&mut self) {
+        let mut by_age: Vec<_> =
+            self.gone.iter().map(|(id, gone)| (gone.epoch, gone.incarnation, id)).collect();
+        // Partition instead of sorting: only the half matters, and in a mass failure this runs for every eviction.
+        let last = by_age.len().div_ceil(2).saturating_sub(1);
+        if by_age.is_empty() {
+            return;
+        }
+        let (older, newest, _) = by_age.select_nth_unstable(last);
+        let older = older.iter().chain([&*newest]);
+        let lowest = older.min_by_key(|(epoch, incarnation, id)| (*incarnation, *epoch, *id));
+        let Some((incarnation, id)) = lowest.map(|&(_, incarnation, id)| (incarnation, id.clone())) else {
+            return;
+        };
+        self.gone.remove(&id);
+        self.floor = self.floor.map(Incarnation::next).max(Some(incarnation));
+    }
+
+    fn grant(&mut self, lease: &LeaseName, owner: &Identity, request: u64) -> Result<(), Inapplicable> {
+        if !self.is_good(&owner.id, owner.incarnation) {
+            return Err(Inapplicable::Barred);
+        }
+        if self.leases.contains(lease) {
+            return Err(Inapplicable::Held);
+        }
+        let grant = Grant { owner: owner.clone(), request, token: self.epoch };
+        if self.leases.insert(lease.clone(), grant) { Ok(()) } else { Err(Inapplicable::Full) }
+    }
+
+    fn release(&mut self, lease: &LeaseName, owner: &Identity, token: Epoch) -> Result<(), Inapplicable> {
+        if self.leases.get(lease).is_none_or(|grant| grant.owner != *owner || grant.token != token) {
+            return Err(Inapplicable::Moot);
+        }
+        self.leases.remove(lease);
+        Ok(())
+    }
+
+    fn enter_joint(&mut self, voters: &Voters) -> Result<(), Inapplicable> {
+        if self.electorate.next.is_some() || *voters == self.electorate.voters || voters.is_empty() {
+            return Err(Inapplicable::Moot);
+        }
+        self.electorate.since = self.epoch;
+        self.electorate.next = Some(voters.clone());
+        Ok(())
+    }
+
+    fn leave_joint(&mut self, commit: bool) -> Result<(), Inapplicable> {
+        let next = self.electorate.next.take().ok_or(Inapplicable::Moot)?;
+        self.electorate.since = self.epoch;
+        if commit {
+            self.electorate.voters = next;
+        }
+        Ok(())
+    }
+
+    /// Sets the lease length or raises the cluster version. It never does both, so an upgrade cannot undo a change of the length.
+    fn set_length_or_version(&mut self, wanted: VouchFor) -> Result<(), Inapplicable> {
+        let level = self.level();
+        self.vouch_for = match wanted.level() {
+            higher if higher > level && self.electorate.next.is_some() => return Err(Inapplicable::Sealed),
+            higher if higher > level => self.vouch_for.at(higher),
+            Minor::FIRST if wanted != self.vouch_for => wanted.at(level),
+            _ => return Err(Inapplicable::Moot),
+        };
+        Ok(())
+    }
+}

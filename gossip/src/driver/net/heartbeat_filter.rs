@@ -1,0 +1,139 @@
+//! Has the kernel put heartbeats into a queue of their own.
+//!
+//! Then they can wait until the task wakes up anyway, while a question wakes it at once, and a flood of anything else costs none of them.
+//! On Linux the queue is a second socket at the node's address, and a filter, for which no privilege is needed, chooses between the two.
+
+use std::io;
+use std::net::UdpSocket;
+
+/// Where datagrams wait.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Queue {
+    /// Empty if the system does not sort.
+    Heartbeats,
+    Others,
+}
+
+/// Makes a socket that gets the heartbeats which `first` would get. None if the system cannot do that.
+pub(crate) fn heartbeats_of(first: &UdpSocket) -> Option<UdpSocket> {
+    system::divide(first).inspect_err(|error| tracing::debug!(%error, "gossip.datagrams_not_sorted")).ok()
+}
+
+#[cfg(target_os = "linux")]
+mod system {
+    use nix::libc::{
+        BPF_ABS, BPF_B, BPF_H, BPF_JEQ, BPF_JMP, BPF_JSET, BPF_LD, BPF_RET, sock_filter, sock_fprog,
+    };
+    use nix::sys::socket::{setsockopt, sockopt};
+    use socket2::{Domain, Protocol, SockRef, Socket, Type};
+
+    use super::*;
+    use crate::wire::classify::{COUNT_AT, FLAGS_AT, KIND_AT};
+    use crate::wire::frame::{MAGIC, SEALED};
+
+    /// The first socket is bound before it allows others at its address. So a node still finds an address in use that another node has.
+    pub(crate) fn divide(first: &UdpSocket) -> io::Result<UdpSocket> {
+        SockRef::from(first).set_reuse_port(true)?;
+        join(first).inspect_err(|_| _ = SockRef::from(first).set_reuse_port(false))
+    }
+
+    fn join(first: &UdpSocket) -> io::Result<UdpSocket> {
+        let addr = first.local_addr()?;
+        let second = Socket::new(Domain::for_address(addr), Type::DGRAM, Some(Protocol::UDP))?;
+        if addr.is_ipv6() {
+            second.set_only_v6(true)?;
+        }
+        // Linux grants twice what it is asked for.
+        second.set_recv_buffer_size(SockRef::from(first).recv_buffer_size()? / 2)?;
+        crate::driver::net::socket::copy_send_options(first, &second)?;
+        second.set_nonblocking(true)?;
+        second.set_reuse_port(true)?;
+        second.bind(&addr.into())?;
+        let mut steps = filter();
+        let program = sock_fprog { len: steps.len() as u16, filter: steps.as_mut_ptr() };
+        setsockopt(first, sockopt::AttachReusePortCbpf, &program)?;
+        Ok(second.into())
+    }
+
+    /// [`looks_like_heartbeat`](crate::wire::looks_like_heartbeat) in classic BPF. The result is the number of a socket, in the order
+    /// of binding. Reading beyond the end of a datagram gives the first.
+    fn filter() -> [sock_filter; 10] {
+        let step = |code: u32, k: u32, jt, jf| sock_filter { code: code as u16, jt, jf, k };
+        let load = |width, at: u8| step(BPF_LD | width | BPF_ABS, at.into(), 0, 0);
+        let skip = |test, value, if_so, if_not| step(BPF_JMP | test, value, if_so, if_not);
+        let choose = |socket| step(BPF_RET, socket, 0, 0);
+        [
+            load(BPF_H, 0),
+            skip(BPF_JEQ, u16::from_be_bytes(MAGIC).into(), 0, 7),
+            load(BPF_B, FLAGS_AT),
+            skip(BPF_JSET, SEALED.into(), 0, 2),
+            load(BPF_B, COUNT_AT),
+            skip(BPF_JSET, 1, 3, 2),
+            load(BPF_B, KIND_AT),
+            skip(BPF_JEQ, 0, 0, 1),
+            choose(1),
+            choose(0),
+        ]
+    }
+
+    #[cfg(test)]
+    #[allow(clippy::expect_used, reason = "helpers of tests are tests")]
+    mod tests {
+        use std::time::Duration;
+
+        use super::*;
+        use crate::wire::looks_like_heartbeat;
+
+        /// Sends datagrams that differ in everything that the filter reads, and receives each where it belongs.
+        fn check(sockets: [&UdpSocket; 2]) {
+            let to = sockets[0].local_addr().expect("bound");
+            let sender = UdpSocket::bind((to.ip(), 0)).expect("bound");
+            let mut heartbeats = 0;
+            for (len, bits) in (0..24).flat_map(|len| (0..64_u8).map(move |bits| (len, bits))) {
+                let mut bytes = [bits; 24];
+                bytes[..2].copy_from_slice(&[MAGIC[0], MAGIC[1] ^ (bits & 1)]);
+                bytes[usize::from(FLAGS_AT)] = bits >> 1 & 3;
+                bytes[usize::from(COUNT_AT)] = bits >> 3 & 3;
+                bytes[usize::from(KIND_AT)] = bits & 32;
+                let (sent, mut got) = (&bytes[..len], [0; 24]);
+                sender.send_to(sent, to).expect("sent");
+                let which = usize::from(looks_like_heartbeat(sent));
+                sockets[which].set_nonblocking(false).expect("set");
+                sockets[which].set_read_timeout(Some(Duration::from_secs(10))).expect("set");
+                let len = sockets[which].recv(&mut got).expect("it is in this queue");
+                assert_eq!(&got[..len], sent);
+                heartbeats += which;
+            }
+            assert_eq!(heartbeats, 8 * 7 + 8 * 3, "sealed ones from 17 bytes on, plain ones from 21");
+        }
+
+        #[test]
+        fn the_kernel_sorts_as_the_wire_says() {
+            // Not every host has IPv6.
+            let v6 = UdpSocket::bind("[::1]:0").ok();
+            for first in v6.into_iter().chain([UdpSocket::bind("127.0.0.1:0").expect("bound")]) {
+                check([&first, &divide(&first).expect("divided")]);
+            }
+        }
+
+        #[test]
+        fn the_address_stays_in_use_and_a_third_socket_there_gets_nothing() {
+            let first = UdpSocket::bind("127.0.0.1:0").expect("bound");
+            let (addr, second) = (first.local_addr().expect("bound"), divide(&first).expect("divided"));
+            assert_eq!(UdpSocket::bind(addr).expect_err("in use").kind(), io::ErrorKind::AddrInUse);
+            let third = Socket::new(Domain::IPV4, Type::DGRAM, None).expect("made");
+            third.set_reuse_port(true).expect("set");
+            third.bind(&addr.into()).expect("the same user may");
+            check([&first, &second]);
+        }
+    }
+}
+
+#[cfg(not(target_os = "linux"))]
+mod system {
+    use super::*;
+
+    pub(crate) fn divide(_: &UdpSocket) -> io::Result<UdpSocket> {
+        Err(io::ErrorKind::Unsupported.into())
+    }
+}

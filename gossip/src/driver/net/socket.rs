@@ -1,0 +1,289 @@
+//! Creates the UDP socket, with options that the standard library does not offer.
+
+use std::io;
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, UdpSocket};
+
+use socket2::{Domain, Protocol, SockRef, Socket, Type};
+
+use crate::driver::error::StartError;
+
+/// The smallest and the largest buffer that a user may ask for. The smallest holds one datagram of the largest size,
+/// with what the system adds to each. The largest is the highest number that the system's own type for it can hold.
+const BUFFER_MIN: usize = 4096;
+const BUFFER_MAX: usize = i32::MAX as usize;
+
+/// The user's settings for the socket.
+#[derive(Debug, Clone)]
+pub(crate) struct SocketOptions {
+    pub(crate) bind: SocketAddr,
+    pub(crate) buffer: usize,
+    pub(crate) dscp: Option<u8>,
+    /// Whether it does not matter who reaches the node.
+    pub(crate) insecure: bool,
+}
+
+/// Creates a non-blocking socket. Reuse options are off, so an address that is in use is refused.
+pub(crate) fn open(options: &SocketOptions) -> Result<UdpSocket, StartError> {
+    let addr = options.bind;
+    if !addr.ip().is_loopback() && !options.insecure {
+        return Err(StartError::Insecure { addr });
+    }
+    if !(BUFFER_MIN..=BUFFER_MAX).contains(&options.buffer) {
+        return Err(StartError::SocketBuffer { bytes: options.buffer, min: BUFFER_MIN, max: BUFFER_MAX });
+    }
+    let fail = |action| move |source| StartError::Socket { action, addr, source };
+    let socket =
+        Socket::new(Domain::for_address(addr), Type::DGRAM, Some(Protocol::UDP)).map_err(fail("create a"))?;
+    if addr.is_ipv6() {
+        // A node speaks one family. Otherwise IPv4 peers would appear under a second, mapped address.
+        socket.set_only_v6(true).map_err(fail("restrict to IPv6 the"))?;
+    }
+    // Otherwise, on Windows, any process that sets `SO_REUSEADDR` could take this node's datagrams.
+    #[cfg(windows)]
+    socket.set_exclusive_address(true).map_err(fail("claim the address of the"))?;
+    for granted in [
+        largest(options.buffer, |bytes| socket.set_recv_buffer_size(bytes)),
+        largest(options.buffer, |bytes| socket.set_send_buffer_size(bytes)),
+    ] {
+        // A smaller buffer is better than no node.
+        if let Err(error) = granted {
+            tracing::debug!(%error, "a socket buffer is left as it was");
+        }
+    }
+    if let Some(dscp) = options.dscp {
+        set_dscp(&socket, addr, dscp).map_err(fail("mark the traffic class of the"))?;
+    }
+    socket.bind(&addr.into()).map_err(fail("bind a"))?;
+    socket.set_nonblocking(true).map_err(fail("prepare the"))?;
+    Ok(socket.into())
+}
+
+/// Asks for a buffer of this size. Linux grants what it may; FreeBSD and macOS refuse what is too large, and are asked for half of
+/// it, and so on.
+fn largest(bytes: usize, set: impl Fn(usize) -> io::Result<()>) -> io::Result<()> {
+    let mut asked = bytes;
+    loop {
+        match set(asked) {
+            Err(_) if asked / 2 >= BUFFER_MIN => asked /= 2,
+            outcome => return outcome,
+        }
+    }
+}
+
+/// How many datagrams fit in a socket's buffer. That depends on their size and on what the system adds to each.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Room {
+    /// If all are as large as they can be.
+    pub(crate) least: usize,
+    /// If all are as small as they can be.
+    pub(crate) most: usize,
+}
+
+impl Room {
+    /// What Linux counts for one datagram, with all that belongs to it. The largest takes up a page from some network cards, and
+    /// the smallest two of the smallest pieces of memory.
+    const DATAGRAM_MAX: usize = 4096;
+    const DATAGRAM_MIN: usize = 512;
+
+    /// The room in the socket's receive buffer, as the system has granted it.
+    pub(crate) fn of(socket: &UdpSocket) -> Self {
+        // A system that does not say may have granted no more than the least.
+        Self::in_bytes(SockRef::from(socket).recv_buffer_size().unwrap_or(BUFFER_MIN))
+    }
+
+    /// The room in the socket's send buffer.
+    pub(crate) fn to_send(socket: &Socket) -> Self {
+        Self::in_bytes(socket.send_buffer_size().unwrap_or(BUFFER_MIN))
+    }
+
+    fn in_bytes(bytes: usize) -> Self {
+        // A datagram is taken as long as the buffer is not full, however large it is.
+        Self { least: bytes / Self::DATAGRAM_MAX + 1, most: bytes / Self::DATAGRAM_MIN + 1 }
+    }
+}
+
+/// The code point is the upper six bits of the byte; the lower two belong to congestion notification.
+fn set_dscp(socket: &Socket, addr: SocketAddr, dscp: u8) -> io::Result<()> {
+    let byte = u32::from(dscp) << 2;
+    if addr.is_ipv4() {
+        return socket.set_tos_v4(byte);
+    }
+    #[cfg(any(target_os = "linux", target_os = "android", target_os = "macos", target_os = "freebsd"))]
+    return socket.set_tclass_v6(byte);
+    #[cfg(not(any(target_os = "linux", target_os = "android", target_os = "macos", target_os = "freebsd")))]
+    Err(io::ErrorKind::Unsupported.into())
+}
+
+/// Gives a second socket the send buffer size and the traffic class of the first.
+#[cfg(target_os = "linux")]
+pub(crate) fn copy_send_options(first: &UdpSocket, second: &Socket) -> io::Result<()> {
+    let (ipv4, first) = (first.local_addr()?.is_ipv4(), SockRef::from(first));
+    // Linux grants twice what it is asked for.
+    second.set_send_buffer_size(first.send_buffer_size()? / 2)?;
+    if ipv4 { second.set_tos_v4(first.tos_v4()?) } else { second.set_tclass_v6(first.tclass_v6()?) }
+}
+
+/// Whether datagrams sent to `addr` arrive at the socket that is bound to `bound`.
+pub(crate) fn is_own(addr: SocketAddr, bound: SocketAddr) -> bool {
+    let binds = |ip: IpAddr| UdpSocket::bind((ip, 0)).is_ok();
+    addr.port() == bound.port()
+        && (addr.ip() == bound.ip() || (bound.ip().is_unspecified() && is_local(addr.ip(), binds)))
+}
+
+/// Whether an address is this host's. `binds` says whether a socket can be bound to an address.
+fn is_local(ip: IpAddr, binds: impl Fn(IpAddr) -> bool) -> bool {
+    // These addresses are reserved for documentation (RFC 5737, RFC 3849): no host has them.
+    let nobody: IpAddr = match ip {
+        IpAddr::V4(_) => Ipv4Addr::new(192, 0, 2, 1).into(),
+        IpAddr::V6(_) => Ipv6Addr::new(0x2001, 0xdb8, 0, 0, 0, 0, 0, 1).into(),
+    };
+    // A host that may have to take over another host's address lets sockets bind any address (on Linux,
+    // `net.ipv4.ip_nonlocal_bind`). There, binding proves nothing, and every seed would be taken for this node. So the
+    // interfaces decide.
+    binds(ip) && (ip.is_loopback() || !binds(nobody) || is_on_interface(ip))
+}
+
+/// Whether one of this host's interfaces has the address.
+#[cfg(target_os = "linux")]
+fn is_on_interface(ip: IpAddr) -> bool {
+    let has = |addr: nix::sys::socket::SockaddrStorage| match ip {
+        IpAddr::V4(ip) => addr.as_sockaddr_in().is_some_and(|addr| addr.ip() == ip),
+        IpAddr::V6(ip) => addr.as_sockaddr_in6().is_some_and(|addr| addr.ip() == ip),
+    };
+    nix::ifaddrs::getifaddrs().is_ok_and(|mut all| all.any(|interface| interface.address.is_some_and(has)))
+}
+
+/// Other systems have no setting that lets every socket bind the addresses of other hosts.
+#[cfg(not(target_os = "linux"))]
+fn is_on_interface(_: IpAddr) -> bool {
+    false
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn options(bind: &str) -> SocketOptions {
+        SocketOptions {
+            bind: bind.parse().expect("an address"),
+            buffer: 1 << 20,
+            dscp: None,
+            insecure: false,
+        }
+    }
+
+    #[test]
+    fn only_loopback_is_open_to_everybody() {
+        for refused in ["0.0.0.0:0", "[::]:0", "192.0.2.1:0"] {
+            assert!(matches!(open(&options(refused)), Err(StartError::Insecure { .. })), "{refused}");
+        }
+        let allowed = SocketOptions { insecure: true, ..options("0.0.0.0:0") };
+        assert!(open(&allowed).is_ok());
+    }
+
+    #[test]
+    fn a_buffer_that_the_system_would_cut_or_take_for_another_number_is_refused() {
+        for buffer in [0, BUFFER_MIN - 1, BUFFER_MAX + 1, usize::MAX] {
+            let refused =
+                open(&SocketOptions { buffer, ..options("127.0.0.1:0") }).expect_err("out of range");
+            assert!(
+                refused.to_string().starts_with(&format!("socket buffers of {buffer} bytes")),
+                "{refused}"
+            );
+        }
+        assert!(open(&SocketOptions { buffer: BUFFER_MIN, ..options("127.0.0.1:0") }).is_ok());
+    }
+
+    #[test]
+    fn a_system_that_refuses_large_buffers_is_asked_for_smaller_ones() {
+        let granted = |most: usize| {
+            let asked = std::cell::RefCell::new(Vec::new());
+            let set = |bytes| {
+                asked.borrow_mut().push(bytes);
+                if bytes > most { Err(io::ErrorKind::OutOfMemory.into()) } else { Ok(()) }
+            };
+            (largest(4 << 20, set).is_ok(), asked.into_inner().last().copied())
+        };
+        assert_eq!(granted(usize::MAX), (true, Some(4 << 20)), "as asked");
+        assert_eq!(granted(2_000_000), (true, Some(1 << 20)), "FreeBSD's default limit is about 2 MB");
+        assert_eq!(granted(0), (false, Some(BUFFER_MIN)), "no longer than that");
+    }
+
+    /// Fills the buffer with datagrams of one size, and counts them.
+    #[cfg(target_os = "linux")]
+    fn fill(buffer: usize, datagram: &[u8]) -> (usize, Room) {
+        let socket = open(&SocketOptions { buffer, ..options("127.0.0.1:0") }).expect("a socket");
+        let sender = UdpSocket::bind("127.0.0.1:0").expect("a socket");
+        let (to, room) = (socket.local_addr().expect("bound"), Room::of(&socket));
+        for _ in 0..2 * room.most {
+            // What does not fit is lost without an error.
+            assert_eq!(sender.send_to(datagram, to).expect("sent"), datagram.len());
+        }
+        let received = std::iter::from_fn(|| socket.recv(&mut [0; crate::DATAGRAM_MAX]).ok()).count();
+        (received, room)
+    }
+
+    #[cfg(target_os = "linux")]
+    #[test]
+    fn a_buffer_holds_as_many_datagrams_as_its_size_says() {
+        for buffer in [BUFFER_MIN, 50_000, 1 << 20] {
+            for datagram in [&[0; 1][..], &[0; 40], &[0; crate::DATAGRAM_MAX]] {
+                let (received, room) = fill(buffer, datagram);
+                let expected = room.least..=room.most;
+                assert!(
+                    expected.contains(&received),
+                    "{received} of {} bytes in {buffer}: {room:?}",
+                    datagram.len()
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn options_are_taken_and_a_second_socket_is_not() {
+        let first = open(&SocketOptions { dscp: Some(46), ..options("127.0.0.1:0") }).expect("a socket");
+        assert_eq!(SockRef::from(&first).tos_v4().expect("readable"), 46 << 2);
+        let addr = first.local_addr().expect("bound");
+        let error = open(&options(&addr.to_string())).expect_err("taken");
+        assert_eq!(error.to_string(), format!("cannot bind a UDP socket on {addr}"));
+    }
+
+    #[cfg(target_os = "linux")]
+    #[test]
+    fn the_spare_socket_sends_like_the_first() {
+        let options = SocketOptions { dscp: Some(46), buffer: 50_000, ..options("127.0.0.1:0") };
+        let first = open(&options).expect("a socket");
+        let spare = crate::driver::net::heartbeat_filter::heartbeats_of(&first).expect("a second socket");
+        let spare = SockRef::from(&spare);
+        assert_eq!(spare.tos_v4().expect("readable"), 46 << 2);
+        assert_eq!(spare.send_buffer_size().expect("readable"), 100_000);
+    }
+
+    #[test]
+    fn one_recognises_oneself_among_the_seeds() {
+        let addr = |s: &str| s.parse().expect("an address");
+        assert!(is_own(addr("127.0.0.1:7001"), addr("127.0.0.1:7001")));
+        assert!(is_own(addr("127.0.0.1:7001"), addr("0.0.0.0:7001")));
+        assert!(!is_own(addr("127.0.0.1:7002"), addr("0.0.0.0:7001")));
+        assert!(!is_own(addr("192.0.2.1:7001"), addr("0.0.0.0:7001")), "a documentation address is nobody's");
+    }
+
+    #[test]
+    fn where_every_address_can_be_bound_seeds_are_still_others() {
+        let local = |ip: &str| is_local(ip.parse().expect("an address"), |_| true);
+        for seed in ["198.51.100.7", "2001:db8::7"] {
+            assert!(!local(seed), "{seed}");
+        }
+        // Debian resolves a host's own name to the second of these.
+        for own in ["127.0.0.1", "127.0.1.1", "::1"] {
+            assert!(local(own), "{own}");
+        }
+    }
+
+    #[cfg(target_os = "linux")]
+    #[test]
+    fn interfaces_tell_their_addresses() {
+        assert!(is_on_interface(Ipv4Addr::LOCALHOST.into()));
+        assert!(!is_on_interface(Ipv4Addr::new(192, 0, 2, 1).into()));
+    }
+}

@@ -1,0 +1,137 @@
+//! A small message to all members, as it is passed on.
+
+use std::fmt;
+use std::sync::Arc;
+
+use crate::core::types::identity::Life;
+use crate::error::TellError;
+
+/// A small message to all members. Whoever passes it on changes nothing.
+///
+/// ```text
+///  0          8            12          13         14      n ≤ 270
+///  ├──────────┼────────────┼───────────┼──────────┼───────┼──────┤
+///  │ its life │ its number │ len topic │ len body │ topic │ body │
+/// ```
+#[derive(Clone, PartialEq, Eq)]
+pub struct Hint(Arc<[u8]>);
+
+impl Hint {
+    /// The longest topic, in bytes.
+    pub const TOPIC_LEN_MAX: usize = 32;
+    /// The most bytes of a topic and its body together.
+    pub const LEN_MAX: usize = 256;
+
+    pub(super) const KIND: u16 = 2;
+    const HEAD_LEN: usize = 14;
+
+    /// Makes the message of this number from one life.
+    ///
+    /// # Errors
+    ///
+    /// [`TellError`] if the topic or the whole is too long, or the topic is empty or has control characters.
+    pub fn new(life: Life, number: u32, topic: &str, body: &[u8]) -> Result<Self, TellError> {
+        let (topic_len, len) = (topic.len(), topic.len() + body.len());
+        if topic.is_empty() || topic_len > Self::TOPIC_LEN_MAX || topic.chars().any(char::is_control) {
+            return Err(TellError::Topic { len: topic_len });
+        }
+        if len > Self::LEN_MAX {
+            return Err(TellError::Length { len });
+        }
+        let mut bytes = Vec::with_capacity(Self::HEAD_LEN + len);
+        bytes.extend(life.0.to_le_bytes());
+        bytes.extend(number.to_le_bytes());
+        // A topic has at least one byte, so a body has at most 255.
+        bytes.extend([topic_len as u8, body.len() as u8]);
+        bytes.extend(topic.as_bytes());
+        bytes.extend(body);
+        Ok(Self(bytes.into()))
+    }
+
+    /// Reads a message, and leaves out whatever follows it. Nothing is allocated before all has been checked.
+    pub(super) fn of_bytes(bytes: &[u8]) -> Option<Self> {
+        let lens = bytes.get(12..Self::HEAD_LEN)?;
+        let (topic_len, body_len) = (usize::from(lens[0]), usize::from(lens[1]));
+        let topic = std::str::from_utf8(bytes.get(Self::HEAD_LEN..Self::HEAD_LEN + topic_len)?).ok()?;
+        let whole = bytes.get(..Self::HEAD_LEN + topic_len + body_len)?;
+        let good = (1..=Self::TOPIC_LEN_MAX).contains(&topic_len)
+            && topic_len + body_len <= Self::LEN_MAX
+            && !topic.chars().any(char::is_control);
+        good.then(|| Self(whole.into()))
+    }
+
+    /// The bytes as they stand in a datagram.
+    pub(super) fn as_bytes(&self) -> &[u8] {
+        &self.0
+    }
+
+    /// The life that began the message.
+    pub fn life(&self) -> Life {
+        Life(self.0.first_chunk().map_or(0, |bytes| u64::from_le_bytes(*bytes)))
+    }
+
+    /// Counts the messages of that life.
+    pub fn number(&self) -> u32 {
+        self.0[8..].first_chunk().map_or(0, |bytes| u32::from_le_bytes(*bytes))
+    }
+
+    /// What the message is about.
+    pub fn topic(&self) -> &str {
+        // It was checked when the message was made or read.
+        std::str::from_utf8(&self.0[Self::HEAD_LEN..self.body_at()]).unwrap_or_default()
+    }
+
+    /// What it says.
+    pub fn body(&self) -> &[u8] {
+        &self.0[self.body_at()..]
+    }
+
+    fn body_at(&self) -> usize {
+        Self::HEAD_LEN + usize::from(self.0[12])
+    }
+}
+
+impl fmt::Debug for Hint {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut shown = f.debug_struct("Hint");
+        shown.field("life", &self.life()).field("number", &self.number());
+        shown.field("topic", &self.topic()).field("body", &self.body()).finish()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_message_is_read_as_it_was_written_also_if_it_has_grown() {
+        for (topic, body) in
+            [("t", &[][..]), ("cache", b"drop 7"), (&"t".repeat(32), &[0xff; 224]), ("t", &[1; 255])]
+        {
+            let hint = Hint::new(Life(7), 9, topic, body).expect("short enough");
+            assert_eq!((hint.life(), hint.number(), hint.topic(), hint.body()), (Life(7), 9, topic, body));
+            let mut bytes = hint.as_bytes().to_vec();
+            for len in 0..bytes.len() {
+                assert_eq!(Hint::of_bytes(&bytes[..len]), None);
+            }
+            bytes.extend(b"of next year");
+            assert_eq!(Hint::of_bytes(&bytes), Some(hint));
+        }
+    }
+
+    #[test]
+    fn what_breaks_a_limit_is_neither_made_nor_read() {
+        let new = |topic: &str, body: &[u8]| Hint::new(Life(7), 9, topic, body);
+        assert_eq!(new("", b""), Err(TellError::Topic { len: 0 }));
+        assert_eq!(new(&"t".repeat(33), b""), Err(TellError::Topic { len: 33 }));
+        assert_eq!(new("a\nb", b""), Err(TellError::Topic { len: 3 }));
+        assert_eq!(new("t", &[0; 256]), Err(TellError::Length { len: 257 }));
+        let mut bytes = new("topic", &[7; 251]).expect("short enough").as_bytes().to_vec();
+        bytes.extend([0; 300]);
+        for (at, wrong) in [(12, 0), (12, 6), (12, 33), (13, 252), (14, 0xff), (14, b'\n')] {
+            let mut bytes = bytes.clone();
+            bytes[at] = wrong;
+            assert_eq!(Hint::of_bytes(&bytes), None, "byte {at} is {wrong}");
+        }
+    }
+}
