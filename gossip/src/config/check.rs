@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use super::{Cluster, Config, ConfigBuilder};
-use crate::core::quorum::Demands;
+use crate::core::quorum::LeaseConstraints;
 use crate::core::types::identity::NodeId;
 use crate::core::view::{VOTERS_MAX, VouchFor};
 use crate::error::ConfigError;
@@ -119,7 +119,7 @@ impl ConfigBuilder {
         if founders.windows(2).any(|pair| pair[0] == pair[1]) {
             return Err(ConfigError::VoterTwice);
         }
-        Demands { interval, drift, margin, deaf_after }.check(lease)?;
+        LeaseConstraints { interval, drift, margin, deaf_after }.check(lease)?;
         Ok(Votes {
             founders,
             lease: VouchFor::clamped(lease),

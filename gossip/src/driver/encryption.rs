@@ -10,7 +10,7 @@ use super::error::KeyFileError;
 use super::key_file::{Outcome, Reader};
 use crate::core::Node as Core;
 use crate::seal::{Counts, Entry, Keys, Sealer};
-use crate::wire::{Life, Reject};
+use crate::wire::{InstanceId, Reject};
 use crate::{Config, Event, Identity, NodeId, Now};
 
 /// Says whether a file has been taken over.
@@ -152,13 +152,13 @@ impl Sealing {
     }
 
     fn in_use(&self, core: &Core) -> KeysInUse {
-        let heard: BTreeMap<Life, Entry> = self.sealer.heard().collect();
+        let heard: BTreeMap<InstanceId, Entry> = self.sealer.heard().collect();
         let mut entries: Vec<_> = self.sealer.keys().entries().map(|entry| (entry, Vec::new())).collect();
         let mut unheard = Vec::new();
         let others = core.members().map(|member| member.record).filter(|r| r.identity != *core.identity());
         for record in others {
             let id = record.identity.id.clone();
-            let Some(&entry) = heard.get(&record.identity.life()) else {
+            let Some(&entry) = heard.get(&record.identity.instance_id()) else {
                 unheard.push(id);
                 continue;
             };

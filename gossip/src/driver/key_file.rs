@@ -167,7 +167,7 @@ fn follow(
             text = file.settled();
         }
         let outcome = text.as_ref().map_err(Clone::clone).and_then(|text| file.keys(text));
-        if !known.is_news(&text, &outcome, answer.is_some()) {
+        if !known.is_new_since(&text, &outcome, answer.is_some()) {
             continue;
         }
         drop(text);
@@ -206,7 +206,7 @@ impl Known {
 
     /// Whether the task is to be told. A list that lacks entries may be half written, so it has to be the same at two readings, unless
     /// somebody has `asked` for this one.
-    fn is_news(&mut self, text: &Result<Text, KeyFileError>, outcome: &Outcome, asked: bool) -> bool {
+    fn is_new_since(&mut self, text: &Result<Text, KeyFileError>, outcome: &Outcome, asked: bool) -> bool {
         let (sight, shorter) = (self.sight(text), self.shorter.take());
         if !asked && self.last.as_ref() == Some(&sight) {
             return false;
@@ -280,7 +280,7 @@ mod tests {
             fs::write(&keys.path, text).expect("writable");
             let text = keys.text();
             let outcome = text.as_ref().map_err(Clone::clone).and_then(|text| keys.keys(text));
-            known.is_news(&text, &outcome, asked)
+            known.is_new_since(&text, &outcome, asked)
         };
         assert!(news(&both, false) && !news(&both, false));
         assert!(!news(KEY, false) && !news(&both, false), "it was half written");

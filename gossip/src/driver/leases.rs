@@ -13,19 +13,19 @@ use tokio::sync::{mpsc, oneshot};
 use super::command::{Command, ask};
 use crate::core::Node as Core;
 use crate::core::quorum::{LEASES_MAX, Wanted};
-use crate::driver::shared_status::{Board, Grip};
+use crate::driver::shared_status::{LeaseCell, SharedStatus};
 use crate::{CommandError, Denial, Epoch, LeaseName};
 
 /// The owner's end of a grant. Dropping it gives the lease back.
 #[derive(Debug)]
 pub(crate) struct Owned {
-    grip: Arc<Grip>,
+    grip: Arc<LeaseCell>,
     /// Weak, because a handle to a lease does not keep the node running.
     commands: mpsc::WeakSender<Command>,
 }
 
 impl Owned {
-    pub(crate) fn grip(&self) -> &Grip {
+    pub(crate) fn grip(&self) -> &LeaseCell {
         &self.grip
     }
 
@@ -80,10 +80,10 @@ pub(crate) type Answer = oneshot::Sender<Result<Owned, Ungranted>>;
 /// The handles of all leases, and everybody who is waiting for one. Dropping this kills the handles.
 #[derive(Debug)]
 pub(super) struct Leases {
-    board: Arc<Board>,
+    board: Arc<SharedStatus>,
     commands: mpsc::WeakSender<Command>,
     waiting: BTreeMap<LeaseName, Answer>,
-    grips: BTreeMap<LeaseName, Arc<Grip>>,
+    grips: BTreeMap<LeaseName, Arc<LeaseCell>>,
     /// Whether this node may have no leases now. Those who ask wait until it may.
     barred: bool,
     /// The handles of the leases of the previous process, until the user fetches them.
@@ -91,7 +91,7 @@ pub(super) struct Leases {
 }
 
 impl Leases {
-    pub(super) fn new(board: Arc<Board>, commands: mpsc::WeakSender<Command>) -> Self {
+    pub(super) fn new(board: Arc<SharedStatus>, commands: mpsc::WeakSender<Command>) -> Self {
         let (waiting, grips) = (BTreeMap::new(), BTreeMap::new());
         Self { board, commands, waiting, grips, barred: false, inherited: Vec::new() }
     }
@@ -241,7 +241,7 @@ impl Leases {
         let (Some(answer), Some(view)) = (self.waiting.remove(&lease), core.quorum().view()) else { return };
         // The bound must be published before the owner can check the handle.
         self.board.publish(core.quorum().standing(), core.quorum().lease_until());
-        let grip = Arc::new(Grip::new(self.board.clone(), lease.clone(), token, view.genesis));
+        let grip = Arc::new(LeaseCell::new(self.board.clone(), lease.clone(), token, view.genesis));
         self.grips.insert(lease, grip.clone());
         // If the caller has stopped waiting, the handle is dropped here, and the next round gives the lease back.
         _ = answer.send(Ok(Owned { grip, commands: self.commands.clone() }));
@@ -310,7 +310,7 @@ mod tests {
     }
 
     fn leases() -> (Leases, Core) {
-        let board = Arc::new(Board::new(None, Clocks::start()));
+        let board = Arc::new(SharedStatus::new(None, Clocks::start()));
         let setup = Setup {
             config: Config::builder("leases").build().expect("valid"),
             identity: Identity {

@@ -19,7 +19,7 @@ use crate::{Epoch, GenesisId, LeaseName, Now, Standing, StorageState};
 
 /// The shared state; one per node.
 #[derive(Debug)]
-pub(crate) struct Board {
+pub(crate) struct SharedStatus {
     /// The task's own clocks. A bound means nothing on clocks that count from another moment.
     clocks: Clocks,
     /// The runtime whose timers wake the owners of leases. `None` stands for the one that they wait on.
@@ -38,7 +38,7 @@ struct Published {
     seen: Moment,
 }
 
-impl Board {
+impl SharedStatus {
     pub(crate) fn new(timers: Option<Handle>, clocks: Clocks) -> Self {
         Self { clocks, timers, published: Mutex::default() }
     }
@@ -130,8 +130,8 @@ impl Published {
 
 /// What the task and the owner of one granted lease share.
 #[derive(Debug)]
-pub(crate) struct Grip {
-    board: Arc<Board>,
+pub(crate) struct LeaseCell {
+    board: Arc<SharedStatus>,
     lease: LeaseName,
     token: Epoch,
     genesis: GenesisId,
@@ -156,8 +156,8 @@ impl Patience {
     }
 }
 
-impl Grip {
-    pub(super) fn new(board: Arc<Board>, lease: LeaseName, token: Epoch, genesis: GenesisId) -> Self {
+impl LeaseCell {
+    pub(super) fn new(board: Arc<SharedStatus>, lease: LeaseName, token: Epoch, genesis: GenesisId) -> Self {
         Self {
             board,
             lease,
@@ -259,16 +259,16 @@ impl Grip {
 mod tests {
     use super::*;
 
-    fn board(until: Duration) -> (Arc<Board>, Grip) {
-        let board = Arc::new(Board::new(None, Clocks::start()));
+    fn board(until: Duration) -> (Arc<SharedStatus>, LeaseCell) {
+        let board = Arc::new(SharedStatus::new(None, Clocks::start()));
         let grip = grip(&board);
         board.publish(Standing::InQuorum, Moment { boot: until, raw: until });
         (board, grip)
     }
 
-    fn grip(board: &Arc<Board>) -> Grip {
+    fn grip(board: &Arc<SharedStatus>) -> LeaseCell {
         let lease = LeaseName::new("db").expect("a name");
-        Grip::new(board.clone(), lease, Epoch::GENESIS.next(), GenesisId(1))
+        LeaseCell::new(board.clone(), lease, Epoch::GENESIS.next(), GenesisId(1))
     }
 
     const FAR: Duration = Duration::from_secs(3600);

@@ -24,7 +24,7 @@ pub(crate) struct Opened {
 
 /// The storage of a node, if it has one.
 #[derive(Debug)]
-pub(super) struct Keeper {
+pub(super) struct StorageWriter {
     state: State,
     worker: Option<Worker>,
 }
@@ -40,7 +40,7 @@ enum State {
     Writing(oneshot::Receiver<Written>),
 }
 
-impl Keeper {
+impl StorageWriter {
     pub(super) fn new(opened: Option<Opened>) -> Self {
         match opened {
             Some(Opened { storage, worker }) => {
@@ -124,14 +124,18 @@ impl Keeper {
 
     /// Begins another life above `seen`, and writes it to the disk if there is one. A disk that has been rewound also
     /// gets another storage id (I3). If the caller stops waiting, the write goes on, and the next call returns that life.
-    pub(super) async fn next_life(&mut self, seen: Incarnation, rewound: bool) -> Result<NextLife, Failed> {
+    pub(super) async fn next_incarnation(
+        &mut self,
+        seen: Incarnation,
+        rewound: bool,
+    ) -> Result<NextIncarnation, Failed> {
         if matches!(self.state, State::Writing(_))
             && let Ok(Some(incarnation)) = self.outcome().await
         {
             return self.begun(incarnation);
         }
         if matches!(self.state, State::None) {
-            return Ok(NextLife { incarnation: seen.next(), storage: None });
+            return Ok(NextIncarnation { incarnation: seen.next(), storage: None });
         }
         let begun = self.write(move |storage| match rewound {
             true => storage.renounce(seen.get()).map(Some),
@@ -152,15 +156,15 @@ impl Keeper {
     }
 
     /// A life whose incarnation is on the disk.
-    fn begun(&self, incarnation: Incarnation) -> Result<NextLife, Failed> {
+    fn begun(&self, incarnation: Incarnation) -> Result<NextIncarnation, Failed> {
         let State::Idle(storage) = &self.state else { return Err(Failed::Lost) };
-        Ok(NextLife { incarnation, storage: Some(storage.id()) })
+        Ok(NextIncarnation { incarnation, storage: Some(storage.id()) })
     }
 }
 
 /// What the next life begins with.
 #[derive(Debug)]
-pub(super) struct NextLife {
+pub(super) struct NextIncarnation {
     pub(super) incarnation: Incarnation,
     /// The id of the disk that the life runs from, if there is one.
     pub(super) storage: Option<StorageId>,

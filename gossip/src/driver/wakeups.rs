@@ -15,7 +15,7 @@ const STAMPED_EARLY: Duration = Duration::from_millis(1);
 
 /// When the task last looked at the socket, and what it found.
 #[derive(Debug)]
-pub(super) struct Attention {
+pub(super) struct Wakeups {
     interval: Duration,
     /// How many datagrams the receive buffer holds at least. If more than half of that arrives between two looks, there may be
     /// a flood.
@@ -28,7 +28,7 @@ pub(super) struct Attention {
     crowded: Option<Duration>,
 }
 
-impl Attention {
+impl Wakeups {
     pub(super) fn new(interval: Duration, room: usize) -> Self {
         Self { interval, room, stamped: false, looked: Duration::ZERO, crowded: None }
     }
@@ -69,46 +69,46 @@ mod tests {
     const ROOM: usize = 100;
 
     /// One whose datagrams are stamped.
-    fn attention() -> Attention {
-        let mut attention = Attention::new(INTERVAL, ROOM);
-        attention.arrived(Duration::ZERO, Some(Duration::ZERO));
-        attention
+    fn wakeups() -> Wakeups {
+        let mut wakeups = Wakeups::new(INTERVAL, ROOM);
+        wakeups.arrived(Duration::ZERO, Some(Duration::ZERO));
+        wakeups
     }
 
     #[test]
     fn it_rests_if_that_can_wait_and_there_is_no_crowd() {
-        let mut attention = attention();
-        assert!(!attention.rests(LATER, false));
-        assert!(attention.rests(LATER, true));
-        attention.looked(LATER, ROOM, false);
-        assert!(!attention.rests(LATER + 4 * INTERVAL, true));
-        assert!(attention.rests(LATER + 5 * INTERVAL, true));
+        let mut wakeups = wakeups();
+        assert!(!wakeups.rests(LATER, false));
+        assert!(wakeups.rests(LATER, true));
+        wakeups.looked(LATER, ROOM, false);
+        assert!(!wakeups.rests(LATER + 4 * INTERVAL, true));
+        assert!(wakeups.rests(LATER + 5 * INTERVAL, true));
     }
 
     /// gVisor accepts the setting for stamps and never makes any. What is left unread there seems to arrive when it is read.
     #[test]
     fn it_rests_only_while_datagrams_are_stamped() {
-        let mut attention = Attention::new(INTERVAL, ROOM);
+        let mut wakeups = Wakeups::new(INTERVAL, ROOM);
         for stamp in [None, Some(Duration::ZERO), None] {
-            assert!(!attention.rests(LATER, true), "none was seen, or the last had no stamp");
-            attention.arrived(LATER, stamp);
-            assert_eq!(attention.rests(LATER, true), stamp.is_some());
-            attention.arrived(LATER, None);
+            assert!(!wakeups.rests(LATER, true), "none was seen, or the last had no stamp");
+            wakeups.arrived(LATER, stamp);
+            assert_eq!(wakeups.rests(LATER, true), stamp.is_some());
+            wakeups.arrived(LATER, None);
         }
     }
 
     /// The clock behind the stamps may be set at any time, and by any amount.
     #[test]
     fn nothing_arrived_before_the_last_look_nor_after_it_was_read() {
-        let mut attention = attention();
-        attention.looked(LATER, 3, true);
+        let mut wakeups = wakeups();
+        wakeups.looked(LATER, 3, true);
         let now = LATER + INTERVAL / 4;
-        assert_eq!(attention.arrived(now, Some(INTERVAL / 10)), now - INTERVAL / 10);
-        assert_eq!(attention.arrived(now, None), now);
-        assert_eq!(attention.arrived(now, Some(INTERVAL / 4 + STAMPED_EARLY)), LATER);
-        assert_eq!(attention.arrived(now, Some(Duration::from_secs(3600))), now);
+        assert_eq!(wakeups.arrived(now, Some(INTERVAL / 10)), now - INTERVAL / 10);
+        assert_eq!(wakeups.arrived(now, None), now);
+        assert_eq!(wakeups.arrived(now, Some(INTERVAL / 4 + STAMPED_EARLY)), LATER);
+        assert_eq!(wakeups.arrived(now, Some(Duration::from_secs(3600))), now);
         // A look that did not receive everything proves nothing about earlier arrivals.
-        attention.looked(now, 3, false);
-        assert_eq!(attention.arrived(now, Some(INTERVAL / 4 + STAMPED_EARLY)), LATER);
+        wakeups.looked(now, 3, false);
+        assert_eq!(wakeups.arrived(now, Some(INTERVAL / 4 + STAMPED_EARLY)), LATER);
     }
 }

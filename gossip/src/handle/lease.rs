@@ -4,7 +4,7 @@ use std::fmt;
 use std::time::Duration;
 
 use crate::driver::leases::Owned;
-use crate::driver::shared_status::Grip;
+use crate::driver::shared_status::LeaseCell;
 use crate::{Epoch, GenesisId, LeaseName};
 
 /// A lease that a majority of voters has granted to this process. Made by [`Node::acquire`](crate::Node::acquire).
@@ -43,7 +43,7 @@ pub struct Lease {
 #[derive(Debug)]
 #[must_use = "it says what to show to the resource"]
 pub struct Permit<'a> {
-    grip: &'a Grip,
+    grip: &'a LeaseCell,
     good_for: Duration,
 }
 

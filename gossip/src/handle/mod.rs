@@ -36,7 +36,7 @@ use tokio::sync::{broadcast, mpsc, oneshot, watch};
 
 use crate::core::Node as Core;
 use crate::driver::error::{KeyFileError, StopReason, Stopped};
-use crate::driver::shared_status::Board;
+use crate::driver::shared_status::SharedStatus;
 use crate::driver::{Command, Status, ask, feeds};
 use crate::error::{
     CommandError, ConfigError, IdError, MetadataError, SetError, TellError, shown_as_messages,
@@ -73,7 +73,7 @@ struct Shared {
     /// The subscription that began before the task did.
     first_events: Mutex<Option<broadcast::Receiver<Event>>>,
     status: watch::Receiver<Status>,
-    board: Arc<Board>,
+    board: Arc<SharedStatus>,
 }
 
 /// Why a node did not do what it was asked to do.

@@ -21,7 +21,7 @@ use crate::driver::key_file::KeyFile;
 use crate::driver::net::socket::{self, Room, SocketOptions};
 use crate::driver::net::udp::Udp;
 use crate::driver::seeds::{Seed, Seeds};
-use crate::driver::shared_status::Board;
+use crate::driver::shared_status::SharedStatus;
 use crate::driver::storage::Storage;
 use crate::driver::storage_writer::Opened;
 use crate::driver::{self, Handles, Launch, Status};
@@ -188,7 +188,7 @@ impl Builder {
         let mut clocks = handover.as_ref().map_or_else(Clocks::start, Handover::clocks);
         #[cfg(feature = "faults")]
         clocks.set_faults(self.faults.clone());
-        let board = Arc::new(Board::new(apart.then_some(runtime), clocks));
+        let board = Arc::new(SharedStatus::new(apart.then_some(runtime), clocks));
         let launch = Launch {
             config,
             identity,

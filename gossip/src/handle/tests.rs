@@ -5,7 +5,7 @@ use std::net::UdpSocket;
 use std::time::Duration;
 
 use super::*;
-use crate::core::types::identity::Life;
+use crate::core::types::identity::InstanceId;
 use crate::wire::{self, Encoder, Head};
 use crate::{Config, DATAGRAM_MAX, Incarnation, OnEviction, Refusal};
 
@@ -33,24 +33,24 @@ async fn refuse(node: &Node, reasons: impl IntoIterator<Item = Refusal>) {
     let reasons: Vec<Refusal> = reasons.into_iter().collect();
     let by = "127.0.0.1:9".parse().expect("an address");
     let refuse = move |core: &mut Core, now| {
-        let to = core.identity().life().tag();
+        let to = core.identity().instance_id().tag();
         for reason in reasons {
             let mut buf = [0; DATAGRAM_MAX];
-            let len = Encoder::new(&config, &mut buf, Life(7), to, &Head::Refused(reason)).finish();
+            let len = Encoder::new(&config, &mut buf, InstanceId(7), to, &Head::Refused(reason)).finish();
             core.handle_datagram(now, by, &buf[..len]);
         }
     };
     node.ask(refuse).await.expect("runs");
 }
 
-async fn life(node: &Node) -> Incarnation {
+async fn instance(node: &Node) -> Incarnation {
     node.identity().await.expect("runs").incarnation
 }
 
 #[tokio::test]
 async fn a_refusal_that_was_lost_among_events_ends_the_life_all_the_same() {
     let node = builder().start().await.expect("starts");
-    let before = life(&node).await;
+    let before = instance(&node).await;
     let highest = before.next().next();
     let crowd = std::iter::repeat_n(Refusal::Full, 16);
     refuse(&node, std::iter::once(Refusal::Incarnation { highest }).chain(crowd)).await;
@@ -64,7 +64,7 @@ async fn only_who_was_let_in_is_evicted_by_a_refusal() {
     let alone = || builder().on_eviction(OnEviction::Stop);
     let node = alone().start().await.expect("starts");
     soon("ready", node.ready()).await.expect("runs");
-    let highest = life(&node).await;
+    let highest = instance(&node).await;
     refuse(&node, [Refusal::Incarnation { highest }]).await;
     let reason = soon("the stop", node.stopped()).await;
     assert!(matches!(reason, StopReason::Evicted { epoch: None }), "{reason}");
@@ -72,7 +72,7 @@ async fn only_who_was_let_in_is_evicted_by_a_refusal() {
     let (_socket, addr) = silent();
     for (seed, above) in [(Some(addr), false), (None, true)] {
         let node = alone().seeds(seed.map(|seed| seed.to_string())).start().await.expect("starts");
-        let before = life(&node).await;
+        let before = instance(&node).await;
         let highest = if above { before.next() } else { before };
         refuse(&node, [Refusal::Incarnation { highest }]).await;
         soon("another life", node.reborn(before)).await.expect("it goes on");
@@ -84,11 +84,11 @@ async fn another_life_calls_where_seeds_are_now() {
     let (_gone, before) = silent();
     let (socket, after) = silent();
     let node = builder().seed(before.to_string()).start().await.expect("starts");
-    let first = life(&node).await;
+    let first = instance(&node).await;
     assert!(node.shared.commands.send(Command::Seeds(vec![after])).await.is_ok());
     refuse(&node, [Refusal::Incarnation { highest: first }]).await;
     soon("another life", node.reborn(first)).await.expect("runs");
-    let own = node.identity().await.expect("runs").life();
+    let own = node.identity().await.expect("runs").instance_id();
 
     socket.set_nonblocking(true).expect("set");
     let socket = tokio::net::UdpSocket::from_std(socket).expect("watched");

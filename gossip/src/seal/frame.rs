@@ -4,7 +4,7 @@ use super::entry::Entry;
 use super::key::Key;
 use crate::DATAGRAM_MAX;
 use crate::config::Cluster;
-use crate::core::types::identity::Life;
+use crate::core::types::identity::InstanceId;
 use crate::wire::frame::{NAMES, SEALED, TRAILER_LEN, checksum};
 use crate::wire::{Minor, Reject, SEAL_LEN, Tag};
 
@@ -32,7 +32,7 @@ pub(super) struct Header {
     pub(super) advertises: bool,
     pub(super) reads: Minor,
     pub(super) key: [u8; 4],
-    pub(super) from: Life,
+    pub(super) from: InstanceId,
     /// Zero in a plaintext datagram, which has no count.
     pub(super) count: u64,
 }
@@ -54,7 +54,7 @@ impl Header {
         }
         let count = if sealed { le_u64(&bytes[16..HEADER_LEN]) } else { 0 };
         let key = array4(&bytes[4..8]);
-        Ok(Self { sealed, advertises, reads, key, from: Life(le_u64(&bytes[8..16])), count })
+        Ok(Self { sealed, advertises, reads, key, from: InstanceId(le_u64(&bytes[8..16])), count })
     }
 }
 

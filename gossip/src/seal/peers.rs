@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::entry::Entry;
 use super::window::ReplayWindow;
-use crate::core::types::identity::Life;
+use crate::core::types::identity::InstanceId;
 use crate::wire::{Minor, Tag};
 
 /// What a datagram reveals about its sender's keys and protocol version.
@@ -41,7 +41,7 @@ impl Peers {
     /// be replayed. A node has at most 192 peers at a time.
     pub(super) const MAX: usize = 4096;
 
-    pub(super) fn is_new(&self, id: Life, count: u64) -> bool {
+    pub(super) fn is_new(&self, id: InstanceId, count: u64) -> bool {
         count > self.floors.get(&id.0).copied().unwrap_or_default()
             && self.by_id.get(&id.0).is_none_or(|peer| peer.seen.is_new(count))
     }
@@ -59,7 +59,7 @@ impl Peers {
     }
 
     /// Records a datagram addressed to this node's current incarnation. A plaintext datagram has no count.
-    pub(super) fn record(&mut self, id: Life, offer: KeyOffer, count: Option<u64>) {
+    pub(super) fn record(&mut self, id: InstanceId, offer: KeyOffer, count: Option<u64>) {
         if self.by_id.len() >= Self::MAX && !self.by_id.contains_key(&id.0) {
             self.evict_least_recent();
         }
@@ -76,7 +76,7 @@ impl Peers {
     }
 
     /// Records a datagram that a known peer addressed to a different incarnation or node.
-    pub(super) fn record_misaddressed(&mut self, id: Life, count: u64) {
+    pub(super) fn record_misaddressed(&mut self, id: InstanceId, count: u64) {
         if let Some(peer) = self.by_id.get_mut(&id.0) {
             peer.seen.mark(count);
         }
@@ -87,8 +87,8 @@ impl Peers {
         by_tag(&self.by_id, tag)
     }
 
-    pub(super) fn iter(&self) -> impl Iterator<Item = (Life, &Peer)> {
-        self.by_id.iter().map(|(&id, peer)| (Life(id), peer))
+    pub(super) fn iter(&self) -> impl Iterator<Item = (InstanceId, &Peer)> {
+        self.by_id.iter().map(|(&id, peer)| (InstanceId(id), peer))
     }
 
     fn evict_least_recent(&mut self) {

@@ -7,7 +7,7 @@ use super::frame::{self, COUNT_MAX, Header};
 use super::keys::{Keys, Listed};
 use super::peers::{KeyOffer, Peers, by_tag};
 use crate::config::{Cluster, Config};
-use crate::core::types::identity::Life;
+use crate::core::types::identity::InstanceId;
 use crate::wire::{self, Minor, Reject, Tag};
 use crate::{DATAGRAM_MAX, Identity};
 
@@ -45,7 +45,7 @@ use crate::{DATAGRAM_MAX, Identity};
 pub struct Sealer {
     cluster: Cluster,
     keys: Keys,
-    life: Life,
+    instance: InstanceId,
     /// The count of the last datagram that this incarnation encrypted.
     count: u64,
     peers: Peers,
@@ -63,7 +63,7 @@ impl Sealer {
         Self {
             cluster: config.cluster.clone(),
             keys,
-            life: identity.life(),
+            instance: identity.instance_id(),
             count: 0,
             peers: Peers::default(),
             requesters: BTreeMap::new(),
@@ -74,8 +74,8 @@ impl Sealer {
     /// Switches to a new incarnation of the node, and discards the state of the previous one.
     pub fn begin(&mut self, identity: &Identity) {
         // Only a new instance id may restart the count, because otherwise nonces would repeat.
-        if identity.life() != self.life {
-            self.life = identity.life();
+        if identity.instance_id() != self.instance {
+            self.instance = identity.instance_id();
             self.count = 0;
             self.peers = Peers::default();
             self.requesters.clear();
@@ -93,8 +93,8 @@ impl Sealer {
     }
 
     /// The entry that each peer last used in a datagram to this incarnation.
-    pub fn heard(&self) -> impl Iterator<Item = (Life, Entry)> {
-        self.peers.iter().map(|(life, peer)| (life, peer.offer.used))
+    pub fn heard(&self) -> impl Iterator<Item = (InstanceId, Entry)> {
+        self.peers.iter().map(|(instance, peer)| (instance, peer.offer.used))
     }
 
     /// The entry that a datagram's header claims, without authenticating it. `None` if the header is invalid.
@@ -155,11 +155,11 @@ impl Sealer {
         Ok(len)
     }
 
-    fn record_sender(&mut self, from: Life, to: Tag, offer: KeyOffer, count: Option<u64>) {
-        if from == self.life {
+    fn record_sender(&mut self, from: InstanceId, to: Tag, offer: KeyOffer, count: Option<u64>) {
+        if from == self.instance {
             return;
         }
-        if to == self.life.tag() {
+        if to == self.instance.tag() {
             self.peers.record(from, offer, count);
             return;
         }

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::sync::Arc;
 
-use crate::core::types::identity::Life;
+use crate::core::types::identity::InstanceId;
 use crate::error::TellError;
 
 /// A small message to all members. Whoever passes it on changes nothing.
@@ -30,7 +30,7 @@ impl Hint {
     /// # Errors
     ///
     /// [`TellError`] if the topic or the whole is too long, or the topic is empty or has control characters.
-    pub fn new(life: Life, number: u32, topic: &str, body: &[u8]) -> Result<Self, TellError> {
+    pub fn new(instance: InstanceId, number: u32, topic: &str, body: &[u8]) -> Result<Self, TellError> {
         let (topic_len, len) = (topic.len(), topic.len() + body.len());
         if topic.is_empty() || topic_len > Self::TOPIC_LEN_MAX || topic.chars().any(char::is_control) {
             return Err(TellError::Topic { len: topic_len });
@@ -39,7 +39,7 @@ impl Hint {
             return Err(TellError::Length { len });
         }
         let mut bytes = Vec::with_capacity(Self::HEAD_LEN + len);
-        bytes.extend(life.0.to_le_bytes());
+        bytes.extend(instance.0.to_le_bytes());
         bytes.extend(number.to_le_bytes());
         // A topic has at least one byte, so a body has at most 255.
         bytes.extend([topic_len as u8, body.len() as u8]);
@@ -66,8 +66,13 @@ impl Hint {
     }
 
     /// The life that began the message.
-    pub fn life(&self) -> Life {
-        Life(self.0.first_chunk().map_or(0, |bytes| u64::from_le_bytes(*bytes)))
+    pub fn instance_id(&self) -> InstanceId {
+        InstanceId(self.0.first_chunk().map_or(0, |bytes| u64::from_le_bytes(*bytes)))
+    }
+
+    /// The earlier name of [`instance_id`](Self::instance_id).
+    pub fn life(&self) -> InstanceId {
+        self.instance_id()
     }
 
     /// Counts the messages of that life.
@@ -94,7 +99,7 @@ impl Hint {
 impl fmt::Debug for Hint {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut shown = f.debug_struct("Hint");
-        shown.field("life", &self.life()).field("number", &self.number());
+        shown.field("life", &self.instance_id()).field("number", &self.number());
         shown.field("topic", &self.topic()).field("body", &self.body()).finish()
     }
 }
@@ -108,8 +113,11 @@ mod tests {
         for (topic, body) in
             [("t", &[][..]), ("cache", b"drop 7"), (&"t".repeat(32), &[0xff; 224]), ("t", &[1; 255])]
         {
-            let hint = Hint::new(Life(7), 9, topic, body).expect("short enough");
-            assert_eq!((hint.life(), hint.number(), hint.topic(), hint.body()), (Life(7), 9, topic, body));
+            let hint = Hint::new(InstanceId(7), 9, topic, body).expect("short enough");
+            assert_eq!(
+                (hint.instance_id(), hint.number(), hint.topic(), hint.body()),
+                (InstanceId(7), 9, topic, body)
+            );
             let mut bytes = hint.as_bytes().to_vec();
             for len in 0..bytes.len() {
                 assert_eq!(Hint::of_bytes(&bytes[..len]), None);
@@ -121,7 +129,7 @@ mod tests {
 
     #[test]
     fn what_breaks_a_limit_is_neither_made_nor_read() {
-        let new = |topic: &str, body: &[u8]| Hint::new(Life(7), 9, topic, body);
+        let new = |topic: &str, body: &[u8]| Hint::new(InstanceId(7), 9, topic, body);
         assert_eq!(new("", b""), Err(TellError::Topic { len: 0 }));
         assert_eq!(new(&"t".repeat(33), b""), Err(TellError::Topic { len: 33 }));
         assert_eq!(new("a\nb", b""), Err(TellError::Topic { len: 3 }));

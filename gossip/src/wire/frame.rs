@@ -10,7 +10,7 @@ use super::limits::Tag;
 use super::message::{Head, Item};
 use super::minor::Minor;
 use crate::config::{Cluster, Config};
-use crate::core::types::identity::Life;
+use crate::core::types::identity::InstanceId;
 
 /// "φ" in UTF-8.
 pub(crate) const MAGIC: [u8; 2] = [0xcf, 0x86];
@@ -33,7 +33,7 @@ const CODEC: config::Configuration<config::LittleEndian, config::Varint, config:
 #[derive(Debug, Clone, PartialEq)]
 pub struct Frame {
     /// The life that sent it.
-    pub from: Life,
+    pub from: InstanceId,
     /// The life that it is meant for: half of the receiver's life as the sender knows it, or zero.
     pub to: Tag,
     /// What the sender can read.
@@ -140,15 +140,15 @@ pub(crate) fn preamble(bytes: &[u8]) -> Result<Minor, Reject> {
 }
 
 /// Who sent a datagram that looks like one of this protocol, whichever cluster it is from.
-pub(crate) fn sender(bytes: &[u8]) -> Life {
-    let mut life = [0; 8];
-    bytes.iter().skip(HEADER_LEN).zip(&mut life).for_each(|(from, to)| *to = *from);
-    Life(u64::from_le_bytes(life))
+pub(crate) fn sender(bytes: &[u8]) -> InstanceId {
+    let mut instance = [0; 8];
+    bytes.iter().skip(HEADER_LEN).zip(&mut instance).for_each(|(from, to)| *to = *from);
+    InstanceId(u64::from_le_bytes(instance))
 }
 
 fn decode_body(reads: Minor, body: &[u8], items: &mut Vec<Item>) -> Result<Frame, Reject> {
     let mut rest = body;
-    let (from, to, head): (Life, Tag, Head) = take(&mut rest)?;
+    let (from, to, head): (InstanceId, Tag, Head) = take(&mut rest)?;
     while !rest.is_empty() {
         let item: Item = take(&mut rest)?;
         if !head.takes(&item) {
@@ -203,7 +203,7 @@ impl<'a> Encoder<'a> {
     pub fn new(
         config: &'a Config,
         buf: &'a mut [u8; DATAGRAM_MAX],
-        from: Life,
+        from: InstanceId,
         to: Tag,
         head: &Head,
     ) -> Self {

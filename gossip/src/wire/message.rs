@@ -9,7 +9,7 @@ use super::limits::{Age, Count, HeartbeatInterval, Micros, Padding, Tag};
 use super::minor::Minor;
 use crate::core::events::event::Refusal;
 use crate::core::quorum::{Envelope, Epoch, Standing, VOTERS_MAX, VouchFor};
-use crate::core::types::identity::{Incarnation, Key, Life, Version};
+use crate::core::types::identity::{Incarnation, InstanceId, Key, Version};
 use crate::core::types::opinion::Opinions;
 use crate::core::types::record::Record;
 use crate::wire::extensions::More;
@@ -59,7 +59,7 @@ pub enum Head {
         /// The number that the prober chose.
         nonce: Tag,
         /// The life that answered.
-        life: Life,
+        life: InstanceId,
     },
     /// Digests of all members, one for each bucket of keys, or of one bucket, one for each of its 64 parts.
     Summary {

@@ -47,7 +47,7 @@ pub use pack::{UnpackError, pack, unpack};
 
 pub use crate::core::paxos::{Ballot, RegisterMessage, Round};
 pub use crate::core::quorum::{Envelope, Message, Standing};
-pub use crate::core::types::identity::{Key, Life};
+pub use crate::core::types::identity::{InstanceId, Key, Life};
 pub use crate::core::types::opinion::{Doubt, Doubts, Level, Opinions};
 
 /// The largest datagram, in bytes: it passes every path that IPv6 allows, with room for tunnels.

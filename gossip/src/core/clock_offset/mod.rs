@@ -1,6 +1,6 @@
 //! Bounds on the offsets between the nodes' wall clocks, and on the cluster time.
 //!
-//! From heartbeats and readings of this host's clocks, this module derives bounds on each neighbour's wall clock ([`Heard`], one
+//! From heartbeats and readings of this host's clocks, this module derives bounds on each neighbour's wall clock ([`PeerClock`], one
 //! per peer), the median of the voters' clocks ([`Clock`]), and events for clocks that are wrong. It computes only bounds, never
 //! estimates: it relies on causality and on clock rates within `clock_drift_max`, and neither halves a round trip nor averages.
 //!
@@ -23,13 +23,13 @@ pub use self::cluster_clock::Clock;
 use self::local::{ClockEvent, LocalClocks, wall_raw_offset};
 use self::median::Middle;
 pub use self::offset::Ahead;
-pub(crate) use self::peer_clock::Heard;
+pub(crate) use self::peer_clock::PeerClock;
 use self::send_time::SendTime;
 use super::context::Context;
-use crate::core::detection::Watch;
+use crate::core::detection::Detection;
 use crate::core::detection::peer::Peer;
 use crate::core::events::event::Event;
-use crate::core::membership::Directory;
+use crate::core::membership::Membership;
 use crate::core::types::identity::NodeId;
 use crate::core::types::time::{Moment, Now};
 use crate::core::view::View;
@@ -95,13 +95,13 @@ impl Default for Clocks {
 /// This host's own clocks.
 impl Clocks {
     /// Processes each reading of the clocks, and detects a step of the wall clock or a suspend of the host.
-    pub(crate) fn read(&mut self, cx: &mut Context, watch: &mut Watch) {
+    pub(crate) fn read(&mut self, cx: &mut Context, detection: &mut Detection) {
         match self.local.read(cx.now, cx.config.clock_drift_max) {
             ClockEvent::Nothing => {}
             ClockEvent::Stepped(by) => cx.events.push(Event::ClockStepped { id: cx.identity.id.clone(), by }),
             ClockEvent::Suspended => {
                 (self.clock, self.relayed) = (Clock::UNKNOWN, None);
-                watch.peers.iter_mut().for_each(|peer| peer.clock.forget());
+                detection.peers.iter_mut().for_each(|peer| peer.clock.forget());
             }
         }
     }
@@ -203,7 +203,12 @@ impl Clocks {
 /// The cluster time, and the detection of wrong clocks.
 impl Clocks {
     /// The current cluster clock.
-    pub(crate) fn clock(&self, cx: &Context, sources: (&Directory, &Watch), view: Option<&View>) -> Clock {
+    pub(crate) fn clock(
+        &self,
+        cx: &Context,
+        sources: (&Membership, &Detection),
+        view: Option<&View>,
+    ) -> Clock {
         let (drift, now) = (cx.config.clock_drift_max, offset::micros(cx.now.raw));
         let clock = Clock {
             middle: Middle::UNKNOWN,
@@ -239,7 +244,7 @@ impl Clocks {
     pub(crate) fn look(
         &mut self,
         cx: &mut Context,
-        sources: (&Directory, &Watch),
+        sources: (&Membership, &Detection),
         view: Option<&View>,
         surveys: bool,
     ) {
@@ -286,16 +291,16 @@ impl Clocks {
     pub(crate) fn neighbours(
         &self,
         cx: &Context,
-        sources: (&Directory, &Watch),
+        sources: (&Membership, &Detection),
         view: Option<&View>,
         now: Now,
     ) -> Vec<MemberClock> {
-        let (directory, watch) = sources;
+        let (membership, detection) = sources;
         let time = self.clock(cx, sources, view).raw_offset(now);
         let Some(own) = wall_raw_offset(now) else { return Vec::new() };
-        let known = watch.peers.iter().filter(|peer| peer.neighbour).filter_map(|peer| {
+        let known = detection.peers.iter().filter(|peer| peer.neighbour).filter_map(|peer| {
             let (wall, age) = peer.clock.wall(offset::micros(now.raw), cx.config.clock_drift_max)?;
-            let id = directory.members.record(peer.key)?.identity.id.clone();
+            let id = membership.members.record(peer.key)?.identity.id.clone();
             let off = time.map(|time| wall.minus(time));
             let is_recent = age <= SAMPLE_TTL * peer.detector.interval();
             is_recent.then_some(MemberClock { id, ahead: wall.minus(own), off, age })
@@ -307,14 +312,14 @@ impl Clocks {
 /// The other voters, `None` for each that is not a peer. They are matched by storage id, so that no clock counts twice.
 fn voters<'a>(
     cx: &'a Context,
-    (directory, watch): (&'a Directory, &'a Watch),
+    (membership, detection): (&'a Membership, &'a Detection),
     view: &'a View,
 ) -> impl Iterator<Item = Option<&'a Peer>> {
     let others = view.electorate.voters.iter().filter(|(storage, _)| **storage != cx.identity.storage);
     others.map(move |(storage, name)| {
-        let peer = watch.peers.iter().find(|peer| peer.key == name.key())?;
-        let identity = &directory.members.record(peer.key)?.identity;
-        (identity.storage == *storage && identity.life() == peer.life).then_some(peer)
+        let peer = detection.peers.iter().find(|peer| peer.key == name.key())?;
+        let identity = &membership.members.record(peer.key)?.identity;
+        (identity.storage == *storage && identity.instance_id() == peer.instance).then_some(peer)
     })
 }
 

@@ -8,7 +8,7 @@ use super::send_time::SendTime;
 
 /// The measurements of the clocks of one incarnation of a neighbour. They are dropped with the neighbour.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Heard {
+pub(crate) struct PeerClock {
     /// Offsets of the neighbour's `boot` clock from this node's `raw` clock, from its latest heartbeats.
     boot_offset: [Option<Sample>; Self::SAMPLES],
     next: usize,
@@ -33,7 +33,7 @@ impl Sample {
     }
 }
 
-impl Heard {
+impl PeerClock {
     /// How many samples are intersected. An older one may have had a shorter delay, and so tighter bounds.
     const SAMPLES: usize = 4;
     /// The maximum age of a sample, in intervals.
@@ -123,7 +123,7 @@ mod tests {
 
     /// The neighbour receives a heartbeat after 1 ms and holds it for 50 ms, and its reply takes 3 ms. Its `boot` clock is 2 s
     /// ahead, and its wall clock 1,000 s.
-    fn exchange(heard: &mut Heard, acked: u64, wall: i64) -> Option<i64> {
+    fn exchange(heard: &mut PeerClock, acked: u64, wall: i64) -> Option<i64> {
         let sent_at = SendTime::between(at(acked), at(50), at(acked + 54), DRIFT).expect("valid");
         heard.record_heartbeat(at(acked + 51 + 2_000), sent_at, DRIFT);
         let wall = (acked + 51 + 1_000_000).saturating_add_signed(wall);
@@ -132,7 +132,7 @@ mod tests {
 
     #[test]
     fn samples_from_before_a_slew_expire() {
-        let mut heard = Heard::default();
+        let mut heard = PeerClock::default();
         exchange(&mut heard, 0, 0);
         // The clock has gained 20 ms since. The reply is so slow that its bounds still overlap the old ones.
         let sent_at = SendTime::between(at(2_000), at(0), at(2_100), DRIFT).expect("valid");
@@ -144,7 +144,7 @@ mod tests {
 
     #[test]
     fn the_bounds_contain_the_true_offset_despite_asymmetric_delays() {
-        let mut heard = Heard::default();
+        let mut heard = PeerClock::default();
         assert_eq!(heard.wall(0, DRIFT), None);
         assert_eq!(exchange(&mut heard, 100, 0), None);
         let (ahead, age) = heard.wall(micros(at(154)), DRIFT).expect("sampled");
@@ -158,7 +158,7 @@ mod tests {
 
     #[test]
     fn a_stepped_clock_takes_effect_at_once_and_is_reported() {
-        let mut heard = Heard::default();
+        let mut heard = PeerClock::default();
         exchange(&mut heard, 100, 0);
         assert_eq!(exchange(&mut heard, 200, 0), None);
         assert_eq!(exchange(&mut heard, 300, -1_000), Some(-1_000_000));
@@ -173,8 +173,8 @@ mod tests {
     /// The `boot` clock wraps after nine years, which must not change either offset.
     #[test]
     fn a_wrap_of_the_boot_clock_changes_no_offset() {
-        let mut heard = Heard::default();
-        let wraps = Duration::from_micros(Heard::WRAP_US as u64);
+        let mut heard = PeerClock::default();
+        let wraps = Duration::from_micros(PeerClock::WRAP_US as u64);
         for (acked, sent) in [(0, wraps - at(50)), (100, at(50)), (200, at(150))] {
             let sent_at = SendTime::between(at(acked), at(0), at(acked + 1), DRIFT).expect("valid");
             heard.record_heartbeat(sent, sent_at, DRIFT);
@@ -187,7 +187,7 @@ mod tests {
     /// After a machine was frozen, new samples contradict the old ones.
     #[test]
     fn contradicted_samples_are_dropped() {
-        let mut heard = Heard::default();
+        let mut heard = PeerClock::default();
         exchange(&mut heard, 100, 0);
         let sent_at = SendTime::between(at(9_000), at(0), at(9_001), DRIFT).expect("valid");
         heard.record_heartbeat(at(2_300), sent_at, DRIFT);

@@ -15,7 +15,7 @@ use crate::core::context::rng::Rng;
 use crate::core::context::timers::Timers;
 use crate::core::events::counters::Counters;
 use crate::core::events::event::Events;
-use crate::core::types::identity::{Identity, Key, Life};
+use crate::core::types::identity::{Identity, InstanceId, Key};
 use crate::core::types::time::Now;
 use crate::wire::{DATAGRAM_MAX, Encoder, Head, Item, Minor, Tag};
 
@@ -26,7 +26,7 @@ pub(crate) struct Context {
     /// The hash of this node's name.
     pub(crate) key: Key,
     /// The fingerprint of this life.
-    pub(crate) life: Life,
+    pub(crate) instance: InstanceId,
     pub(crate) now: Now,
     /// When the datagram that is being handled arrived at this host.
     pub(crate) arrived: Duration,
@@ -46,7 +46,7 @@ impl Context {
     pub(crate) fn new(now: Now, config: Config, identity: Identity, rng_seed: u64) -> Self {
         Self {
             key: identity.id.key(),
-            life: identity.life(),
+            instance: identity.instance_id(),
             identity,
             now,
             arrived: now.boot,
@@ -101,7 +101,7 @@ impl Context {
         fill: impl FnOnce(&mut Encoder<'_>) -> T,
     ) -> T {
         let mut buf = [0; DATAGRAM_MAX];
-        let mut encoder = Encoder::new(&self.config, &mut buf, self.life, tag, head).to_reader(reads);
+        let mut encoder = Encoder::new(&self.config, &mut buf, self.instance, tag, head).to_reader(reads);
         let filled = fill(&mut encoder);
         let len = encoder.finish();
         self.outbox.push(Outgoing::Written(to, buf[..len].into()));

@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::net::SocketAddr;
 
-use crate::core::types::identity::Life;
+use crate::core::types::identity::InstanceId;
 
 /// A datagram that [`Node::poll_transmit`](crate::core::Node::poll_transmit) wrote: send the first `len` bytes of the buffer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -18,7 +18,7 @@ pub struct Transmit {
 #[derive(Debug, Clone)]
 pub(crate) enum Outgoing {
     /// The heartbeat with this number to this peer. It is written when it is polled, straight into the driver's buffer.
-    Heartbeat(Life, u64),
+    Heartbeat(InstanceId, u64),
     /// Any other datagram, already written.
     Written(SocketAddr, Box<[u8]>),
 }

@@ -8,7 +8,7 @@ pub(crate) enum Timer {
     /// When the next interval begins: with heartbeats to the first peers, or another round of farewells.
     Tick = 0,
     /// When the first neighbour will have been silent for so long that something has to be done about it.
-    Watch = 1,
+    Detection = 1,
     /// When to call seeds, or members out of reach.
     Call = 2,
     /// When an announced pause of this node is over.
@@ -23,7 +23,7 @@ pub(crate) enum Timer {
 
 impl Timer {
     const ALL: [Self; 7] =
-        [Self::Tick, Self::Watch, Self::Call, Self::Resume, Self::Quorum, Self::Turn, Self::Warn];
+        [Self::Tick, Self::Detection, Self::Call, Self::Resume, Self::Quorum, Self::Turn, Self::Warn];
 }
 
 /// One slot per timer.

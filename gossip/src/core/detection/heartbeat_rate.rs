@@ -7,11 +7,11 @@
 use crate::wire::Pace;
 
 /// For how many intervals a link carries all heartbeats after it was new, or something was wrong with it.
-const BRISK: u64 = 20;
+const FULL_RATE_INTERVALS: u64 = 20;
 
 /// One end of a link. Times are numbers of this node's intervals.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Pacing {
+pub(crate) struct HeartbeatRate {
     /// Whether this node relies on the peer's promises, or gives them to all.
     pub(crate) promises: bool,
     /// Which of the heartbeats a calm link carries.
@@ -20,22 +20,22 @@ pub(crate) struct Pacing {
     heard: Option<Pace>,
     /// What this node's newest heartbeat says.
     said: Option<Pace>,
-    brisk_until: u64,
+    full_rate_until: u64,
     /// By when the peer expects the next heartbeat.
     due: u64,
 }
 
-impl Pacing {
+impl HeartbeatRate {
     /// Asks for all heartbeats, and sends them, for a while.
     pub(super) fn hurry(&mut self, seq: u64) {
-        self.brisk_until = seq + BRISK;
+        self.full_rate_until = seq + FULL_RATE_INTERVALS;
     }
 
     /// Whether the heartbeat `seq` is sent. This node can spare so many in a row, if it leaves any out on this link. An `urgent` one is
     /// sent in any case, and changes nothing about the others.
     pub(super) fn sends(&mut self, seq: u64, spares: Option<u8>, urgent: bool) -> bool {
         let spares = spares.filter(|_| !self.promises);
-        let spares = spares.map(|spares| if seq < self.brisk_until { 0 } else { spares });
+        let spares = spares.map(|spares| if seq < self.full_rate_until { 0 } else { spares });
         let agreed = spares.unwrap_or(0).min(self.heard.map_or(0, Pace::spares));
         if seq < self.due && agreed > 0 && !urgent {
             return false;
@@ -64,7 +64,7 @@ impl Pacing {
     }
 
     /// Whether the peer may rely on promises. They would run out again and again on a calm link.
-    pub(crate) fn wants_promises(&self) -> bool {
+    pub(crate) fn wants_vouchers(&self) -> bool {
         self.heard.is_none()
     }
 }
@@ -73,46 +73,46 @@ impl Pacing {
 mod tests {
     use super::*;
 
-    fn calm() -> Pacing {
-        Pacing { heard: Some(Pace::new(3, 3)), ..Pacing::default() }
+    fn calm() -> HeartbeatRate {
+        HeartbeatRate { heard: Some(Pace::new(3, 3)), ..HeartbeatRate::default() }
     }
 
-    fn sent(pacing: &mut Pacing, seqs: std::ops::Range<u64>) -> Vec<u64> {
-        seqs.filter(|&seq| pacing.sends(seq, Some(3), false)).collect()
+    fn sent(rate: &mut HeartbeatRate, seqs: std::ops::Range<u64>) -> Vec<u64> {
+        seqs.filter(|&seq| rate.sends(seq, Some(3), false)).collect()
     }
 
     #[test]
     fn heartbeats_are_left_out_only_if_both_ends_can_spare_them() {
         assert_eq!(sent(&mut calm(), 2..13), [2, 4, 8, 12]);
-        assert_eq!(sent(&mut Pacing { round: 1, ..calm() }, 2..13), [2, 3, 7, 11]);
-        assert_eq!(sent(&mut Pacing { heard: Some(Pace::new(0, 1)), ..calm() }, 2..7), [2, 4, 6]);
-        assert_eq!(sent(&mut Pacing { heard: None, ..calm() }, 4..7), [4, 5, 6]);
-        let mut promised = Pacing { promises: true, ..calm() };
+        assert_eq!(sent(&mut HeartbeatRate { round: 1, ..calm() }, 2..13), [2, 3, 7, 11]);
+        assert_eq!(sent(&mut HeartbeatRate { heard: Some(Pace::new(0, 1)), ..calm() }, 2..7), [2, 4, 6]);
+        assert_eq!(sent(&mut HeartbeatRate { heard: None, ..calm() }, 4..7), [4, 5, 6]);
+        let mut promised = HeartbeatRate { promises: true, ..calm() };
         assert_eq!((sent(&mut promised, 4..7), promised.said()), (vec![4, 5, 6], None));
     }
 
     #[test]
     fn an_urgent_heartbeat_does_not_put_off_the_next() {
-        let mut pacing = calm();
-        assert!(pacing.sends(4, Some(3), false) && pacing.sends(6, Some(3), true));
-        assert_eq!(pacing.said(), Some(Pace::new(1, 3)));
-        assert_eq!(sent(&mut pacing, 7..12), [8]);
+        let mut rate = calm();
+        assert!(rate.sends(4, Some(3), false) && rate.sends(6, Some(3), true));
+        assert_eq!(rate.said(), Some(Pace::new(1, 3)));
+        assert_eq!(sent(&mut rate, 7..12), [8]);
     }
 
     #[test]
     fn a_link_in_trouble_carries_all_heartbeats_for_a_while() {
-        let mut pacing = calm();
-        assert_eq!(sent(&mut pacing, 4..6), [4]);
-        pacing.hurry(5);
-        assert_eq!(sent(&mut pacing, 6..25).len(), 19);
-        assert_eq!(pacing.said(), Some(Pace::new(0, 0)));
-        assert_eq!(sent(&mut pacing, 25..33), [25, 28, 32]);
+        let mut rate = calm();
+        assert_eq!(sent(&mut rate, 4..6), [4]);
+        rate.hurry(5);
+        assert_eq!(sent(&mut rate, 6..25).len(), 19);
+        assert_eq!(rate.said(), Some(Pace::new(0, 0)));
+        assert_eq!(sent(&mut rate, 25..33), [25, 28, 32]);
     }
 
     #[test]
     fn what_was_left_out_is_not_lost() {
         let lost = |steps| calm().hear(Some(Pace::new(3, 3)), steps);
         assert_eq!([1, 4, 5, 8, 12].map(lost), [0, 0, 1, 1, 2]);
-        assert_eq!(Pacing::default().hear(None, 4), 3);
+        assert_eq!(HeartbeatRate::default().hear(None, 4), 3);
     }
 }

@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use super::Watch;
+use super::Detection;
 use crate::core::context::Context;
 use crate::core::context::timers::Timer;
 use crate::core::types::identity::Key;
@@ -11,7 +11,7 @@ use crate::core::types::opinion::Opinion;
 use crate::core::types::time::Moment;
 use crate::wire::{Heartbeat, Pace};
 
-impl Watch {
+impl Detection {
     /// Takes a heartbeat of the peer at this position. Returns false if it is not newer than all earlier ones.
     pub(crate) fn hear(&mut self, cx: &mut Context, at: usize, beat: &Heartbeat, pace: Option<Pace>) -> bool {
         let peer = self.peers.at(at);
@@ -26,10 +26,10 @@ impl Watch {
         }
         self.lately.note(cx.now.boot, peer.late_by(cx.arrived), cx.config.interval);
         peer.beat(beat, pace.map_or(0, Pace::skips), cx.arrived, cx.now.into());
-        peer.gained = self.beat.gained(cx.now.into());
-        let lost = peer.pacing.hear(pace, steps);
+        peer.gained = self.schedule.gained(cx.now.into());
+        let lost = peer.rate.hear(pace, steps);
         if lost > 0 {
-            peer.pacing.hurry(self.beat.seq());
+            peer.rate.hurry(self.schedule.seq());
         }
         self.loss.heartbeat(lost);
         cx.counters.heartbeats += 1;
@@ -39,7 +39,7 @@ impl Watch {
     /// Whether a heartbeat acknowledges one that this life has yet to send. Then this process goes on from an old state of its
     /// memory: its machine was set back to a snapshot.
     pub(crate) fn is_set_back(&self, beat: &Heartbeat) -> bool {
-        beat.ack.is_some_and(|ack| ack.seq.get() > self.beat.seq())
+        beat.ack.is_some_and(|ack| ack.seq.get() > self.schedule.seq())
     }
 
     /// Notes the address that a peer's newest heartbeat came from. Returns whether the peer has moved.
@@ -53,7 +53,7 @@ impl Watch {
         let peer = self.peers.at(at);
         peer.ack_lag = beat.ack_lag;
         let ack = beat.ack?;
-        let sent = self.beat.sent_at(ack.seq.get(), peer.turn, cx.config.interval)?;
+        let sent = self.schedule.sent_at(ack.seq.get(), peer.turn, cx.config.interval)?;
         if peer.acked.is_none_or(|acked| acked < ack.seq.get()) {
             peer.acked = Some(ack.seq.get());
             let held = Duration::from_micros(u64::from(ack.held));
@@ -65,12 +65,12 @@ impl Watch {
 
     /// Handles a fresh heartbeat from a peer that may not have been trusted. Returns whether it is trusted again, which has
     /// to be published.
-    pub(crate) fn on_sign_of_life(&mut self, cx: &mut Context, at: usize) -> bool {
+    pub(crate) fn on_fresh_heartbeat(&mut self, cx: &mut Context, at: usize) -> bool {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         self.peers.at(at).probe = None;
         // The next turn looks whether the new silence matters.
         let look_at = std::mem::replace(&mut self.peers.at(at).look_at, Duration::MAX);
-        if cx.timers.at(Timer::Watch) == Some(look_at) {
+        if cx.timers.at(Timer::Detection) == Some(look_at) {
             // The node was to be woken for this peer first. That is no longer necessary.
             self.arm(cx);
         }
@@ -94,7 +94,7 @@ impl Watch {
     /// When this node sent the newest heartbeat that a peer has acknowledged.
     pub(crate) fn answered(&self, key: Key, interval: Duration) -> Option<Duration> {
         let peer = self.peers.iter().find(|peer| peer.key == key)?;
-        Some(self.beat.sent_at(peer.acked?, peer.turn, interval)?.boot)
+        Some(self.schedule.sent_at(peer.acked?, peer.turn, interval)?.boot)
     }
 }
 

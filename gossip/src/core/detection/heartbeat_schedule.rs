@@ -5,7 +5,7 @@
 
 use std::time::Duration;
 
-use crate::core::types::identity::Life;
+use crate::core::types::identity::InstanceId;
 use crate::core::types::time::Moment;
 
 /// The most turns in one interval. Each wakes the process, which is most of what an idle node costs.
@@ -18,7 +18,7 @@ const TURNS_APART: Duration = Duration::from_millis(100);
 pub(crate) struct Turn(u8);
 
 #[derive(Debug, Clone)]
-pub(crate) struct Beat {
+pub(crate) struct Schedule {
     seq: u64,
     /// When the intervals of the last heartbeats began.
     sent: [Moment; Self::REMEMBERED],
@@ -28,13 +28,13 @@ pub(crate) struct Beat {
     /// The next turn.
     turn: usize,
     /// The strangers that were asked in this interval who they are.
-    asked: [Life; Self::QUESTIONS],
+    asked: [InstanceId; Self::QUESTIONS],
     questions: usize,
     /// How many calls of unknown lives were answered in this interval.
     welcomes: u32,
 }
 
-impl Default for Beat {
+impl Default for Schedule {
     fn default() -> Self {
         let sent = [Moment::default(); Self::REMEMBERED];
         Self {
@@ -43,7 +43,7 @@ impl Default for Beat {
             later: [[Later::NEVER; TURNS_MAX]; Self::REMEMBERED],
             due: Duration::ZERO,
             turn: TURNS_MAX,
-            asked: [Life(0); Self::QUESTIONS],
+            asked: [InstanceId(0); Self::QUESTIONS],
             questions: 0,
             welcomes: 0,
         }
@@ -69,7 +69,7 @@ impl Later {
     }
 }
 
-impl Beat {
+impl Schedule {
     /// How many sent heartbeats are remembered. An acknowledgement of an older one is of no use.
     const REMEMBERED: usize = 128;
     /// How many strangers are asked in one interval. So a flood of unknown heartbeats does not cause a flood of
@@ -152,7 +152,7 @@ impl Beat {
 
     /// Whether the newest heartbeat to this peer carries a survey, if so many are left out after it. Not all peers get one in the same
     /// interval.
-    pub(crate) fn surveys(&self, peer: Life, skips: u8) -> bool {
+    pub(crate) fn surveys(&self, peer: InstanceId, skips: u8) -> bool {
         (self.seq + u64::from(skips)).wrapping_add(peer.0) % Self::SURVEY_EVERY <= skips.into()
     }
 
@@ -170,7 +170,7 @@ impl Beat {
 
     /// Whether this stranger may be asked in this interval who it is. Counts the question if so. Nobody is asked twice, so that one
     /// datagram, repeated, does not use up the questions to others.
-    pub(crate) fn may_ask(&mut self, stranger: Life) -> bool {
+    pub(crate) fn may_ask(&mut self, stranger: InstanceId) -> bool {
         let new = self.questions < Self::QUESTIONS && !self.asked[..self.questions].contains(&stranger);
         if new {
             self.asked[self.questions] = stranger;
@@ -206,7 +206,7 @@ mod tests {
 
     #[test]
     fn each_turn_is_remembered_with_its_own_time() {
-        let mut beat = Beat::default();
+        let mut beat = Schedule::default();
         assert_eq!(beat.take_turn(moment(Duration::ZERO), INTERVAL), None, "nothing has begun");
         let next = beat.next(moment(INTERVAL), INTERVAL);
         assert_eq!(next, 2 * INTERVAL);

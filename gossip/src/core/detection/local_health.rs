@@ -13,16 +13,16 @@ pub fn between_looks(interval: Duration) -> Duration {
 
 /// How punctual this process has been lately.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct OwnPauses {
+pub(crate) struct LocalHealth {
     /// Up to this moment, pauses have been taken out of others' silences.
     accounted: Duration,
     /// Nobody is judged until then: what others sent during a pause may still be on its way in.
     pub(super) quiet_until: Duration,
-    /// 0 while this process is punctual, up to [`OwnPauses::UNWELL_MAX`] while it is hardly ever scheduled in time.
+    /// 0 while this process is punctual, up to [`LocalHealth::UNWELL_MAX`] while it is hardly ever scheduled in time.
     unwell: u32,
 }
 
-impl OwnPauses {
+impl LocalHealth {
     const UNWELL_MAX: u32 = 8;
 
     /// How much later than `due` this process was woken, if that is more than is normal for a scheduler, and than any
@@ -34,7 +34,7 @@ impl OwnPauses {
 
     /// Notes a pause. After a long one, nobody is judged for an interval. That is not repeated at once: a process that
     /// is always late would never judge anybody.
-    pub(super) fn be_late(&mut self, now: Duration, late: Duration, interval: Duration) {
+    pub(super) fn handle_local_pause(&mut self, now: Duration, late: Duration, interval: Duration) {
         self.accounted = now;
         if late >= interval && now >= self.quiet_until + 4 * interval {
             self.quiet_until = now + interval;

@@ -10,9 +10,9 @@ const GAP_MAX: u64 = 16;
 const REACH_MAX: f64 = 0.9;
 
 #[derive(Debug, Clone, Copy, Default)]
-pub(super) struct Loss(f64);
+pub(super) struct LossRate(f64);
 
-impl Loss {
+impl LossRate {
     /// Notes that a heartbeat arrived, and that this many before it were lost.
     pub(super) fn heartbeat(&mut self, lost: u64) {
         for _ in 0..lost.min(GAP_MAX) {
@@ -22,7 +22,7 @@ impl Loss {
     }
 
     /// What it is worth, in decades, that a relay has not reached a neighbour. Question and answer take four steps.
-    pub(super) fn worth_of_a_relay(self) -> f64 {
+    pub(super) fn relay_evidence(self) -> f64 {
         let reach = (1.0 - self.0).powi(4).min(REACH_MAX);
         -(1.0 - reach).log10()
     }
@@ -34,15 +34,15 @@ mod tests {
 
     #[test]
     fn the_more_is_lost_the_less_a_relay_is_worth() {
-        let mut loss = Loss::default();
-        assert!((loss.worth_of_a_relay() - 1.0).abs() < 1e-9, "{loss:?}");
+        let mut loss = LossRate::default();
+        assert!((loss.relay_evidence() - 1.0).abs() < 1e-9, "{loss:?}");
         for _ in 0..300 {
             loss.heartbeat(0);
             loss.heartbeat(1);
         }
         // A third is lost, so a relay reaches a live node in one of five cases.
-        assert!((0.05..0.13).contains(&loss.worth_of_a_relay()), "{loss:?}");
+        assert!((0.05..0.13).contains(&loss.relay_evidence()), "{loss:?}");
         (0..600).for_each(|_| loss.heartbeat(0));
-        assert!(loss.worth_of_a_relay() > 0.99, "{loss:?}");
+        assert!(loss.relay_evidence() > 0.99, "{loss:?}");
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! Lives here: one [`Peer`] for each node that this one exchanges heartbeats with, with its failure detector. Flows in:
 //! heartbeats, the passing of time, and who is to be observed. Flows out: questions to relays, and changes of opinion
-//! ([`Watch::poll`]). Never here: what other observers think, or what the voters decide.
+//! ([`Detection::poll`]). Never here: what other observers think, or what the voters decide.
 //!
 //! Taking a heartbeat and writing one must not allocate.
 
@@ -31,59 +31,59 @@ use std::time::Duration;
 
 use self::detector::{Detector, Experience};
 pub(crate) use self::heartbeat_receipt::{is_same_place, written_after};
-use self::heartbeat_schedule::{Beat, Turn};
-use self::local_health::OwnPauses;
+use self::heartbeat_schedule::{Schedule, Turn};
+use self::local_health::LocalHealth;
 pub use self::local_health::between_looks;
-use self::loss_rate::Loss;
-use self::name_conflict_probe::Bearers;
+use self::loss_rate::LossRate;
 pub(crate) use self::name_conflict_probe::Liveness;
+use self::name_conflict_probe::NameProbes;
 use self::peer::{Peer, Peers};
-use self::probe_budget::Allowance;
+use self::probe_budget::ProbeBudget;
 use self::reachability_check::Checks;
-use self::recent_lateness::Lately;
+use self::recent_lateness::RecentLateness;
 use self::retired_peers::Retired;
-use self::suspicion_broadcast::Warnings;
-use self::sweep::RollCall;
+use self::suspicion_broadcast::SuspicionBroadcast;
+use self::sweep::Sweep;
 use super::context::Context;
 use crate::core::context::outbox::Outgoing;
 use crate::core::context::timers::Timer;
-use crate::core::types::identity::{Incarnation, Key, Life, Version};
+use crate::core::types::identity::{Incarnation, InstanceId, Key, Version};
 use crate::core::types::opinion::{Doubts, Opinion, Opinions};
 use crate::core::types::record::Record;
 use crate::wire::Tag;
 
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Watch {
+pub(crate) struct Detection {
     pub(crate) peers: Peers,
-    pub(crate) beat: Beat,
-    pub(crate) pauses: OwnPauses,
-    lately: Lately,
-    loss: Loss,
-    allowance: Allowance,
-    bearers: Bearers,
+    pub(crate) schedule: Schedule,
+    pub(crate) pauses: LocalHealth,
+    lately: RecentLateness,
+    loss: LossRate,
+    budget: ProbeBudget,
+    name_probes: NameProbes,
     checks: Checks,
     retired: Retired,
-    roll_call: RollCall,
-    warnings: Warnings,
+    sweep: Sweep,
+    suspicions: SuspicionBroadcast,
     /// The interval in which it was last said with whom promises are exchanged.
     paced: u64,
     /// A version that another node believes this node's opinions have reached. The next set goes beyond it.
     floor: Option<Version>,
-    said: VecDeque<Said>,
+    said: VecDeque<OpinionChange>,
 }
 
 /// What this node has to say about a peer.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub(crate) enum Said {
+pub(crate) enum OpinionChange {
     /// Its opinion, and the suspicion level behind it.
     Opinion { key: Key, incarnation: Incarnation, opinion: Opinion, phi: f64 },
     /// It no longer observes the peer, so its last opinion means nothing from now on.
     Unobserved { key: Key },
 }
 
-impl Watch {
+impl Detection {
     /// The next thing to report, if any.
-    pub(crate) fn poll(&mut self) -> Option<Said> {
+    pub(crate) fn poll(&mut self) -> Option<OpinionChange> {
         self.said.pop_front()
     }
 
@@ -91,36 +91,36 @@ impl Watch {
     /// `urgent` news, no heartbeat is left out.
     pub(crate) fn send_heartbeats(&mut self, cx: &mut Context, urgent: bool) {
         let interval = cx.config.interval;
-        if let Some(turn) = self.beat.take_turn(cx.now.into(), interval) {
-            let (seq, spares) = (self.beat.seq(), cx.config.heartbeats_spared());
+        if let Some(turn) = self.schedule.take_turn(cx.now.into(), interval) {
+            let (seq, spares) = (self.schedule.seq(), cx.config.heartbeats_spared());
             // Somebody has to expect a heartbeat in each interval, or a death would be noticed later.
             let few = self.trusted().count() < 2 * usize::from(spares);
             // Most guests have only called or answered a call. One that takes this node for a neighbour is soon heard.
             let waits = |peer: &Peer| peer.neighbour || peer.heard.is_some() || seq <= peer.met_at_beat + 1;
             for peer in self.peers.iter_mut().filter(|peer| peer.turn == turn && waits(peer)) {
                 if few || peer.opinion != Opinion::Trust || peer.probe.is_some() {
-                    peer.pacing.hurry(seq);
+                    peer.rate.hurry(seq);
                 }
                 let alike = spares > 0 && peer.detector.interval() == interval;
-                if peer.pacing.sends(seq, alike.then_some(spares), urgent) {
-                    cx.outbox.push(Outgoing::Heartbeat(peer.life, seq));
+                if peer.rate.sends(seq, alike.then_some(spares), urgent) {
+                    cx.outbox.push(Outgoing::Heartbeat(peer.instance, seq));
                 }
             }
         }
-        match self.beat.next_turn(interval) {
+        match self.schedule.next_turn(interval) {
             Some(due) => cx.timers.set(Timer::Turn, due),
             None => cx.timers.unset(Timer::Turn),
         }
-        self.look_for_late(cx);
+        self.find_late_peers(cx);
     }
 
     /// Once an interval, after everything that was to be sent.
-    pub(crate) fn look_round(&mut self, cx: &mut Context) {
+    pub(crate) fn tick(&mut self, cx: &mut Context) {
         self.pauses.recover();
-        self.allowance.renew(self.peers.len());
+        self.budget.renew(self.peers.len());
         self.dismiss_guests(cx);
-        self.ask_bearers(cx);
-        if self.beat.is_milestone() {
+        self.probe_claimed_names(cx);
+        if self.schedule.is_milestone() {
             self.share_experience(cx.config.interval);
         }
     }
@@ -135,27 +135,27 @@ impl Watch {
     }
 
     /// Takes a pause of this process out of everybody's silence.
-    pub(crate) fn be_late(&mut self, cx: &mut Context, late: Duration) {
-        self.pauses.be_late(cx.now.boot, late, cx.config.interval);
+    pub(crate) fn handle_local_pause(&mut self, cx: &mut Context, late: Duration) {
+        self.pauses.handle_local_pause(cx.now.boot, late, cx.config.interval);
         cx.counters.pauses += 1;
         let late_us = u64::try_from(late.as_micros()).unwrap_or(u64::MAX);
         cx.counters.paused_us = cx.counters.paused_us.saturating_add(late_us);
         for peer in self.peers.iter_mut() {
             peer.stall(late);
         }
-        self.roll_call.stall(late);
+        self.sweep.stall(late);
     }
 }
 
 /// Who is observed.
-impl Watch {
+impl Detection {
     /// Makes neighbours of the `wanted` peers, which are sorted, and guests of the others.
     pub(crate) fn observe(&mut self, wanted: &[Key], now: Duration) {
         for peer in self.peers.iter_mut() {
-            if peer.be_neighbour(wanted.binary_search(&peer.key).is_ok(), now) && peer.published {
+            if peer.set_neighbour(wanted.binary_search(&peer.key).is_ok(), now) && peer.published {
                 self.said.push_back(match peer.neighbour {
                     true => said(peer, 0.0),
-                    false => Said::Unobserved { key: peer.key },
+                    false => OpinionChange::Unobserved { key: peer.key },
                 });
             }
         }
@@ -163,14 +163,14 @@ impl Watch {
 
     /// Says with whom promises are exchanged, and spreads the heartbeats to all other neighbours evenly over time.
     pub(crate) fn pace(&mut self, cx: &Context, promises: impl Fn(Key) -> bool) {
-        self.paced = self.beat.seq();
+        self.paced = self.schedule.seq();
         for peer in self.peers.iter_mut() {
-            peer.pacing.promises = promises(peer.key);
+            peer.rate.promises = promises(peer.key);
         }
-        let mut calm: Vec<_> = self.peers.iter_mut().filter(|p| p.neighbour && !p.pacing.promises).collect();
+        let mut calm: Vec<_> = self.peers.iter_mut().filter(|p| p.neighbour && !p.rate.promises).collect();
         calm.sort_by_key(|peer| peer.turn);
         for (peer, round) in calm.into_iter().zip((0..=cx.config.heartbeats_spared()).cycle()) {
-            peer.pacing.round = round;
+            peer.rate.round = round;
         }
     }
 
@@ -179,7 +179,7 @@ impl Watch {
         /// In intervals.
         const LONG: u64 = 100;
 
-        self.beat.seq() >= self.paced + LONG && self.peers.iter().any(|peer| peer.pacing.promises)
+        self.schedule.seq() >= self.paced + LONG && self.peers.iter().any(|peer| peer.rate.promises)
     }
 
     /// Adds a peer. If there is no room, a guest is not added, and a neighbour takes the place of a guest.
@@ -196,9 +196,9 @@ impl Watch {
             let detector = Detector::new(interval, self.experience(interval).as_ref());
             Peer::new(record, neighbour, detector, cx.now.boot)
         });
-        peer.met_at_beat = self.beat.seq();
+        peer.met_at_beat = self.schedule.seq();
         peer.turn = Turn::rarest(self.peers.iter().map(|peer| peer.turn), interval);
-        peer.pacing.hurry(self.beat.seq());
+        peer.rate.hurry(self.schedule.seq());
         peer.pausing(record, cx.config.pause_max, cx.now.boot);
         self.peers.add(peer);
     }
@@ -225,8 +225,8 @@ impl Watch {
     }
 
     /// The address and tag for answering a peer.
-    pub(crate) fn address(&self, life: Life) -> Option<(SocketAddr, Tag)> {
-        self.peers.iter().find(|peer| peer.life == life).map(|peer| (peer.addr, life.tag()))
+    pub(crate) fn address(&self, instance: InstanceId) -> Option<(SocketAddr, Tag)> {
+        self.peers.iter().find(|peer| peer.instance == instance).map(|peer| (peer.addr, instance.tag()))
     }
 
     /// The neighbours that this node hears and trusts.
@@ -249,8 +249,8 @@ impl Watch {
     }
 
     /// Whether a life may be sent the views that it asks for. Peers always are, others within limits.
-    pub(crate) fn may_serve(&mut self, life: Life) -> bool {
-        self.peers.position(life).is_some() || self.allowance.may_serve()
+    pub(crate) fn may_serve(&mut self, instance: InstanceId) -> bool {
+        self.peers.position(instance).is_some() || self.budget.may_serve()
     }
 
     /// Whether a member is a neighbour that is not trusted.
@@ -260,7 +260,7 @@ impl Watch {
 }
 
 /// Opinions on their way out.
-impl Watch {
+impl Detection {
     /// Reports this node's opinion of a peer. A guest happens to be heard, but is not observed.
     fn say_opinion(&mut self, at: usize, phi: f64) {
         let peer = self.peers.at(at);
@@ -293,8 +293,8 @@ impl Watch {
     }
 }
 
-fn said(peer: &Peer, phi: f64) -> Said {
-    Said::Opinion { key: peer.key, incarnation: peer.incarnation, opinion: peer.opinion, phi }
+fn said(peer: &Peer, phi: f64) -> OpinionChange {
+    OpinionChange::Opinion { key: peer.key, incarnation: peer.incarnation, opinion: peer.opinion, phi }
 }
 
 #[cfg(test)]

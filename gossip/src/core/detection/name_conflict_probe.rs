@@ -3,9 +3,9 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use super::Watch;
+use super::Detection;
 use crate::core::context::Context;
-use crate::core::types::identity::Life;
+use crate::core::types::identity::InstanceId;
 use crate::wire::{Head, Tag};
 
 /// In intervals: a bearer that has answered none of as many questions has ended.
@@ -14,11 +14,11 @@ const PATIENCE: u32 = 20;
 const FORGOTTEN: u32 = 200;
 
 #[derive(Debug, Clone, Default)]
-pub(super) struct Bearers(Vec<Bearer>);
+pub(super) struct NameProbes(Vec<NameProbe>);
 
 #[derive(Debug, Clone)]
-struct Bearer {
-    life: Life,
+struct NameProbe {
+    instance: InstanceId,
     addr: SocketAddr,
     /// When it answered last, or when it was first asked.
     since: Duration,
@@ -36,16 +36,21 @@ pub(crate) enum Liveness {
     Unknown,
 }
 
-impl Bearers {
+impl NameProbes {
     /// The most bearers that are asked. Beyond that, others have to wait until one of them is done.
     const MAX: usize = 64;
 }
 
-impl Watch {
+impl Detection {
     /// What probes show of the bearer of a claimed name. It is probed now, and once an interval until the claims end.
-    pub(crate) fn probe_namesake(&mut self, cx: &mut Context, life: Life, addr: SocketAddr) -> Liveness {
+    pub(crate) fn probe_namesake(
+        &mut self,
+        cx: &mut Context,
+        instance: InstanceId,
+        addr: SocketAddr,
+    ) -> Liveness {
         let now = cx.now.boot;
-        if let Some(bearer) = self.bearers.0.iter_mut().find(|bearer| bearer.life == life) {
+        if let Some(bearer) = self.name_probes.0.iter_mut().find(|bearer| bearer.instance == instance) {
             bearer.claimed = now;
             return match now < bearer.since + PATIENCE * cx.config.interval {
                 true if bearer.answered => Liveness::Alive,
@@ -53,29 +58,29 @@ impl Watch {
                 false => Liveness::Ended,
             };
         }
-        if self.bearers.0.len() < Bearers::MAX {
-            self.bearers.0.push(Bearer { life, addr, since: now, answered: false, claimed: now });
-            cx.send(addr, life.tag(), &Head::Ping { nonce: Tag::default(), origin: cx.key }, &[]);
+        if self.name_probes.0.len() < NameProbes::MAX {
+            self.name_probes.0.push(NameProbe { instance, addr, since: now, answered: false, claimed: now });
+            cx.send(addr, instance.tag(), &Head::Ping { nonce: Tag::default(), origin: cx.key }, &[]);
         }
         Liveness::Unknown
     }
 
     /// Asks all bearers whose names are claimed.
-    pub(super) fn ask_bearers(&mut self, cx: &mut Context) {
+    pub(super) fn probe_claimed_names(&mut self, cx: &mut Context) {
         let (now, interval) = (cx.now.boot, cx.config.interval);
-        self.bearers.0.retain(|bearer| now < bearer.claimed + FORGOTTEN * interval);
-        for bearer in &self.bearers.0 {
+        self.name_probes.0.retain(|bearer| now < bearer.claimed + FORGOTTEN * interval);
+        for bearer in &self.name_probes.0 {
             if now < bearer.since + PATIENCE * interval {
                 let ping = Head::Ping { nonce: Tag::default(), origin: cx.key };
-                cx.send(bearer.addr, bearer.life.tag(), &ping, &[]);
+                cx.send(bearer.addr, bearer.instance.tag(), &ping, &[]);
             }
         }
     }
 
     /// Notes that a life has answered a question.
-    pub(crate) fn has_answered(&mut self, life: Life, now: Duration) {
-        self.is_present(life);
-        if let Some(bearer) = self.bearers.0.iter_mut().find(|bearer| bearer.life == life) {
+    pub(crate) fn has_answered(&mut self, instance: InstanceId, now: Duration) {
+        self.is_present(instance);
+        if let Some(bearer) = self.name_probes.0.iter_mut().find(|bearer| bearer.instance == instance) {
             (bearer.since, bearer.answered) = (now, true);
         }
     }

@@ -4,11 +4,11 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use super::detector::Detector;
-use super::heartbeat_rate::Pacing;
+use super::heartbeat_rate::HeartbeatRate;
 use super::heartbeat_schedule::Turn;
 use super::probe_state::Probe;
-use crate::core::clock_offset::Heard;
-use crate::core::types::identity::{Incarnation, Key, Life};
+use crate::core::clock_offset::PeerClock;
+use crate::core::types::identity::{Incarnation, InstanceId, Key};
 use crate::core::types::opinion::{Doubt, Level, Opinion};
 use crate::core::types::record::{Record, Status};
 use crate::core::types::time::Moment;
@@ -19,7 +19,7 @@ use crate::wire::{Ack, Count, Heartbeat, Minor};
 #[derive(Debug, Clone)]
 pub(crate) struct Peer {
     pub(crate) key: Key,
-    pub(crate) life: Life,
+    pub(crate) instance: InstanceId,
     pub(crate) incarnation: Incarnation,
     /// The address at which the peer was last heard, or the one that its record has named since.
     pub(crate) addr: SocketAddr,
@@ -43,7 +43,7 @@ pub(crate) struct Peer {
     pub(crate) acked: Option<u64>,
     /// When in each interval this node sends its heartbeat to the peer.
     pub(crate) turn: Turn,
-    pub(crate) pacing: Pacing,
+    pub(crate) rate: HeartbeatRate,
     /// By how much the peer's rest was cut short, because another observer has missed it since.
     pub(super) rest_cut: Duration,
     /// The number of this node's own newest heartbeat when the peer was added.
@@ -80,7 +80,7 @@ pub(crate) struct Peer {
     pub(crate) differs: Option<Duration>,
     /// In how many surveys in a row the peer was seen elsewhere than its record says.
     pub(crate) displaced: u32,
-    pub(crate) clock: Heard,
+    pub(crate) clock: PeerClock,
 }
 
 impl Peer {
@@ -94,7 +94,7 @@ impl Peer {
     pub(crate) fn new(record: &Record, neighbour: bool, detector: Detector, now: Duration) -> Self {
         Self {
             key: record.identity.id.key(),
-            life: record.identity.life(),
+            instance: record.identity.instance_id(),
             incarnation: record.identity.incarnation,
             addr: record.addr,
             reads: Minor::announced(record.identity.boot),
@@ -107,7 +107,7 @@ impl Peer {
             stalled: Duration::ZERO,
             acked: None,
             turn: Turn::default(),
-            pacing: Pacing::default(),
+            rate: HeartbeatRate::default(),
             rest_cut: Duration::ZERO,
             met_at_beat: 0,
             ack_lag: u16::MAX,
@@ -129,7 +129,7 @@ impl Peer {
             look_at: Duration::MAX,
             differs: None,
             displaced: 0,
-            clock: Heard::default(),
+            clock: PeerClock::default(),
         }
     }
 
@@ -164,7 +164,7 @@ impl Peer {
 
     /// Makes the peer a neighbour or a guest. Returns whether that is a change. No heartbeats are expected from a
     /// guest, so a silence from that time means nothing.
-    pub(crate) fn be_neighbour(&mut self, neighbour: bool, now: Duration) -> bool {
+    pub(crate) fn set_neighbour(&mut self, neighbour: bool, now: Duration) -> bool {
         if neighbour && !self.neighbour {
             self.stall(now.saturating_sub(self.last_sign()));
             (self.met, self.presumed) = (now, true);
@@ -190,7 +190,7 @@ impl Peer {
     /// Notes that a view has restored the peer. Nobody vouched for it until now, so it will be isolated for a while, or
     /// deaf to some nodes. If it is suspended and restored again and again, it takes longer each time until that counts
     /// against it.
-    pub(crate) fn be_restored(&mut self, now: Duration, deaf_after: Duration) {
+    pub(crate) fn note_restored(&mut self, now: Duration, deaf_after: Duration) {
         let lately = |&(at, often): &(Duration, u32)| now < at + 2 * Self::patience(deaf_after, often);
         let often = self.restored.filter(lately).map_or(0, |(_, often)| often);
         self.restored = Some((now, (often + 1).min(Self::RESTORATIONS_MAX)));
@@ -206,7 +206,7 @@ impl Peer {
 
     /// Whether the peer has said for so long that no majority vouches for it that it counts as silent. `deaf_after` is
     /// the shortest time that can count.
-    pub(crate) fn is_zombie(&self, now: Duration, deaf_after: Duration) -> bool {
+    pub(crate) fn is_long_isolated(&self, now: Duration, deaf_after: Duration) -> bool {
         let (restored, often) = self.restored.unwrap_or_default();
         let since = |isolated: Duration| isolated.max(restored);
         self.isolated.is_some_and(|isolated| now >= since(isolated) + Self::patience(deaf_after, often))
@@ -347,7 +347,7 @@ impl Peer {
 /// All peers, found by their lives. Usually there are a few dozen at most.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Peers {
-    lives: Vec<Life>,
+    lives: Vec<InstanceId>,
     peers: Vec<Peer>,
 }
 
@@ -356,12 +356,12 @@ impl Peers {
     /// may be leases.
     pub(crate) const MAX: usize = 64 + LEASES_MAX;
 
-    pub(crate) fn position(&self, life: Life) -> Option<usize> {
-        self.lives.iter().position(|&l| l == life)
+    pub(crate) fn position(&self, instance: InstanceId) -> Option<usize> {
+        self.lives.iter().position(|&l| l == instance)
     }
 
-    pub(crate) fn by_life(&mut self, life: Life) -> Option<&mut Peer> {
-        self.position(life).map(|at| &mut self.peers[at])
+    pub(crate) fn by_instance(&mut self, instance: InstanceId) -> Option<&mut Peer> {
+        self.position(instance).map(|at| &mut self.peers[at])
     }
 
     pub(crate) fn by_key(&mut self, key: Key) -> Option<&mut Peer> {
@@ -389,7 +389,7 @@ impl Peers {
         if self.peers.len() >= Self::MAX {
             return false;
         }
-        self.lives.push(peer.life);
+        self.lives.push(peer.instance);
         self.peers.push(peer);
         true
     }
@@ -427,12 +427,12 @@ mod tests {
 
     /// Restores a peer that remains deaf and isolated. Returns when it counts as silent again.
     fn accused_again(peer: &mut Peer, restored: Duration) -> Duration {
-        peer.be_restored(restored, W);
+        peer.note_restored(restored, W);
         let mut now = restored;
         while !peer.is_deaf(now, now, W) {
             now += W / 10;
         }
-        assert!(peer.is_zombie(now, W) && !peer.is_zombie(now - W / 10, W));
+        assert!(peer.is_long_isolated(now, W) && !peer.is_long_isolated(now - W / 10, W));
         now
     }
 
@@ -440,8 +440,8 @@ mod tests {
     fn the_silence_of_a_guest_that_was_never_heard_begins_when_it_becomes_a_neighbour() {
         let mut peer = peer();
         peer.stall(W);
-        peer.be_neighbour(false, 10 * W);
-        peer.be_neighbour(true, 20 * W);
+        peer.set_neighbour(false, 10 * W);
+        peer.set_neighbour(true, 20 * W);
         assert_eq!(peer.silent_for(W), 21 * W);
         // Pauses of this process from then on are taken out.
         peer.stall(3 * W);

@@ -11,12 +11,12 @@ const WARNINGS: usize = 24;
 const SERVED: usize = 128;
 
 #[derive(Debug, Clone, Default)]
-pub(super) struct Allowance {
+pub(super) struct ProbeBudget {
     /// How many questions about silent nodes were asked lately, and passed on.
     asked: usize,
     relayed: usize,
     /// How often accusations were passed on lately.
-    warnings: usize,
+    suspicions: usize,
     served: usize,
 }
 
@@ -29,13 +29,13 @@ pub(super) enum Whom {
     Relay,
 }
 
-impl Allowance {
+impl ProbeBudget {
     /// Begins another interval, in which so many heartbeats are sent.
     pub(super) fn renew(&mut self, heartbeats: usize) {
         // A node that has lost most of its peers has a smaller limit, and must not owe more than that.
         let repay = |used: usize| used.min(AT_ONCE * ASKED * heartbeats).saturating_sub(ASKED * heartbeats);
         (self.asked, self.relayed) = (repay(self.asked), repay(self.relayed));
-        self.warnings = self.warnings.saturating_sub(1);
+        self.suspicions = self.suspicions.saturating_sub(1);
         self.served = 0;
     }
 
@@ -57,7 +57,7 @@ impl Allowance {
 
     /// Whether another accusation may be passed on at once. Counts it if so.
     pub(super) fn may_warn(&mut self) -> bool {
-        add_one(&mut self.warnings, WARNINGS)
+        add_one(&mut self.suspicions, WARNINGS)
     }
 }
 
@@ -74,15 +74,15 @@ mod tests {
 
     #[test]
     fn many_questions_at_once_are_paid_back() {
-        let (mut allowance, heartbeats) = (Allowance::default(), 6);
-        let ask_all = |allowance: &mut Allowance, whom| {
-            std::iter::repeat_with(|| allowance.may_ask(whom, heartbeats)).take_while(|may| *may).count()
+        let (mut budget, heartbeats) = (ProbeBudget::default(), 6);
+        let ask_all = |budget: &mut ProbeBudget, whom| {
+            std::iter::repeat_with(|| budget.may_ask(whom, heartbeats)).take_while(|may| *may).count()
         };
-        assert_eq!(ask_all(&mut allowance, Whom::Relay), 7 * 2 * 6);
-        assert_eq!(ask_all(&mut allowance, Whom::Silent), 2 * 6, "these are left for the silent ones");
-        allowance.renew(heartbeats);
-        assert_eq!(ask_all(&mut allowance, Whom::Silent), 2 * 6);
-        (0..8).for_each(|_| allowance.renew(heartbeats));
-        assert_eq!(ask_all(&mut allowance, Whom::Silent), 8 * 2 * 6);
+        assert_eq!(ask_all(&mut budget, Whom::Relay), 7 * 2 * 6);
+        assert_eq!(ask_all(&mut budget, Whom::Silent), 2 * 6, "these are left for the silent ones");
+        budget.renew(heartbeats);
+        assert_eq!(ask_all(&mut budget, Whom::Silent), 2 * 6);
+        (0..8).for_each(|_| budget.renew(heartbeats));
+        assert_eq!(ask_all(&mut budget, Whom::Silent), 8 * 2 * 6);
     }
 }

@@ -67,7 +67,7 @@ impl Probe {
     }
 
     /// Counts the relays that had this long to answer, and have not. Each is worth so many decades.
-    pub(super) fn take_stock(&mut self, now: Duration, wait: Duration, worth: f64) {
+    pub(super) fn count_failed_relays(&mut self, now: Duration, wait: Duration, worth: f64) {
         if now >= self.relays.asked + wait {
             self.relays.evidence += f64::from(std::mem::take(&mut self.relays.pending)) * worth;
         }

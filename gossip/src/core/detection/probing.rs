@@ -6,13 +6,13 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use super::Watch;
+use super::Detection;
 use super::local_health::between_looks;
 use super::peer::Peer;
 use super::probe_budget::Whom;
 use super::probe_state::Probe;
 use crate::core::context::Context;
-use crate::core::types::identity::Life;
+use crate::core::types::identity::InstanceId;
 use crate::core::types::opinion::{Opinion, Opinions};
 use crate::wire::{Head, Tag};
 
@@ -51,13 +51,13 @@ pub(super) fn relayed_in(peer: &Peer, interval: Duration) -> Duration {
     2 * between_looks(interval) + 3 * peer.rtt.unwrap_or_default()
 }
 
-impl Watch {
+impl Detection {
     /// Asks a silent peer whether it lives, if that is due, and also `others` to ask it. Returns when to look again.
     pub(super) fn ask(&mut self, cx: &mut Context, at: usize, others: bool) -> Duration {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         // Voters number the questions of their inquiries from one.
         let fresh = Tag(cx.rng.word() as u32 | 1 << 31);
-        let (peers, worth) = (self.peers.len(), self.loss.worth_of_a_relay());
+        let (peers, worth) = (self.peers.len(), self.loss.relay_evidence());
         let peer = self.peers.at(at);
         let wait = relayed_in(peer, interval);
         // While the neighbour is trusted, the answer is urgent.
@@ -66,26 +66,26 @@ impl Watch {
             _ => ASK_AGAIN * interval,
         };
         let probe = peer.probe.get_or_insert_default();
-        probe.take_stock(now, wait, worth);
+        probe.count_failed_relays(now, wait, worth);
         let look_at =
             |probe: &Probe, next: Duration| probe.relays_due(wait).map_or(next, |due| due.min(next));
         if !probe.is_due(now, gap) {
             return look_at(probe, probe.asked() + gap);
         }
         // If many are silent at once, not all can be asked all the time. Those that are not are only listened to.
-        if !self.allowance.may_ask(Whom::Silent, peers) {
+        if !self.budget.may_ask(Whom::Silent, peers) {
             return look_at(probe, now + gap);
         }
         let nonce = probe.ask(now, fresh);
         let others = others && probe.relays_due(wait).is_none();
         peer.detector.asked(now);
-        let (addr, life, target) = (peer.addr, peer.life, peer.key);
+        let (addr, instance, target) = (peer.addr, peer.instance, peer.key);
         cx.counters.probes += 1;
-        cx.send(addr, life.tag(), &Head::Ping { nonce, origin: cx.key }, &[]);
+        cx.send(addr, instance.tag(), &Head::Ping { nonce, origin: cx.key }, &[]);
         if others {
-            let (relays, of) = self.pick_relays(cx, life);
+            let (relays, of) = self.pick_relays(cx, instance);
             let relays = relays.into_iter();
-            let asked: Vec<_> = relays.take_while(|_| self.allowance.may_ask(Whom::Relay, peers)).collect();
+            let asked: Vec<_> = relays.take_while(|_| self.budget.may_ask(Whom::Relay, peers)).collect();
             for (addr, tag) in &asked {
                 cx.send(*addr, *tag, &Head::Probe { nonce, target }, &[]);
             }
@@ -96,8 +96,8 @@ impl Watch {
     }
 
     /// A few trusted peers, other than the one in question, and how many of them there are. Those that are heard well are asked first.
-    fn pick_relays(&self, cx: &mut Context, about: Life) -> (Vec<(SocketAddr, Tag)>, usize) {
-        let fit = |p: &&Peer| p.listens() && p.life != about;
+    fn pick_relays(&self, cx: &mut Context, about: InstanceId) -> (Vec<(SocketAddr, Tag)>, usize) {
+        let fit = |p: &&Peer| p.listens() && p.instance != about;
         let mut fitting: Vec<_> = self.peers.iter().filter(fit).collect();
         let count = fitting.len();
         for i in 0..count {
@@ -107,16 +107,16 @@ impl Watch {
         let is_late = |p: &&Peer| cx.now.boot >= missed_at(p, cx.config.interval);
         fitting.sort_by_key(is_late);
         let wanted = fitting.into_iter().take(cx.config.probe_relays);
-        (wanted.map(|p| (p.addr, p.life.tag())).collect(), count)
+        (wanted.map(|p| (p.addr, p.instance.tag())).collect(), count)
     }
 
     /// As a relay: whether another question may be passed on in this interval.
     pub(crate) fn may_relay(&mut self) -> bool {
-        self.allowance.may_relay(self.peers.len())
+        self.budget.may_relay(self.peers.len())
     }
 
     /// Asks the neighbours that somebody else suspects, and that have not been late here.
-    pub(crate) fn heed(&mut self, cx: &mut Context, opinions: &Opinions) {
+    pub(crate) fn handle_suspicions(&mut self, cx: &mut Context, opinions: &Opinions) {
         let now = cx.now.boot;
         for doubt in opinions.doubts.iter().filter(|doubt| doubt.is_suspicion()) {
             let suspect = |p: &Peer| p.key == doubt.target && p.incarnation == doubt.incarnation;
@@ -137,8 +137,8 @@ impl Watch {
     }
 
     /// As the prober: notes that a silent neighbour has answered, here or to a relay.
-    pub(crate) fn on_answer(&mut self, cx: &mut Context, nonce: Tag, life: Life) {
-        let Some(peer) = self.peers.by_life(life) else { return };
+    pub(crate) fn on_answer(&mut self, cx: &mut Context, nonce: Tag, instance: InstanceId) {
+        let Some(peer) = self.peers.by_instance(instance) else { return };
         let late = peer.late_by(cx.arrived).saturating_sub(peer.rest_cut);
         if peer.probe.as_mut().is_some_and(|probe| probe.answer(cx.now.boot, nonce)) {
             peer.detector.answered(cx.arrived);

@@ -8,11 +8,11 @@ use std::collections::{BTreeMap, VecDeque};
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use super::Watch;
+use super::Detection;
 use super::peer::Peer;
 use super::probe_budget::Whom;
 use crate::core::context::Context;
-use crate::core::types::identity::{Key, Life};
+use crate::core::types::identity::{InstanceId, Key};
 use crate::wire::{Head, Tag};
 
 /// The most checks under way. A report that finds no room is repeated by anti-entropy.
@@ -36,7 +36,7 @@ type Relay = (SocketAddr, Tag);
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Target {
     pub(crate) key: Key,
-    pub(crate) life: Life,
+    pub(crate) instance: InstanceId,
     pub(crate) addr: SocketAddr,
     pub(crate) cause: Cause,
 }
@@ -50,7 +50,7 @@ pub(crate) enum Cause {
     /// The same, and an operator has asked to forget the member.
     ReportedForgotten,
     /// The member is unreachable or forgotten here, but this node, which may be the member itself, suggests that it runs.
-    Rumoured(Life),
+    Rumoured(InstanceId),
     /// The member is unreachable or forgotten here, and it is its turn to be probed.
     Retry,
 }
@@ -75,7 +75,7 @@ struct Check {
     sent: Duration,
 }
 
-impl Watch {
+impl Detection {
     /// Starts a check and sends its first probe, unless the member is being checked or has answered lately, or there is no room.
     pub(crate) fn check(&mut self, cx: &mut Context, target: Target) {
         let checks = &mut self.checks;
@@ -97,7 +97,7 @@ impl Watch {
         (check.rounds, check.sent) = (check.rounds + 1, cx.now.boot);
         let Check { target, nonce, rounds, .. } = *check;
         cx.counters.probes += 1;
-        cx.send(target.addr, target.life.tag(), &Head::Ping { nonce, origin: cx.key }, &[]);
+        cx.send(target.addr, target.instance.tag(), &Head::Ping { nonce, origin: cx.key }, &[]);
         if rounds == 1 {
             return;
         }
@@ -105,15 +105,15 @@ impl Watch {
         let is_observer = self.neighbour(key).is_some();
         let count = cx.config.probe_relays.min(if is_observer { usize::MAX } else { 1 });
         let promising = match target.cause {
-            Cause::Rumoured(source) if source != target.life => self.address(source),
+            Cause::Rumoured(source) if source != target.instance => self.address(source),
             _ => self.checks.relays.iter().find(|(member, _)| *member == key).map(|(_, relay)| *relay),
         };
         let others = self.peers.iter().filter(|peer| peer.listens() && peer.key != key);
-        let others: Vec<Relay> = others.map(|peer| (peer.addr, peer.life.tag())).collect();
+        let others: Vec<Relay> = others.map(|peer| (peer.addr, peer.instance.tag())).collect();
         let first = (nonce.0 as usize).wrapping_add(rounds as usize * count) % others.len().max(1);
         let in_turn = others.iter().copied().cycle().skip(first).take(others.len());
         for (addr, tag) in promising.into_iter().chain(in_turn).take(count) {
-            if self.allowance.may_ask(Whom::Relay, self.peers.len()) {
+            if self.budget.may_ask(Whom::Relay, self.peers.len()) {
                 cx.send(addr, tag, &Head::Probe { nonce, target: key }, &[]);
             }
         }

@@ -11,12 +11,12 @@ const KEPT: u32 = 40;
 const WORST: Duration = Duration::from_millis(500);
 
 #[derive(Debug, Clone, Copy, Default)]
-pub(super) struct Lately {
+pub(super) struct RecentLateness {
     worst: Duration,
     until: Duration,
 }
 
-impl Lately {
+impl RecentLateness {
     /// Notes that a live neighbour showed no sign of life for so long after one was due.
     pub(super) fn note(&mut self, now: Duration, late: Duration, interval: Duration) {
         if late > Duration::ZERO && (now >= self.until || late >= self.worst) {
@@ -38,7 +38,7 @@ mod tests {
 
     #[test]
     fn the_worst_of_the_last_intervals_counts() {
-        let mut lately = Lately::default();
+        let mut lately = RecentLateness::default();
         assert_eq!(lately.allows(INTERVAL), Duration::ZERO);
         lately.note(10 * INTERVAL, 4 * INTERVAL, INTERVAL);
         lately.note(11 * INTERVAL, INTERVAL, INTERVAL);

@@ -6,10 +6,10 @@
 use std::collections::VecDeque;
 use std::time::Duration;
 
-use super::Watch;
+use super::Detection;
 use super::peer::Peer;
 use crate::core::context::Context;
-use crate::core::types::identity::{Key, Life};
+use crate::core::types::identity::{InstanceId, Key};
 use crate::core::types::opinion::{Doubt, Doubts, Opinion};
 use crate::core::types::record::Record;
 
@@ -27,7 +27,7 @@ impl Retired {
 
     /// Takes out the former state of a member that becomes a peer again. The time in between does not count as silence.
     pub(super) fn resume(&mut self, cx: &Context, record: &Record, neighbour: bool) -> Option<Peer> {
-        let at = self.0.iter().position(|(peer, _)| peer.life == record.identity.life())?;
+        let at = self.0.iter().position(|(peer, _)| peer.instance == record.identity.instance_id())?;
         let (former, _) = self.0.remove(at)?;
         let (now, opinion) = (cx.now.boot, former.opinion);
         let mut peer = Peer { addr: record.addr, neighbour: false, probe: None, excused: None, ..former };
@@ -39,7 +39,7 @@ impl Retired {
     }
 }
 
-impl Watch {
+impl Detection {
     /// Stops sending heartbeats to an unreachable member.
     pub(crate) fn retire(&mut self, key: Key, now: Duration) {
         let Some(peer) = self.peers.remove(key) else { return };
@@ -51,9 +51,12 @@ impl Watch {
 
     /// Withdraws the doubts about retired peers that are not `wanted` any more, given since when each is retired. Returns whether there
     /// were any.
-    pub(crate) fn withdraw_doubts(&mut self, wanted: impl Fn(Life, Duration) -> bool) -> bool {
-        let unwanted =
-            self.retired.0.iter_mut().filter(|(peer, since)| peer.is_doubted() && !wanted(peer.life, *since));
+    pub(crate) fn withdraw_doubts(&mut self, wanted: impl Fn(InstanceId, Duration) -> bool) -> bool {
+        let unwanted = self
+            .retired
+            .0
+            .iter_mut()
+            .filter(|(peer, since)| peer.is_doubted() && !wanted(peer.instance, *since));
         unwanted.map(|(peer, _)| peer.published = false).count() > 0
     }
 

@@ -7,7 +7,7 @@
 
 use std::time::Duration;
 
-use super::Watch;
+use super::Detection;
 use super::local_health::between_looks;
 use super::peer::Peer;
 use super::probe_state::Probe;
@@ -30,9 +30,9 @@ const LOOK_AGAIN: u32 = 4;
 /// becomes slow is more common than two deaths at once.
 const LATE_TOGETHER: u32 = 6;
 
-impl Watch {
+impl Detection {
     /// Finds the neighbours that are late, and works out when their silences matter.
-    pub(super) fn look_for_late(&mut self, cx: &mut Context) {
+    pub(super) fn find_late_peers(&mut self, cx: &mut Context) {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         let horizon = now + interval;
         for peer in self.peers.iter_mut().filter(|peer| peer.neighbour && peer.look_at == Duration::MAX) {
@@ -57,8 +57,10 @@ impl Watch {
     pub(super) fn arm(&self, cx: &mut Context) {
         let first = self.peers.iter().filter(|peer| peer.neighbour).map(|peer| peer.look_at).min();
         match first.filter(|&first| first < Duration::MAX) {
-            Some(first) => cx.timers.set(Timer::Watch, first.max(self.pauses.quiet_until).max(cx.now.boot)),
-            None => cx.timers.unset(Timer::Watch),
+            Some(first) => {
+                cx.timers.set(Timer::Detection, first.max(self.pauses.quiet_until).max(cx.now.boot))
+            }
+            None => cx.timers.unset(Timer::Detection),
         }
     }
 
@@ -125,7 +127,7 @@ impl Watch {
         let (probe, round) = (peer.probe.as_ref(), answered_in(peer, interval));
         let earliest = match (probe.and_then(Probe::unanswered_since), probe.and_then(Probe::is_out_of_reach))
         {
-            (None, _) => peer.silent_for(SILENCE_MIN * interval / 2 + peer.pacing.skips_max() * interval),
+            (None, _) => peer.silent_for(SILENCE_MIN * interval / 2 + peer.rate.skips_max() * interval),
             // If only the way between is bad, somebody else knows.
             (Some(_), Some(false)) => again.max(now + Duration::from_nanos(1)),
             (Some(since), Some(true)) => since + ROUNDS * round,
@@ -164,7 +166,7 @@ impl Watch {
         if peer.probe.as_ref().is_some_and(|probe| probe.vouches(now, lately)) {
             return Some(Opinion::Unsure);
         }
-        let (life, silent_since) = (peer.life, peer.silent_for(interval));
+        let (instance, silent_since) = (peer.instance, peer.silent_for(interval));
         let patience = interval + LATE_TOGETHER * between_looks(interval);
         let patient_until = peer.silent_for(patience.min(cx.config.silence_max));
         let others = |p: &&Peer| p.neighbour && p.heard.is_some();
@@ -176,7 +178,7 @@ impl Watch {
             return (!expected).then_some(Opinion::Unsure);
         }
         let is_late = |p: &Peer| p.neighbour && !p.waits_for_pause(now) && now >= missed_at(p, interval);
-        let waits = now < patient_until && self.trusted().any(|p| p.life != life && is_late(p));
+        let waits = now < patient_until && self.trusted().any(|p| p.instance != instance && is_late(p));
         (!waits).then_some(Opinion::Suspect)
     }
 

@@ -6,7 +6,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use super::Watch;
+use super::Detection;
 use super::local_health::between_looks;
 use crate::core::context::Context;
 use crate::core::context::timers::Timer;
@@ -18,7 +18,7 @@ use crate::wire::{Head, Item};
 const WAITING_MAX: usize = 32;
 
 #[derive(Debug, Clone, Default)]
-pub(super) struct Warnings {
+pub(super) struct SuspicionBroadcast {
     waiting: Vec<Accusation>,
     not_before: Duration,
 }
@@ -30,23 +30,23 @@ struct Accusation {
     known_to: Vec<Key>,
 }
 
-impl Watch {
+impl Detection {
     /// Tells all trusted neighbours of opinions that are the first to accuse somebody.
-    pub(crate) fn accuse(&mut self, cx: &mut Context, opinions: &Arc<Opinions>) {
-        let waiting = &mut self.warnings.waiting;
+    pub(crate) fn broadcast_suspicion(&mut self, cx: &mut Context, opinions: &Arc<Opinions>) {
+        let waiting = &mut self.suspicions.waiting;
         waiting.retain(|older| older.opinions.observer != opinions.observer);
         if waiting.len() < WAITING_MAX {
             waiting.push(Accusation { opinions: opinions.clone(), known_to: vec![opinions.observer] });
         }
         // A node that has stopped has no timers, and gets none.
         if cx.timers.next().is_some() {
-            cx.timers.set(Timer::Warn, self.warnings.not_before.max(cx.now.boot));
+            cx.timers.set(Timer::Warn, self.suspicions.not_before.max(cx.now.boot));
         }
     }
 
     /// Notes that a peer has sent these opinions, so that it need not be told.
     pub(crate) fn has_told(&mut self, peer: Key, opinions: &Opinions) {
-        let same = self.warnings.waiting.iter_mut().find(|waiting| *waiting.opinions == *opinions);
+        let same = self.suspicions.waiting.iter_mut().find(|waiting| *waiting.opinions == *opinions);
         if let Some(same) = same.filter(|same| !same.known_to.contains(&peer)) {
             same.known_to.push(peer);
         }
@@ -54,15 +54,15 @@ impl Watch {
 
     /// Sends the accusations that wait.
     pub(crate) fn warn(&mut self, cx: &mut Context) {
-        let waiting = std::mem::take(&mut self.warnings.waiting);
-        if !self.allowance.may_warn() {
+        let waiting = std::mem::take(&mut self.suspicions.waiting);
+        if !self.budget.may_warn() {
             return;
         }
-        self.warnings.not_before = cx.now.boot + between_looks(cx.config.interval) / 4;
+        self.suspicions.not_before = cx.now.boot + between_looks(cx.config.interval) / 4;
         let new_to = |key: Key| waiting.iter().filter(move |accusation| !accusation.known_to.contains(&key));
         for peer in self.trusted() {
             let items: Vec<Item> = new_to(peer.key).map(|new| Item::Opinions(new.opinions.clone())).collect();
-            cx.send_all(peer.addr, peer.life.tag(), &Head::Delta, &items, 1);
+            cx.send_all(peer.addr, peer.instance.tag(), &Head::Delta, &items, 1);
         }
     }
 }

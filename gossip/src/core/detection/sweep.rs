@@ -7,10 +7,10 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::Watch;
+use super::Detection;
 use crate::core::context::Context;
 use crate::core::membership::members::Members;
-use crate::core::types::identity::{Key, Life};
+use crate::core::types::identity::{InstanceId, Key};
 use crate::wire::{Head, Tag};
 
 /// The roll is called once one in so many members is doubted, and so many at least. If fewer are, hardly anybody has lost all
@@ -27,7 +27,7 @@ const CALLS: u32 = 3;
 const PAUSE: u32 = 2;
 
 #[derive(Debug, Clone, Default)]
-pub(super) struct RollCall {
+pub(super) struct Sweep {
     until: Duration,
     /// Where to go on.
     next: Option<Key>,
@@ -37,39 +37,40 @@ pub(super) struct RollCall {
 
 #[derive(Debug, Clone)]
 struct Called {
-    life: Life,
+    instance: InstanceId,
     /// When the first call that was not answered was made, and when the last one was.
     since: Duration,
     last: Duration,
     calls: u32,
 }
 
-impl Watch {
+impl Detection {
     /// As a voter in a large cluster, once an interval: calls members if many are missing.
-    pub(crate) fn call_the_roll(&mut self, cx: &mut Context, members: &Members) {
+    pub(crate) fn sweep_members(&mut self, cx: &mut Context, members: &Members) {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         let many = (members.len() / MISSING).max(MISSING_MIN);
         if members.doubt_targets().len() >= many {
-            self.roll_call.until = now + LASTS * interval;
+            self.sweep.until = now + LASTS * interval;
         }
-        if now >= self.roll_call.until {
-            self.roll_call = RollCall::default();
+        if now >= self.sweep.until {
+            self.sweep = Sweep::default();
             return;
         }
-        let lives = |key: Key| members.of(key).map(|slot| slot.record.identity.life());
-        self.roll_call.called.retain(|key, called| lives(*key) == Some(called.life));
+        let lives = |key: Key| members.of(key).map(|slot| slot.record.identity.instance_id());
+        self.sweep.called.retain(|key, called| lives(*key) == Some(called.instance));
         let mut calls = CALLS_MAX;
         self.call_again(cx, members, &mut calls, |called| called.calls < CALLS, PAUSE);
         for _ in 0..members.len() {
-            let from = self.roll_call.next.unwrap_or(Key(0));
+            let from = self.sweep.next.unwrap_or(Key(0));
             let Some((key, slot)) = members.at_or_after(from).filter(|_| calls > 0) else { break };
-            self.roll_call.next = Some(Key(key.0.wrapping_add(1)));
+            self.sweep.next = Some(Key(key.0.wrapping_add(1)));
             let heard = self.neighbour(key).is_some_and(|peer| peer.heard.is_some());
-            if key == cx.key || heard || self.roll_call.called.contains_key(&key) {
+            if key == cx.key || heard || self.sweep.called.contains_key(&key) {
                 continue;
             }
-            let called = Called { life: slot.record.identity.life(), since: now, last: now, calls: 1 };
-            self.roll_call.called.insert(key, called);
+            let called =
+                Called { instance: slot.record.identity.instance_id(), since: now, last: now, calls: 1 };
+            self.sweep.called.insert(key, called);
             calls -= 1;
             call(cx, members, key);
         }
@@ -87,7 +88,7 @@ impl Watch {
         pause: u32,
     ) {
         let (now, pause) = (cx.now.boot, pause * cx.config.interval);
-        for (key, called) in &mut self.roll_call.called {
+        for (key, called) in &mut self.sweep.called {
             if *calls > 0 && wanted(called) && now >= called.last + pause {
                 (called.last, called.calls, *calls) = (now, called.calls + 1, *calls - 1);
                 call(cx, members, *key);
@@ -96,24 +97,24 @@ impl Watch {
     }
 
     /// Notes that a life has answered a call.
-    pub(super) fn is_present(&mut self, life: Life) {
-        self.roll_call.called.retain(|_, called| called.life != life);
+    pub(super) fn is_present(&mut self, instance: InstanceId) {
+        self.sweep.called.retain(|_, called| called.instance != instance);
     }
 
     /// The members that do not answer this node's calls.
     pub(crate) fn absent(&self, now: Duration, interval: Duration) -> impl Iterator<Item = Key> {
         let absent = move |called: &Called| called.is_unanswered(now, interval);
-        self.roll_call.called.iter().filter(move |(_, called)| absent(called)).map(|(key, _)| *key)
+        self.sweep.called.iter().filter(move |(_, called)| absent(called)).map(|(key, _)| *key)
     }
 
     /// Since when a member has not answered this node's calls. None if it was not called often enough.
     pub(crate) fn absent_since(&self, key: Key, now: Duration, interval: Duration) -> Option<Duration> {
-        let called = self.roll_call.called.get(&key)?;
+        let called = self.sweep.called.get(&key)?;
         called.is_unanswered(now, interval).then_some(called.since)
     }
 }
 
-impl RollCall {
+impl Sweep {
     /// Takes a pause of this process out of everybody's silence.
     pub(super) fn stall(&mut self, late: Duration) {
         for called in self.called.values_mut() {
@@ -133,6 +134,6 @@ impl Called {
 fn call(cx: &mut Context, members: &Members, key: Key) {
     if let Some(slot) = members.of(key) {
         let ping = Head::Ping { nonce: Tag::default(), origin: cx.key };
-        cx.send(slot.record.addr, slot.record.identity.life().tag(), &ping, &[]);
+        cx.send(slot.record.addr, slot.record.identity.instance_id().tag(), &ping, &[]);
     }
 }

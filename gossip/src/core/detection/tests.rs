@@ -12,14 +12,15 @@ const INTERVAL: Duration = Duration::from_millis(100);
 /// Node 1, which observes these nodes.
 struct Observer {
     cx: Context,
-    watch: Watch,
+    detection: Detection,
 }
 
 impl Observer {
     fn of(peers: std::ops::RangeInclusive<u8>) -> Self {
-        let mut observer = Self { cx: context(1, &Config::builder("watch")), watch: Watch::default() };
+        let mut observer =
+            Self { cx: context(1, &Config::builder("watch")), detection: Detection::default() };
         for number in peers {
-            observer.watch.add_peer(&observer.cx, &record(number), true);
+            observer.detection.add_peer(&observer.cx, &record(number), true);
         }
         observer
     }
@@ -37,11 +38,11 @@ impl Observer {
             voucher: None,
             survey: None,
         };
-        let at = self.watch.peers.position(identity(number).life()).expect("a peer");
+        let at = self.detection.peers.position(identity(number).instance_id()).expect("a peer");
         self.cx.arrived = self.cx.now.boot;
-        let fresh = self.watch.hear(&mut self.cx, at, &beat, None);
+        let fresh = self.detection.hear(&mut self.cx, at, &beat, None);
         if fresh {
-            self.watch.on_sign_of_life(&mut self.cx, at);
+            self.detection.on_fresh_heartbeat(&mut self.cx, at);
         }
         fresh
     }
@@ -51,16 +52,16 @@ impl Observer {
         let next = self.cx.now.boot + INTERVAL;
         while let Some(at) = self.cx.timers.next().filter(|&at| at < next) {
             self.cx.now.boot = at;
-            self.cx.timers.unset(Timer::Watch);
-            self.watch.on_timeout(&mut self.cx);
+            self.cx.timers.unset(Timer::Detection);
+            self.detection.on_timeout(&mut self.cx);
         }
         self.cx.now.boot = next;
-        self.watch.beat.next(self.cx.now.into(), INTERVAL);
+        self.detection.schedule.next(self.cx.now.into(), INTERVAL);
         for number in alive {
             self.beat(number, seq);
         }
-        self.watch.look_for_late(&mut self.cx);
-        self.watch.look_round(&mut self.cx);
+        self.detection.find_late_peers(&mut self.cx);
+        self.detection.tick(&mut self.cx);
     }
 
     /// The questions that were asked since the last call: their number, and the node asked.
@@ -82,16 +83,16 @@ impl Observer {
             self.pass(seq, 2..=4);
             if let Some(&(nonce, _)) = self.questions().last().filter(|_| answers) {
                 self.cx.arrived = self.cx.now.boot;
-                self.watch.on_answer(&mut self.cx, nonce, identity(5).life());
+                self.detection.on_answer(&mut self.cx, nonce, identity(5).instance_id());
             }
         }
     }
 
     fn said(&mut self) -> Vec<(Key, Opinion)> {
-        let said = std::iter::from_fn(|| self.watch.poll());
+        let said = std::iter::from_fn(|| self.detection.poll());
         said.map(|said| match said {
-            Said::Opinion { key, opinion, .. } => (key, opinion),
-            Said::Unobserved { key } => panic!("{key:?} is observed"),
+            OpinionChange::Opinion { key, opinion, .. } => (key, opinion),
+            OpinionChange::Unobserved { key } => panic!("{key:?} is observed"),
         })
         .collect()
     }
@@ -106,9 +107,9 @@ fn who_falls_silent_is_suspected_and_trusted_again_when_he_returns() {
 
     (100..105).for_each(|seq| observer.pass(seq, 2..=4));
     assert_eq!(observer.said(), [(key(5), Opinion::Suspect)]);
-    let opinions = observer.watch.opinions(&observer.cx, None).expect("there is something to say");
+    let opinions = observer.detection.opinions(&observer.cx, None).expect("there is something to say");
     assert!(opinions.of(key(5)).is_some_and(|doubt| doubt.is_suspicion()));
-    assert_eq!(observer.watch.opinions(&observer.cx, Some(&opinions)), None, "it is said once");
+    assert_eq!(observer.detection.opinions(&observer.cx, Some(&opinions)), None, "it is said once");
 
     observer.pass(105, 2..=5);
     assert_eq!(observer.said(), [(key(5), Opinion::Trust)]);
@@ -140,8 +141,8 @@ fn whom_somebody_else_suspects_is_asked_before_it_is_late() {
         version: Version::FIRST,
         doubts: Doubts::sorted(vec![doubt]),
     };
-    observer.watch.heed(&mut observer.cx, &opinions);
-    observer.watch.on_timeout(&mut observer.cx);
+    observer.detection.handle_suspicions(&mut observer.cx, &opinions);
+    observer.detection.on_timeout(&mut observer.cx);
     assert!(observer.questions().iter().any(|&(_, to)| to == addr(5)));
     assert_eq!(observer.said(), [], "an accusation is no proof");
     observer.pass_with_a_silent_one(100..105, false);
@@ -181,8 +182,8 @@ fn a_pause_of_this_process_is_nobodys_silence() {
     observer.said();
     let pause = 20 * INTERVAL;
     observer.cx.now.boot += pause;
-    observer.watch.be_late(&mut observer.cx, pause);
-    observer.watch.on_timeout(&mut observer.cx);
+    observer.detection.handle_local_pause(&mut observer.cx, pause);
+    observer.detection.on_timeout(&mut observer.cx);
     (120..130).for_each(|seq| observer.pass(seq, 2..=5));
     assert_eq!(observer.said(), []);
     assert_eq!(observer.cx.counters.pauses, 1);
@@ -199,29 +200,29 @@ fn late_and_repeated_heartbeats_count_as_stale() {
 fn a_guest_gives_way_to_a_neighbour_and_not_the_other_way_round() {
     let mut observer = Observer::of(2..=2);
     for number in 3..=u8::MAX {
-        observer.watch.add_peer(&observer.cx, &record(number), false);
+        observer.detection.add_peer(&observer.cx, &record(number), false);
     }
-    assert_eq!(observer.watch.peers.len(), Peers::MAX);
+    assert_eq!(observer.detection.peers.len(), Peers::MAX);
     let first = identity(1);
-    observer.watch.add_peer(&observer.cx, &record(1), false);
-    assert_eq!(observer.watch.address(first.life()), None);
-    observer.watch.add_peer(&observer.cx, &record(1), true);
-    assert_eq!(observer.watch.address(first.life()), Some((addr(1), first.life().tag())));
-    assert!(observer.watch.neighbour(identity(2).id.key()).is_some());
+    observer.detection.add_peer(&observer.cx, &record(1), false);
+    assert_eq!(observer.detection.address(first.instance_id()), None);
+    observer.detection.add_peer(&observer.cx, &record(1), true);
+    assert_eq!(observer.detection.address(first.instance_id()), Some((addr(1), first.instance_id().tag())));
+    assert!(observer.detection.neighbour(identity(2).id.key()).is_some());
 }
 
 #[test]
 fn a_heartbeat_that_is_a_little_late_does_not_delay_the_return_of_trust() {
     let mut observer = Observer::of(2..=5);
     (1..300).for_each(|seq| observer.pass(seq, 2..=5));
-    let at = observer.watch.peers.position(identity(5).life()).expect("a peer");
+    let at = observer.detection.peers.position(identity(5).instance_id()).expect("a peer");
     for (late, shown) in [(INTERVAL / 5, 7), (INTERVAL * 3 / 5, 0)] {
-        let (mut cx, mut watch) = (observer.cx.clone(), observer.watch.clone());
-        let peer = watch.peers.at(at);
+        let (mut cx, mut detection) = (observer.cx.clone(), observer.detection.clone());
+        let peer = detection.peers.at(at);
         (peer.opinion, peer.shown) = (Opinion::Suspect, 7);
         cx.now.boot += INTERVAL + late;
-        watch.look_for_late(&mut cx);
-        watch.on_timeout(&mut cx);
-        assert_eq!(watch.peers.at(at).shown, shown, "{late:?}");
+        detection.find_late_peers(&mut cx);
+        detection.on_timeout(&mut cx);
+        assert_eq!(detection.peers.at(at).shown, shown, "{late:?}");
     }
 }

@@ -14,7 +14,7 @@ use std::time::Duration;
 
 use super::context::Context;
 use crate::core::events::event::{Event, Refusal};
-use crate::core::types::identity::{BootId, Identity, Incarnation, Life, Version};
+use crate::core::types::identity::{BootId, Identity, Incarnation, InstanceId, Version};
 use crate::core::types::record::{Record, Status};
 use crate::core::types::standing::Standing;
 use crate::core::view::{Epoch, View};
@@ -78,7 +78,7 @@ enum Phase {
     /// Giving back all leases, and waiting for its departure to be put on record, at most until `until`.
     Departing { until: Duration },
     /// Saying farewell.
-    Leaving(Farewell),
+    Leaving(LeaveNotice),
     /// Silent for ever.
     Stopped(End),
 }
@@ -87,28 +87,28 @@ enum Phase {
 ///
 /// The record is kept outside the member table, since a farewell there would remove this node from its own table.
 #[derive(Debug, Clone)]
-struct Farewell {
+struct LeaveNotice {
     record: Arc<Record>,
     until: Duration,
-    told: BTreeSet<Life>,
-    acknowledged: BTreeSet<Life>,
+    told: BTreeSet<InstanceId>,
+    acknowledged: BTreeSet<InstanceId>,
 }
 
 /// One life of a node.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Course {
+pub(crate) struct Lifecycle {
     phase: Phase,
     /// The objection to this life that names the highest incarnation. This is the part that matters if events are lost.
     objection: Option<Over>,
     rewound: bool,
     /// Processes that claimed a name in use.
-    rivals: Reported<BootId>,
+    conflicts: Reported<BootId>,
     /// Nodes of other clusters.
-    pub(crate) foreigners: Reported<Life>,
+    pub(crate) foreign_nodes: Reported<InstanceId>,
     /// Nodes that have refused this one because of its name.
-    pub(crate) refusers: Reported<Life>,
+    pub(crate) refusers: Reported<InstanceId>,
     /// Seeds that belong to clusters with other names.
-    pub(crate) misled: Reported<SocketAddr>,
+    pub(crate) foreign_seeds: Reported<SocketAddr>,
 }
 
 /// What has been reported, so that it is reported once. A few are enough to avoid reporting one for ever.
@@ -138,7 +138,7 @@ impl<T> Default for Reported<T> {
 }
 
 /// The phases.
-impl Course {
+impl Lifecycle {
     /// How the node has stopped for good. None while it takes part or is still leaving.
     pub(crate) fn end(&self) -> Option<End> {
         match self.phase {
@@ -176,30 +176,34 @@ impl Course {
     }
 
     /// Whether the node has waited for that for too long.
-    pub(crate) fn is_tired(&self, now: Duration) -> bool {
+    pub(crate) fn leave_timed_out(&self, now: Duration) -> bool {
         matches!(self.phase, Phase::Departing { until } if now >= until)
     }
 
     /// Whether the node has begun to say farewell.
-    pub(crate) fn is_taking_leave(&self) -> bool {
+    pub(crate) fn is_announcing_leave(&self) -> bool {
         matches!(self.phase, Phase::Leaving(_))
     }
 
     /// Begins to say farewell to these neighbours. Those that are out of reach count too: a farewell that only a few nodes
     /// know may be forgotten with them.
-    pub(crate) fn take_leave(&mut self, cx: &Context, own: &Record, told: BTreeSet<Life>) {
+    pub(crate) fn start_leave(&mut self, cx: &Context, own: &Record, told: BTreeSet<InstanceId>) {
         let mut record = Record::clone(own);
         record.status = Status::Left;
         record.metadata = Default::default();
         record.version = record.version.next();
         let until = cx.now.boot + cx.config.leave_timeout;
         let acknowledged = BTreeSet::new();
-        self.phase = Phase::Leaving(Farewell { record: record.into(), until, told, acknowledged });
+        self.phase = Phase::Leaving(LeaveNotice { record: record.into(), until, told, acknowledged });
     }
 
     /// Sends the farewell to all peers that have not acknowledged it yet. Stops the node once enough have, or when that
     /// has taken too long.
-    pub(crate) fn say_farewell(&mut self, cx: &mut Context, peers: impl Iterator<Item = (Life, SocketAddr)>) {
+    pub(crate) fn announce_leave(
+        &mut self,
+        cx: &mut Context,
+        peers: impl Iterator<Item = (InstanceId, SocketAddr)>,
+    ) {
         let Phase::Leaving(farewell) = &self.phase else { return };
         let (acknowledged, told) = (farewell.acknowledged.len(), farewell.told.len());
         // Together with this node, more than half know of the farewell then.
@@ -209,13 +213,13 @@ impl Course {
             return;
         }
         let record = [Item::Record(farewell.record.clone())];
-        for (life, addr) in peers.filter(|(life, _)| !farewell.acknowledged.contains(life)) {
-            cx.send(addr, life.tag(), &Head::Leave, &record);
+        for (instance, addr) in peers.filter(|(instance, _)| !farewell.acknowledged.contains(instance)) {
+            cx.send(addr, instance.tag(), &Head::Leave, &record);
         }
     }
 
     /// Takes a neighbour's acknowledgement of the farewell.
-    pub(crate) fn on_leave_ack(&mut self, by: Life, version: Version) {
+    pub(crate) fn on_leave_ack(&mut self, by: InstanceId, version: Version) {
         if let Phase::Leaving(farewell) = &mut self.phase
             && farewell.record.version == version
             && farewell.told.contains(&by)
@@ -226,7 +230,7 @@ impl Course {
 }
 
 /// Objections.
-impl Course {
+impl Lifecycle {
     /// Whether and why this life is over, so that another one has to begin. None if the node is leaving or has stopped:
     /// others then refuse it as a matter of course.
     pub(crate) fn over(&self, own: &Identity, view: Option<&View>, standing: Standing) -> Option<Over> {
@@ -282,10 +286,10 @@ impl Course {
     }
 
     /// Reports another process of the same name and incarnation, once.
-    pub(crate) fn report_rival(&mut self, cx: &mut Context, claimed: &Identity, known: BootId) {
+    pub(crate) fn report_conflict(&mut self, cx: &mut Context, claimed: &Identity, known: BootId) {
         cx.counters.conflicts += 1;
         let &Identity { ref id, incarnation, boot: other, .. } = claimed;
-        if self.rivals.is_new(other) {
+        if self.conflicts.is_new(other) {
             cx.events.push(Event::NameConflict { id: id.clone(), incarnation, known, other });
         }
     }

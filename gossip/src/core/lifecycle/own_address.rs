@@ -7,7 +7,7 @@
 use std::net::{IpAddr, SocketAddr};
 use std::time::Duration;
 
-use crate::core::types::identity::Life;
+use crate::core::types::identity::InstanceId;
 
 /// In intervals: for how long a neighbour's word counts.
 const COUNTS: u32 = 60;
@@ -15,14 +15,14 @@ const COUNTS: u32 = 60;
 const HEARD_MAX: usize = 16;
 
 #[derive(Debug, Clone)]
-pub(crate) struct Place {
+pub(crate) struct OwnAddress {
     /// Whether this node has its address from others.
     pub(crate) learnt: bool,
     /// Neighbours that see this node elsewhere than its record says: where, and when they said so.
-    seen: Vec<(Life, IpAddr, Duration)>,
+    seen: Vec<(InstanceId, IpAddr, Duration)>,
 }
 
-impl Place {
+impl OwnAddress {
     /// Of a node that was started at this address. An unspecified one is to be learnt.
     pub(crate) fn new(addr: SocketAddr) -> Self {
         Self { learnt: addr.ip().is_unspecified(), seen: Vec::new() }
@@ -32,7 +32,7 @@ impl Place {
     /// neighbours that this node hears see it there. Where a host has several addresses, each neighbour sees one of them.
     pub(crate) fn hear(
         &mut self,
-        (by, observed): (Life, SocketAddr),
+        (by, observed): (InstanceId, SocketAddr),
         own: SocketAddr,
         hearing: usize,
         (now, interval): (Duration, Duration),
@@ -41,7 +41,7 @@ impl Place {
         if !self.learnt || ip.is_unspecified() {
             return None;
         }
-        self.seen.retain(|(life, _, at)| *life != by && now < *at + COUNTS * interval);
+        self.seen.retain(|(instance, _, at)| *instance != by && now < *at + COUNTS * interval);
         if ip == own.ip() {
             return None;
         }
@@ -70,9 +70,9 @@ mod tests {
 
     #[test]
     fn most_neighbours_decide_where_a_node_is() {
-        let mut place = Place { learnt: true, seen: Vec::new() };
+        let mut place = OwnAddress { learnt: true, seen: Vec::new() };
         let mut hear = |by: u64, observed: u8, now: u32| {
-            place.hear((Life(by), at(observed)), at(1), 4, (now * INTERVAL, INTERVAL))
+            place.hear((InstanceId(by), at(observed)), at(1), 4, (now * INTERVAL, INTERVAL))
         };
         assert_eq!(hear(1, 9, 0), None);
         assert_eq!(hear(1, 9, 1), None, "the same neighbour again");
@@ -88,8 +88,8 @@ mod tests {
     fn an_unknown_address_is_learnt_from_the_first_and_one_that_was_set_from_nobody() {
         let unknown = SocketAddr::from(([0, 0, 0, 0], 7000));
         let hear = |learnt: bool, own| {
-            let mut place = Place { learnt, seen: Vec::new() };
-            place.hear((Life(1), at(9)), own, 4, (INTERVAL, INTERVAL))
+            let mut place = OwnAddress { learnt, seen: Vec::new() };
+            place.hear((InstanceId(1), at(9)), own, 4, (INTERVAL, INTERVAL))
         };
         assert_eq!(hear(true, unknown), Some(at(9)));
         assert_eq!(hear(false, at(1)), None);

@@ -100,13 +100,13 @@ mod tests {
     #[test]
     fn who_was_dead_before_it_knew_any_view_waits_too() {
         let mut comebacks = Comebacks::default();
-        let mut life = |number: u64| {
+        let mut instance = |number: u64| {
             for second in 0..3 {
                 comebacks.note(Duration::from_secs(10 * number + second), false);
             }
             comebacks.wait(Why::TooLow).as_secs()
         };
-        assert_eq!([life(1), life(2), life(3)], [0, 5, 10]);
+        assert_eq!([instance(1), instance(2), instance(3)], [0, 5, 10]);
     }
 
     #[test]

@@ -7,9 +7,9 @@ use std::time::Duration;
 
 use crate::core::context::Context;
 use crate::core::context::timers::Timer;
-use crate::core::detection::Watch;
+use crate::core::detection::Detection;
 use crate::core::events::event::Event;
-use crate::core::membership::Directory;
+use crate::core::membership::Membership;
 use crate::core::types::identity::Key;
 use crate::core::types::opinion::Opinion;
 
@@ -18,7 +18,7 @@ use crate::core::types::opinion::Opinion;
 pub(crate) struct Seeds {
     addrs: Vec<SocketAddr>,
     /// Addresses of nodes whose deaths were decided.
-    buried: VecDeque<Buried>,
+    buried: VecDeque<DeadAddr>,
     /// The latest addresses that were called because a certain member ran there, oldest first.
     expected: VecDeque<(SocketAddr, Key)>,
     /// Rounds of calls so far.
@@ -35,7 +35,7 @@ pub(crate) struct Seeds {
 
 /// An address at which a node was declared dead.
 #[derive(Debug, Clone)]
-struct Buried {
+struct DeadAddr {
     addr: SocketAddr,
     key: Key,
     called: u32,
@@ -48,8 +48,8 @@ impl Seeds {
     const MAX: usize = 64;
     /// How many addresses of dead nodes are remembered (the latest), and how often each is called. The time between two
     /// calls doubles: at ten seconds a round, the last call comes after a week.
-    const BURIED_MAX: usize = 32;
-    const CALLS_TO_BURIED: u32 = 16;
+    const DEAD_MAX: usize = 32;
+    const CALLS_TO_DEAD: u32 = 16;
     /// How many of all members call a seed in a round, on average, while no member seems to be gone.
     const CALLERS: usize = 8;
     /// A new node waits this many times `seed_retry_max` for its seeds. After that it lets any cluster take it in, because its seeds
@@ -74,27 +74,27 @@ impl Seeds {
 
     /// Remembers where a node lived that was declared dead. It may be well, and only cut off. Then it begins another
     /// life there, and may know no node that is left.
-    pub(crate) fn remember_buried(&mut self, addr: SocketAddr, key: Key) {
-        self.forget_buried(addr);
-        self.buried.push_back(Buried { addr, key, called: 0, due: self.calls + 1 });
-        if self.buried.len() > Self::BURIED_MAX {
+    pub(crate) fn remember_dead(&mut self, addr: SocketAddr, key: Key) {
+        self.forget_dead(addr);
+        self.buried.push_back(DeadAddr { addr, key, called: 0, due: self.calls + 1 });
+        if self.buried.len() > Self::DEAD_MAX {
             self.buried.pop_front();
         }
     }
 
     /// Forgets an address, because a node lives there again.
-    pub(crate) fn forget_buried(&mut self, addr: SocketAddr) {
+    pub(crate) fn forget_dead(&mut self, addr: SocketAddr) {
         self.buried.retain(|known| known.addr != addr);
     }
 
     /// Begins a round. Returns the address of a dead node to call in it, if one is due.
-    fn next_buried(&mut self) -> Option<(SocketAddr, Key)> {
+    fn next_dead(&mut self) -> Option<(SocketAddr, Key)> {
         self.calls += 1;
         let index = self.buried.iter().position(|known| known.due <= self.calls)?;
         let mut known = self.buried.remove(index)?;
         let member = (known.addr, known.key);
         known.called += 1;
-        if known.called < Self::CALLS_TO_BURIED {
+        if known.called < Self::CALLS_TO_DEAD {
             known.due = self.calls + (1 << known.called);
             self.buried.push_back(known);
         }
@@ -105,15 +105,15 @@ impl Seeds {
     pub(crate) fn call_member(
         &mut self,
         cx: &mut Context,
-        directory: &Directory,
+        membership: &Membership,
         (addr, key): (SocketAddr, Key),
     ) {
         self.expected.retain(|(known, _)| *known != addr);
-        if self.expected.len() >= Self::BURIED_MAX {
+        if self.expected.len() >= Self::DEAD_MAX {
             self.expected.pop_front();
         }
         self.expected.push_back((addr, key));
-        directory.call(cx, addr);
+        membership.call(cx, addr);
     }
 
     /// The member for which this address was called, unless it is a seed.
@@ -144,44 +144,44 @@ impl Seeds {
     pub(crate) fn call(
         &mut self,
         cx: &mut Context,
-        directory: &Directory,
-        watch: &Watch,
+        membership: &Membership,
+        detection: &Detection,
         voter_is_absent: bool,
     ) {
-        let own = directory.own().addr;
+        let own = membership.own().addr;
         let often = if voter_is_absent { ABSENT * cx.config.interval } else { Duration::MAX };
         let pace = cx.config.seed_retry_max.min(often);
-        if let Some(member) = self.next_buried() {
+        if let Some(member) = self.next_dead() {
             self.outdated = true;
-            self.call_member(cx, directory, member);
+            self.call_member(cx, membership, member);
         }
-        let (reachable, unreachable) = (directory.members.len(), directory.members.unreachable());
+        let (reachable, unreachable) = (membership.members.len(), membership.members.unreachable());
         let has_lost_any = unreachable.newest().is_some();
-        if (reachable > 1 && is_alone(watch)) || (reachable == 1 && unreachable.len() > 0) {
+        if (reachable > 1 && is_alone(detection)) || (reachable == 1 && unreachable.len() > 0) {
             // All others have moved or are gone, or this node has moved. Any seed may know more.
             self.outdated = true;
-            self.addrs.iter().filter(|addr| **addr != own).for_each(|addr| directory.call(cx, *addr));
-            if let Some(member) = pick_doubted(cx, directory, watch).filter(|(addr, _)| *addr != own) {
-                self.call_member(cx, directory, member);
+            self.addrs.iter().filter(|addr| **addr != own).for_each(|addr| membership.call(cx, *addr));
+            if let Some(member) = pick_doubted(cx, membership, detection).filter(|(addr, _)| *addr != own) {
+                self.call_member(cx, membership, member);
             }
             call_again(cx, pace.min(ALONE * cx.config.interval));
             return;
         }
         if self.answered || reachable > 1 || has_lost_any {
-            let seed = self.pick_seed(cx, directory, watch);
-            let doubted = pick_doubted(cx, directory, watch);
+            let seed = self.pick_seed(cx, membership, detection);
+            let doubted = pick_doubted(cx, membership, detection);
             self.outdated |= doubted.is_some() || unreachable.len() > 0;
-            let due = doubted.is_some() || calls_for_all(cx, directory);
-            seed.filter(|_| due).into_iter().for_each(|addr| directory.call(cx, addr));
-            doubted.into_iter().for_each(|member| self.call_member(cx, directory, member));
+            let due = doubted.is_some() || calls_for_all(cx, membership);
+            seed.filter(|_| due).into_iter().for_each(|addr| membership.call(cx, addr));
+            doubted.into_iter().for_each(|member| self.call_member(cx, membership, member));
             let pace =
-                if ask_own_addr(cx, directory, watch) { pace.min(4 * cx.config.interval) } else { pace };
+                if ask_own_addr(cx, membership, detection) { pace.min(4 * cx.config.interval) } else { pace };
             call_again(cx, pace);
             return;
         }
         for addr in self.addrs.clone() {
             if addr != own {
-                directory.call(cx, addr);
+                membership.call(cx, addr);
             }
         }
         if !std::mem::take(&mut self.refused) && self.rounds > 0 && !self.addrs.is_empty() {
@@ -193,13 +193,18 @@ impl Seeds {
     }
 
     /// A random seed. None if it is this node's own address, or that of a trusted peer.
-    fn pick_seed(&self, cx: &mut Context, directory: &Directory, watch: &Watch) -> Option<SocketAddr> {
+    fn pick_seed(
+        &self,
+        cx: &mut Context,
+        membership: &Membership,
+        detection: &Detection,
+    ) -> Option<SocketAddr> {
         if self.addrs.is_empty() {
             return None;
         }
         let addr = self.addrs[cx.rng.below(self.addrs.len())];
-        let well = watch.peers.iter().any(|p| p.addr == addr && p.opinion == Opinion::Trust);
-        (addr != directory.own().addr && !well).then_some(addr)
+        let well = detection.peers.iter().any(|p| p.addr == addr && p.opinion == Opinion::Trust);
+        (addr != membership.own().addr && !well).then_some(addr)
     }
 }
 
@@ -210,8 +215,9 @@ const ABSENT: u32 = 20;
 const ALONE: u32 = 10;
 
 /// Whether this node has heard others, and hears none of them now.
-fn is_alone(watch: &Watch) -> bool {
-    let mut neighbours = watch.peers.iter().filter(|peer| peer.neighbour && peer.heard.is_some()).peekable();
+fn is_alone(detection: &Detection) -> bool {
+    let mut neighbours =
+        detection.peers.iter().filter(|peer| peer.neighbour && peer.heard.is_some()).peekable();
     neighbours.peek().is_some() && neighbours.all(|peer| peer.opinion != Opinion::Trust)
 }
 
@@ -225,12 +231,12 @@ fn call_again(cx: &mut Context, pace: Duration) {
 ///
 /// A node that is bound to all addresses learns its own from whoever answers a call. Until then, nobody can tell others
 /// where it is. The first node of a cluster has nobody to ask until others have called it.
-fn ask_own_addr(cx: &mut Context, directory: &Directory, watch: &Watch) -> bool {
-    let unknown = directory.own().addr.ip().is_unspecified();
-    if unknown && watch.peers.len() > 0 {
-        let index = cx.rng.below(watch.peers.len());
-        let addr = watch.peers.iter().nth(index).map(|peer| peer.addr);
-        addr.into_iter().for_each(|addr| directory.call(cx, addr));
+fn ask_own_addr(cx: &mut Context, membership: &Membership, detection: &Detection) -> bool {
+    let unknown = membership.own().addr.ip().is_unspecified();
+    if unknown && detection.peers.len() > 0 {
+        let index = cx.rng.below(detection.peers.len());
+        let addr = detection.peers.iter().nth(index).map(|peer| peer.addr);
+        addr.into_iter().for_each(|addr| membership.call(cx, addr));
     }
     unknown
 }
@@ -238,18 +244,22 @@ fn ask_own_addr(cx: &mut Context, directory: &Directory, watch: &Watch) -> bool 
 /// Whether it is this node's turn to call a seed although all seems well. In each round only some members do so, on
 /// average as many in a large cluster as in a small one. Otherwise the load on the seeds would grow with the cluster, and
 /// one call is enough for two parts to meet.
-fn calls_for_all(cx: &mut Context, directory: &Directory) -> bool {
-    let members = directory.members.len();
+fn calls_for_all(cx: &mut Context, membership: &Membership) -> bool {
+    let members = membership.members.len();
     members <= Seeds::CALLERS || cx.rng.below(members) < Seeds::CALLERS
 }
 
 /// A member that this node or others cannot reach. Only a few random members are looked at, so calls are more frequent
 /// the more members are gone.
-fn pick_doubted(cx: &mut Context, directory: &Directory, watch: &Watch) -> Option<(SocketAddr, Key)> {
+fn pick_doubted(
+    cx: &mut Context,
+    membership: &Membership,
+    detection: &Detection,
+) -> Option<(SocketAddr, Key)> {
     (0..8).find_map(|_| {
         let start = Key(cx.rng.word());
-        let (key, slot) = directory.members.at_or_after(start)?;
-        let doubted = watch.peers.iter().any(|p| p.key == key && p.opinion != Opinion::Trust);
+        let (key, slot) = membership.members.at_or_after(start)?;
+        let doubted = detection.peers.iter().any(|p| p.key == key && p.opinion != Opinion::Trust);
         (key != cx.key && (doubted || slot.accusers > 0)).then_some((slot.record.addr, key))
     })
 }

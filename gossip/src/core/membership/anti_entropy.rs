@@ -16,13 +16,13 @@ use crate::wire::{Bucket, DATAGRAM_MAX, Encoder, Head, Item, Stamp, Sums, Tag};
 
 /// How often member tables are compared.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Sync {
+pub(crate) struct AntiEntropy {
     next: Duration,
     /// Intervals between two comparisons. Doubles with each one, until something changes.
     gap: u32,
 }
 
-impl Sync {
+impl AntiEntropy {
     const GAP_MAX: u32 = 64;
 
     /// Notes a change, after which it may be worthwhile to compare again.
@@ -45,7 +45,7 @@ impl Sync {
         if patient || now < self.next {
             return;
         }
-        self.gap = (2 * self.gap).clamp(1, Sync::GAP_MAX);
+        self.gap = (2 * self.gap).clamp(1, AntiEntropy::GAP_MAX);
         self.next = now + self.gap * interval;
         cx.counters.syncs += 1;
         compare(cx, members, (to, tag), None);
@@ -115,7 +115,7 @@ fn send_versions(
             stamps.iter().take_while(|s| s.key <= last).map(|&s| Item::Stamp(s)).collect();
         let mut buf = [0; DATAGRAM_MAX];
         let head = Head::Versions { first, last };
-        let mut encoder = Encoder::new(&cx.config, &mut buf, cx.life, tag, &head);
+        let mut encoder = Encoder::new(&cx.config, &mut buf, cx.instance, tag, &head);
         let fitted = fitting.iter().take_while(|item| encoder.push(item)).count();
         let len = encoder.finish();
         let cut = fitted < fitting.len() || (stamps.len() == 2 * VERSIONS_MAX && fitted == stamps.len());

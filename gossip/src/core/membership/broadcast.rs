@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
 
 use super::members::Members;
-use crate::core::types::identity::{Key, Life};
+use crate::core::types::identity::{InstanceId, Key};
 use crate::error::TellError;
 use crate::wire::{Encoder, Hint, Item, More};
 
@@ -24,10 +24,10 @@ pub(crate) const BEGUN_MAX: usize = 8;
 const WINDOW: Duration = Duration::from_secs(1);
 
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Hints {
+pub(crate) struct Broadcasts {
     /// The oldest first.
     passing: VecDeque<Passing>,
-    heard: BTreeMap<Key, Heard>,
+    heard: BTreeMap<Key, PeerClock>,
     /// How many messages this life has begun, and when the last of them.
     pub(crate) count: u32,
     begun: VecDeque<Duration>,
@@ -43,31 +43,31 @@ struct Passing {
 
 /// Which messages of one member were here: the highest number, and which of the 64 before it.
 #[derive(Debug, Clone, Copy)]
-struct Heard {
-    life: Life,
+struct PeerClock {
+    instance: InstanceId,
     highest: u32,
     before: u64,
 }
 
-impl Hints {
+impl Broadcasts {
     /// Begins a message of this very node.
     pub(crate) fn begin(
         &mut self,
         now: Duration,
-        life: Life,
+        instance: InstanceId,
         topic: &str,
         body: &[u8],
     ) -> Result<(), TellError> {
         while self.begun.front().is_some_and(|&then| now >= then + WINDOW) {
             self.begun.pop_front();
         }
-        let hint = Hint::new(life, self.count, topic, body)?;
+        let hint = Hint::new(instance, self.count, topic, body)?;
         if self.begun.len() >= BEGUN_MAX {
             return Err(TellError::Rate { max: BEGUN_MAX });
         }
         self.begun.push_back(now);
         self.count = self.count.wrapping_add(1);
-        self.pass_on(now, hint);
+        self.disseminate(now, hint);
         Ok(())
     }
 
@@ -77,21 +77,21 @@ impl Hints {
             // Who comes back in the same life is new here. Nothing that it said before is still on its way then.
             self.heard.retain(|key, _| members.of(*key).is_some());
         }
-        let (life, number) = (hint.life(), hint.number());
-        let known = self.heard.get(&from).filter(|heard| heard.life == life);
+        let (instance, number) = (hint.instance_id(), hint.number());
+        let known = self.heard.get(&from).filter(|heard| heard.instance == instance);
         let heard = match known {
-            None => Heard { life, highest: number, before: 0 },
+            None => PeerClock { instance, highest: number, before: 0 },
             Some(heard) => match heard.with(number) {
                 Some(heard) => heard,
                 None => return false,
             },
         };
         self.heard.insert(from, heard);
-        self.pass_on(now, hint.clone());
+        self.disseminate(now, hint.clone());
         true
     }
 
-    fn pass_on(&mut self, now: Duration, hint: Hint) {
+    fn disseminate(&mut self, now: Duration, hint: Hint) {
         if self.passing.len() >= PASSING_MAX {
             let most = self
                 .passing
@@ -132,7 +132,7 @@ impl Hints {
     }
 }
 
-impl Heard {
+impl PeerClock {
     /// With another message. `None` if that one was here, or is too old to say.
     fn with(self, number: u32) -> Option<Self> {
         let ahead = number.wrapping_sub(self.highest);
@@ -155,13 +155,13 @@ mod tests {
     use super::*;
 
     fn hint(number: u32) -> Hint {
-        Hint::new(Life(1), number, "cache", b"drop 7").expect("short enough")
+        Hint::new(InstanceId(1), number, "cache", b"drop 7").expect("short enough")
     }
 
     #[test]
     fn each_message_is_taken_once_in_any_order() {
-        let (mut hints, members, key) = (Hints::default(), Members::new(100), Key(5));
-        let mut hear = |number| hints.hear(Duration::ZERO, key, &hint(number), &members);
+        let (mut broadcasts, members, key) = (Broadcasts::default(), Members::new(100), Key(5));
+        let mut hear = |number| broadcasts.hear(Duration::ZERO, key, &hint(number), &members);
         let numbers = [10, 12, 11, 75, 9, 13, 74, 12 + 64];
         assert_eq!(
             numbers.map(&mut hear),
@@ -174,8 +174,8 @@ mod tests {
 
     #[test]
     fn a_life_begins_eight_messages_a_second_and_no_more() {
-        let mut hints = Hints::default();
-        let mut begin = |ms| hints.begin(Duration::from_millis(ms), Life(1), "t", b"");
+        let mut broadcasts = Broadcasts::default();
+        let mut begin = |ms| broadcasts.begin(Duration::from_millis(ms), InstanceId(1), "t", b"");
         for ms in 0..BEGUN_MAX as u64 {
             assert_eq!(begin(ms), Ok(()));
         }
@@ -185,16 +185,16 @@ mod tests {
 
     #[test]
     fn what_is_passed_on_is_bounded_and_the_newest_stays() {
-        let (mut hints, members) = (Hints::default(), Members::new(100));
+        let (mut broadcasts, members) = (Broadcasts::default(), Members::new(100));
         for number in 0..200 {
-            assert!(hints.hear(Duration::ZERO, Key(5), &hint(number), &members));
+            assert!(broadcasts.hear(Duration::ZERO, Key(5), &hint(number), &members));
         }
-        assert_eq!(hints.passing.len(), PASSING_MAX);
-        let newest = hints.passing.back().map(|passing| passing.item.clone());
+        assert_eq!(broadcasts.passing.len(), PASSING_MAX);
+        let newest = broadcasts.passing.back().map(|passing| passing.item.clone());
         assert_eq!(newest, Some(Item::More(More::Hint(hint(199)))));
         for stranger in 0..1_000 {
-            hints.hear(Duration::ZERO, Key(stranger), &hint(0), &members);
+            broadcasts.hear(Duration::ZERO, Key(stranger), &hint(0), &members);
         }
-        assert!(hints.heard.len() <= 65, "{} strangers are remembered", hints.heard.len());
+        assert!(broadcasts.heard.len() <= 65, "{} strangers are remembered", broadcasts.heard.len());
     }
 }

@@ -6,13 +6,13 @@ use crate::core::types::identity::Key;
 
 /// Members, and former ones. However long nobody looks, there are at most as many as there may be members.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Touched {
+pub(crate) struct DirtySet {
     pub(crate) keys: BTreeSet<Key>,
     /// So many that they were not counted any more.
     pub(crate) all: bool,
 }
 
-impl Touched {
+impl DirtySet {
     pub(super) fn all() -> Self {
         Self { keys: BTreeSet::new(), all: true }
     }

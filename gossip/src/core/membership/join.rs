@@ -2,14 +2,14 @@
 
 use std::net::SocketAddr;
 
-use super::Directory;
+use super::Membership;
 use crate::core::context::Context;
 use crate::core::context::outbox::Outgoing;
-use crate::core::types::identity::{Identity, Key, Life};
+use crate::core::types::identity::{Identity, InstanceId, Key};
 use crate::core::types::record::{Record, Status};
 use crate::wire::{Caller, DATAGRAM_MAX, Encoder, Head, History, Item, Minor, More, Padding, Tag};
 
-impl Directory {
+impl Membership {
     /// Introduces this node. An introduction that asks for an answer is as long as any answer may be, so a forged
     /// source address gains its sender nothing.
     pub(crate) fn call(&self, cx: &mut Context, to: SocketAddr) {
@@ -22,7 +22,7 @@ impl Directory {
     }
 
     /// Introduces this node to an incarnation that has asked for it, and can read this minor version.
-    pub(crate) fn answer(&self, cx: &mut Context, to: SocketAddr, reader: (Life, Minor)) {
+    pub(crate) fn answer(&self, cx: &mut Context, to: SocketAddr, reader: (InstanceId, Minor)) {
         self.answer_for(cx, to, reader, None);
     }
 
@@ -31,11 +31,11 @@ impl Directory {
         &self,
         cx: &mut Context,
         to: SocketAddr,
-        (life, reads): (Life, Minor),
+        (instance, reads): (InstanceId, Minor),
         addressee: Option<Key>,
     ) {
         let items = [Item::Record(self.own().clone()), self.follows(false), self.caller(cx, addressee)];
-        cx.write(to, life.tag(), reads, &Head::Hello { reply: false }, |encoder| {
+        cx.write(to, instance.tag(), reads, &Head::Hello { reply: false }, |encoder| {
             items.iter().all(|item| encoder.push(item))
         });
     }
@@ -54,9 +54,14 @@ impl Directory {
     }
 
     /// Tells a peer at which address it is seen.
-    pub(crate) fn tell_place(&self, cx: &mut Context, to: SocketAddr, (life, reads): (Life, Minor)) {
+    pub(crate) fn send_observed_addr(
+        &self,
+        cx: &mut Context,
+        to: SocketAddr,
+        (instance, reads): (InstanceId, Minor),
+    ) {
         let items = [Item::Record(self.own().clone()), self.follows(false)];
-        cx.write(to, life.tag(), reads, &Head::Welcome { observed: to }, |encoder| {
+        cx.write(to, instance.tag(), reads, &Head::Welcome { observed: to }, |encoder| {
             items.iter().all(|item| encoder.push(item))
         });
     }
@@ -67,13 +72,13 @@ impl Directory {
         &self,
         cx: &mut Context,
         to: SocketAddr,
-        (life, reads): (Life, Minor),
+        (instance, reads): (InstanceId, Minor),
         len_max: usize,
         unknown: bool,
     ) {
         let mut buf = [0; DATAGRAM_MAX];
         let head = Head::Welcome { observed: to };
-        let encoder = Encoder::new(&cx.config, &mut buf, cx.life, life.tag(), &head);
+        let encoder = Encoder::new(&cx.config, &mut buf, cx.instance, instance.tag(), &head);
         let mut encoder = encoder.within(len_max).to_reader(reads);
         if !encoder.push(&Item::Record(self.own().clone())) {
             return;
@@ -95,13 +100,19 @@ impl Directory {
     }
 }
 
-impl Directory {
+impl Membership {
     /// Shows a process that was out of reach for long who bears its name now. It takes that from nodes that it knows, and
     /// stops. A newcomer knows nobody, and goes on being refused.
-    pub(crate) fn show_successor(&self, cx: &mut Context, to: SocketAddr, life: Life, former: &Identity) {
+    pub(crate) fn send_successor(
+        &self,
+        cx: &mut Context,
+        to: SocketAddr,
+        instance: InstanceId,
+        former: &Identity,
+    ) {
         let known = self.members.record(former.id.key());
         if let Some(known) = known.filter(|known| known.identity.incarnation > former.incarnation) {
-            cx.send(to, life.tag(), &Head::Delta, &[Item::Record(known.clone())]);
+            cx.send(to, instance.tag(), &Head::Delta, &[Item::Record(known.clone())]);
         }
     }
 

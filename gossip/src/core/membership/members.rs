@@ -9,12 +9,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::digest::Digest;
-use super::dirty_set::Touched;
+use super::dirty_set::DirtySet;
 use super::slot::Slot;
 use super::table::Table;
 use super::trie::Trie;
 use super::unreachable::Unreachable;
-use crate::core::types::identity::{BootId, Incarnation, Key, Life};
+use crate::core::types::identity::{BootId, Incarnation, InstanceId, Key};
 use crate::core::types::opinion::{Doubt, Opinion, Opinions};
 use crate::core::types::record::{Record, Status};
 use crate::wire::Minor;
@@ -36,7 +36,7 @@ pub(crate) struct Members {
     /// Members whose present life anybody doubts.
     doubted: BTreeSet<Key>,
     /// Members whose life has changed, or somebody's doubts about them.
-    pub(crate) touched: Touched,
+    pub(crate) dirty: DirtySet,
     digest: Digest,
     max: usize,
 }
@@ -50,7 +50,7 @@ struct Departed {
 
 /// What a record turned out to be.
 #[derive(Debug)]
-pub(crate) enum Learnt {
+pub(crate) enum Merged {
     /// A new member.
     New,
     /// A new life of a known member, whose former record is returned.
@@ -86,7 +86,7 @@ impl Members {
             left_since: VecDeque::new(),
             doubters: BTreeSet::new(),
             doubted: BTreeSet::new(),
-            touched: Touched::default(),
+            dirty: DirtySet::default(),
             digest: Digest::default(),
             max,
         }
@@ -100,7 +100,7 @@ impl Members {
 
     /// Replaces this table with a copy of `known`, and this node's own record.
     pub(crate) fn take_over(&mut self, known: &Self, own: Arc<Record>, now: Duration) {
-        *self = Self { max: self.max, touched: Touched::all(), ..known.clone() };
+        *self = Self { max: self.max, dirty: DirtySet::all(), ..known.clone() };
         let key = own.identity.id.key();
         if self.record(key) != Some(&own) {
             self.remove(key);
@@ -148,7 +148,7 @@ impl Members {
     }
 
     /// Takes a record if it is newer than what is known.
-    pub(crate) fn learn(&mut self, record: Arc<Record>, now: Duration) -> Learnt {
+    pub(crate) fn learn(&mut self, record: Arc<Record>, now: Duration) -> Merged {
         let key = record.identity.id.key();
         if let Some(verdict) = self.judge(key, &record) {
             return verdict;
@@ -168,32 +168,32 @@ impl Members {
                 }
                 None => self.unreachable.update(key, |slot| slot.record = record),
             }
-            return Learnt::Newer(before);
+            return Merged::Newer(before);
         }
         if known.is_none() && self.is_full() {
-            return Learnt::Full;
+            return Merged::Full;
         }
         // A new incarnation starts out reachable and without opinions.
         self.remove(key);
         self.left.remove(&key);
         self.unreachable.lift(key);
-        self.lives.insert(record.identity.life().0, key);
+        self.lives.insert(record.identity.instance_id().0, key);
         self.put(key, Slot::new(record));
-        known.map_or(Learnt::New, Learnt::Reborn)
+        known.map_or(Merged::New, Merged::Reborn)
     }
 
     /// Why a record is not taken. None if it is.
-    fn judge(&self, key: Key, record: &Record) -> Option<Learnt> {
+    fn judge(&self, key: Key, record: &Record) -> Option<Merged> {
         let incarnation = record.identity.incarnation;
         if self.unreachable.tombstone(key).is_some_and(|forgotten| incarnation <= forgotten.incarnation) {
-            return Some(if record.status == Status::Left { Learnt::Known } else { Learnt::Forgotten });
+            return Some(if record.status == Status::Left { Merged::Known } else { Merged::Forgotten });
         }
         if let Some(known) = self.record(key) {
             if known.identity.id != record.identity.id {
-                return Some(Learnt::Collision);
+                return Some(Merged::Collision);
             }
             if incarnation < known.identity.incarnation {
-                return Some(Learnt::Over { highest: known.identity.incarnation });
+                return Some(Merged::Over { highest: known.identity.incarnation });
             }
             if incarnation == known.identity.incarnation {
                 if known.identity.boot != record.identity.boot {
@@ -201,37 +201,37 @@ impl Members {
                     let over = known.status == Status::Left;
                     let (highest, boot) = (incarnation, known.identity.boot);
                     return Some(if over {
-                        Learnt::Over { highest }
+                        Merged::Over { highest }
                     } else {
-                        Learnt::Conflict { known: boot }
+                        Merged::Conflict { known: boot }
                     });
                 }
                 if record.version < known.version {
-                    return Some(Learnt::Older);
+                    return Some(Merged::Older);
                 }
                 if record.version == known.version {
-                    return Some(Learnt::Known);
+                    return Some(Merged::Known);
                 }
             }
         }
         None
     }
 
-    fn retire(&mut self, key: Key, record: Arc<Record>, now: Duration) -> Learnt {
+    fn retire(&mut self, key: Key, record: Arc<Record>, now: Duration) -> Merged {
         // A node that was never known was no member, so its farewell need not be kept.
-        let Some(record_before) = self.remove(key) else { return Learnt::Known };
+        let Some(record_before) = self.remove(key) else { return Merged::Known };
         while self.left_since.len() >= self.max {
             self.forget_oldest();
         }
         self.left.insert(key, Departed { record, learnt: now });
         self.left_since.push_back((now, key));
-        Learnt::Left(record_before)
+        Merged::Left(record_before)
     }
 
     /// Removes a member, reachable or not, together with its opinions.
     pub(crate) fn remove(&mut self, key: Key) -> Option<Arc<Record>> {
         let slot = self.take(key).or_else(|| self.unreachable.remove(key))?;
-        self.lives.remove(slot.record.identity.life().0);
+        self.lives.remove(slot.record.identity.instance_id().0);
         Some(slot.record)
     }
 
@@ -302,7 +302,7 @@ impl Members {
         if let Some(slot) = self.slots.get_mut(key.0) {
             (slot.accusers, slot.doubters) = (accusers, doubters);
         }
-        self.touched.note(key, self.max);
+        self.dirty.note(key, self.max);
         self.note_doubted(key, doubters);
     }
 
@@ -312,7 +312,7 @@ impl Members {
         let Some(slot) = slot.filter(|slot| slot.record.identity.incarnation == doubt.incarnation) else {
             return;
         };
-        self.touched.note(doubt.target, self.max);
+        self.dirty.note(doubt.target, self.max);
         let before = slot.doubters;
         slot.doubters = change(before);
         if doubt.opinion == Opinion::Suspect {
@@ -390,8 +390,8 @@ impl Members {
     }
 
     /// The member that has this life.
-    pub(crate) fn by_life(&self, life: Life) -> Option<Key> {
-        self.lives.get(life.0).copied()
+    pub(crate) fn by_instance(&self, instance: InstanceId) -> Option<Key> {
+        self.lives.get(instance.0).copied()
     }
 
     /// The members that a peer with this minor version compares with this node.
@@ -440,7 +440,7 @@ impl Members {
     /// Replaces an unreachable member by a tombstone, and returns its last record.
     pub(super) fn forget(&mut self, key: Key) -> Option<Arc<Record>> {
         let record = self.unreachable.forget(key, self.max)?;
-        self.lives.remove(record.identity.life().0);
+        self.lives.remove(record.identity.instance_id().0);
         Some(record)
     }
 
@@ -465,7 +465,7 @@ impl Members {
         self.legacy -= usize::from(slot.is_legacy());
         self.digest.remove(key, slot.hash(key));
         self.doubted.remove(&key);
-        self.touched.note(key, self.max);
+        self.dirty.note(key, self.max);
         self.recount_after(key, slot.opinions.as_ref(), None);
         Some(slot)
     }

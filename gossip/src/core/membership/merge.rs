@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use super::Directory;
-use super::members::Learnt;
+use super::Membership;
+use super::members::Merged;
 use super::update_queue::{Kind, Topic};
 use crate::core::context::Context;
 use crate::core::events::event::Event;
@@ -12,36 +12,36 @@ use crate::core::types::opinion::{Doubt, Opinion, Opinions};
 use crate::core::types::record::Record;
 use crate::core::view::View;
 
-impl Directory {
+impl Membership {
     /// Takes another node's record if it is newer than what is known, and reports what has changed.
-    pub(crate) fn learn(&mut self, cx: &mut Context, view: Option<&View>, record: &Arc<Record>) -> Learnt {
+    pub(crate) fn learn(&mut self, cx: &mut Context, view: Option<&View>, record: &Arc<Record>) -> Merged {
         let key = record.identity.id.key();
         let mut learnt = self.members.learn(record.clone(), cx.now.boot);
-        if let Some(oldest) = self.due_to_forget(cx, true).filter(|_| matches!(learnt, Learnt::Full)) {
+        if let Some(oldest) = self.due_to_forget(cx, true).filter(|_| matches!(learnt, Merged::Full)) {
             self.forget(cx, oldest, false);
             learnt = self.members.learn(record.clone(), cx.now.boot);
         }
         match &learnt {
-            Learnt::New => self.on_joined(cx, key, record),
-            Learnt::Reborn(former) => {
+            Merged::New => self.on_joined(cx, key, record),
+            Merged::Reborn(former) => {
                 self.note_disk(view, &former.identity);
-                self.note_outlived(view, &former.identity);
+                self.note_superseded(view, &former.identity);
                 self.on_joined(cx, key, record);
             }
-            Learnt::Newer(before) => report_change(cx, before, record),
-            Learnt::Left(before) => {
+            Merged::Newer(before) => report_change(cx, before, record),
+            Merged::Left(before) => {
                 self.note_disk(view, &before.identity);
                 let identity = &before.identity;
                 cx.events.push(Event::Left { id: identity.id.clone(), incarnation: identity.incarnation });
                 self.leave_rings(key);
             }
-            Learnt::Collision => cx.counters.conflicts += 1,
-            Learnt::Full => cx.counters.members_refused += 1,
-            Learnt::Conflict { .. }
-            | Learnt::Forgotten
-            | Learnt::Known
-            | Learnt::Older
-            | Learnt::Over { .. } => {}
+            Merged::Collision => cx.counters.conflicts += 1,
+            Merged::Full => cx.counters.members_refused += 1,
+            Merged::Conflict { .. }
+            | Merged::Forgotten
+            | Merged::Known
+            | Merged::Older
+            | Merged::Over { .. } => {}
         }
         learnt
     }
@@ -57,11 +57,11 @@ impl Directory {
     }
 
     /// Notes that a record has been learnt, and passes it on if `tell` is true.
-    pub(crate) fn pass_on(&mut self, cx: &mut Context, record: &Record, tell: bool) {
+    pub(crate) fn disseminate(&mut self, cx: &mut Context, record: &Record, tell: bool) {
         self.changed(cx);
         if tell {
             let key = record.identity.id.key();
-            self.news.push(Topic { key, kind: Kind::Record, stamp: record.stamp() });
+            self.updates.push(Topic { key, kind: Kind::Record, stamp: record.stamp() });
         }
     }
 
@@ -71,7 +71,11 @@ impl Directory {
         let Some(before) = self.members.learn_opinions(opinions) else { return false };
         self.changed(cx);
         if tell {
-            self.news.push(Topic { key: opinions.observer, kind: Kind::Opinions, stamp: opinions.stamp() });
+            self.updates.push(Topic {
+                key: opinions.observer,
+                kind: Kind::Opinions,
+                stamp: opinions.stamp(),
+            });
         }
         let mut targets: Vec<Key> = opinions.doubts.iter().map(|doubt| doubt.target).collect();
         targets.extend(before.iter().flat_map(|set| set.doubts.iter()).map(|doubt| doubt.target));

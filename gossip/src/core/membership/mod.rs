@@ -27,11 +27,11 @@ mod voter_addrs;
 use std::sync::Arc;
 use std::time::Duration;
 
-use self::anti_entropy::Sync;
-use self::members::{Learnt, Members};
+use self::anti_entropy::AntiEntropy;
+use self::members::{Members, Merged};
 use self::rings::Rings;
-use self::storage_rollback::Disks;
-use self::update_queue::{Kind, News, Topic};
+use self::storage_rollback::Rollbacks;
+use self::update_queue::{Kind, Topic, UpdateQueue};
 use self::voter_addrs::VoterAddrs;
 use super::context::Context;
 use crate::core::types::identity::{Identity, Key, StorageId};
@@ -41,15 +41,15 @@ use crate::core::view::{GenesisId, Subject, View};
 use crate::wire::Encoder;
 
 #[derive(Debug, Clone)]
-pub(crate) struct Directory {
+pub(crate) struct Membership {
     own: Key,
     full_mesh_max: usize,
     pub(crate) members: Members,
     rings: Rings,
-    pub(crate) news: News,
-    pub(crate) sync: Sync,
+    pub(crate) updates: UpdateQueue,
+    pub(crate) anti_entropy: AntiEntropy,
     /// What is remembered about disks, to detect those that have gone back in time.
-    pub(crate) disks: Disks,
+    pub(crate) rollbacks: Rollbacks,
     /// Former lives of nodes that have started again, until their end is on record.
     pub(crate) outlived: Vec<Subject>,
     /// Where each voter's disk was last heard.
@@ -60,7 +60,7 @@ pub(crate) struct Directory {
     pub(crate) seeds_awaited_until: Duration,
 }
 
-impl Directory {
+impl Membership {
     /// A directory of one node, which is the owner of this record.
     pub(crate) fn new(cx: &Context, own: Record) -> Self {
         let mut members = Members::new(cx.config.members_max);
@@ -70,9 +70,9 @@ impl Directory {
             full_mesh_max: cx.config.full_mesh_max,
             members,
             rings: Rings::new(cx.config.cluster.hash, cx.config.rings, cx.key),
-            news: News::new(2 * cx.config.members_max),
-            sync: Sync::default(),
-            disks: Disks::default(),
+            updates: UpdateQueue::new(2 * cx.config.members_max),
+            anti_entropy: AntiEntropy::default(),
+            rollbacks: Rollbacks::default(),
             outlived: Vec::new(),
             voter_addrs: VoterAddrs::default(),
             history: None,
@@ -95,14 +95,14 @@ impl Directory {
         record.version = record.version.next();
         let stamp = record.stamp();
         self.members.learn(Arc::new(record), cx.now.boot);
-        self.news.push(Topic { key: self.own, kind: Kind::Record, stamp });
+        self.updates.push(Topic { key: self.own, kind: Kind::Record, stamp });
         self.changed(cx);
     }
 
     /// Publishes this node's own opinions.
     pub(crate) fn publish(&mut self, cx: &mut Context, opinions: &Arc<Opinions>) -> bool {
         let before = self.members.learn_opinions(opinions).flatten();
-        self.news.push(Topic { key: self.own, kind: Kind::Opinions, stamp: opinions.stamp() });
+        self.updates.push(Topic { key: self.own, kind: Kind::Opinions, stamp: opinions.stamp() });
         self.changed(cx);
         self.members.accuses_first(before.as_deref(), opinions)
     }
@@ -113,18 +113,18 @@ impl Directory {
     }
 
     /// Fills a heartbeat with news. Each piece is told so often that it reaches everybody.
-    pub(crate) fn tell_news(&mut self, encoder: &mut Encoder<'_>, retransmit: u32, peers: usize) {
-        if !self.news.is_empty() {
+    pub(crate) fn piggyback(&mut self, encoder: &mut Encoder<'_>, retransmit: u32, peers: usize) {
+        if !self.updates.is_empty() {
             let rounds = (self.members.len() + 1).next_power_of_two().trailing_zeros();
             let limit = (retransmit * rounds.max(1)) as usize;
-            self.news.fill(encoder, &self.members, limit, peers);
+            self.updates.fill(encoder, &self.members, limit, peers);
         }
     }
 
     /// Notes a change that others can see, after which it may be worthwhile to compare tables again.
     pub(crate) fn changed(&mut self, cx: &mut Context) {
         cx.revision += 1;
-        self.sync.hurry();
+        self.anti_entropy.hurry();
     }
 
     /// Whether all nodes exchange heartbeats with each other. Otherwise each does so with its neighbours on the rings.
@@ -163,7 +163,7 @@ impl Directory {
     /// Adds a member, but without news or an event. Returns whether it is new.
     pub(crate) fn introduce(&mut self, cx: &Context, record: Arc<Record>) -> bool {
         let key = record.identity.id.key();
-        let new = matches!(self.members.learn(record, cx.now.boot), Learnt::New);
+        let new = matches!(self.members.learn(record, cx.now.boot), Merged::New);
         if new {
             self.rings.add(key);
         }
@@ -171,7 +171,7 @@ impl Directory {
     }
 
     /// Removes a member whose life is over, and returns its last record.
-    pub(crate) fn bury(&mut self, key: Key, view: Option<&View>) -> Option<Arc<Record>> {
+    pub(crate) fn remove_ended(&mut self, key: Key, view: Option<&View>) -> Option<Arc<Record>> {
         let record = self.members.remove(key)?;
         self.note_disk(view, &record.identity);
         self.leave_rings(key);
@@ -184,15 +184,15 @@ impl Directory {
     }
 
     /// Notes that a node has started again, so that its former life is recorded as over.
-    pub(crate) fn note_outlived(&mut self, view: Option<&View>, former: &Identity) {
+    pub(crate) fn note_superseded(&mut self, view: Option<&View>, former: &Identity) {
         /// The most former lives that wait to be recorded as over.
-        const OUTLIVED_MAX: usize = 64;
+        const SUPERSEDED_MAX: usize = 64;
 
         let Identity { id, incarnation, .. } = former;
         let votes = view.is_some_and(|view| !view.is_gone(id, *incarnation));
         // The latest of its former lives stands for all of them.
         self.outlived.retain(|former| former.id != *id);
-        if votes && self.outlived.len() < OUTLIVED_MAX {
+        if votes && self.outlived.len() < SUPERSEDED_MAX {
             self.outlived.push(Subject { id: id.clone(), incarnation: *incarnation });
         }
     }

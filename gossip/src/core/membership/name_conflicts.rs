@@ -5,13 +5,13 @@
 
 use std::sync::Arc;
 
-use super::Directory;
+use super::Membership;
 use super::storage_rollback::{self, Disk};
 use crate::core::types::identity::{Identity, Incarnation, StorageId};
 use crate::core::types::record::Record;
 use crate::core::view::View;
 
-impl Directory {
+impl Membership {
     /// The incarnation that the next life of a node must exceed, if this life is over. That is so if its end is on
     /// record, or if another life of its name, and no earlier one, owns a lease.
     pub(crate) fn gone_up_to(&self, view: Option<&View>, record: &Record) -> Option<Incarnation> {
@@ -80,21 +80,21 @@ impl Directory {
         let known = Vec::from_iter(known);
         if !fresh && !view.is_some_and(|view| view.electorate.vouches(&claimed.storage)) {
             let highest = known.iter().map(|known| known.incarnation).max();
-            return highest.max(self.disks.rewound(claimed));
+            return highest.max(self.rollbacks.rewound(claimed));
         }
         for last in known {
-            self.disks.note(&last);
+            self.rollbacks.note(&last);
         }
-        let highest = self.disks.rewound(claimed)?;
-        let rewound = Some((claimed.boot, claimed.life()));
-        self.disks.keep(Disk { last: claimed.clone(), rewound });
+        let highest = self.rollbacks.rewound(claimed)?;
+        let rewound = Some((claimed.boot, claimed.instance_id()));
+        self.rollbacks.keep(Disk { last: claimed.clone(), rewound });
         Some(highest)
     }
 
     /// Remembers the disk of a life that is over, if it is a voter's disk.
     pub(super) fn note_disk(&mut self, view: Option<&View>, over: &Identity) {
         if view.is_some_and(|view| view.electorate.vouches(&over.storage)) {
-            self.disks.note(over);
+            self.rollbacks.note(over);
         }
     }
 }

@@ -2,14 +2,14 @@
 
 use std::net::SocketAddr;
 
-use super::Directory;
+use super::Membership;
 use super::update_queue::{Kind, Topic};
 use crate::core::context::Context;
 use crate::core::events::event::Event;
 use crate::core::types::identity::{Identity, Key, Version};
 use crate::wire::Reach;
 
-impl Directory {
+impl Membership {
     /// Takes a member off the rings. It was last heard at `addr`. Returns whether it was reachable.
     pub(crate) fn mark_unreachable(&mut self, cx: &mut Context, key: Key, addr: SocketAddr) -> bool {
         let moved = key != self.own && self.members.mark_unreachable(key, addr, cx.now.boot);
@@ -37,7 +37,7 @@ impl Directory {
         cx.events.push(Event::Forgotten { id, incarnation });
         cx.revision += 1;
         if requested {
-            self.news.push(Topic {
+            self.updates.push(Topic {
                 key,
                 kind: Kind::Reach(Reach::Forgotten),
                 stamp: (incarnation, Version::FIRST),
@@ -66,7 +66,7 @@ impl Directory {
             Reach::Reachable => Event::Reachable { id, incarnation },
             _ => Event::Unreachable { id, incarnation },
         });
-        self.news.push(Topic { key, kind: Kind::Reach(reach), stamp: (incarnation, Version::FIRST) });
+        self.updates.push(Topic { key, kind: Kind::Reach(reach), stamp: (incarnation, Version::FIRST) });
         self.changed(cx);
     }
 }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use super::Directory;
+use super::Membership;
 use super::members::Members;
 use crate::core::context::Context;
 use crate::core::types::identity::Key;
@@ -48,7 +48,7 @@ impl Roster {
     }
 }
 
-impl Directory {
+impl Membership {
     /// Takes over a whole roster, which costs no more than a few pointers until one of its entries changes. Returns false,
     /// and changes nothing, if this node already knows others, or if the roster does not fit.
     pub(crate) fn take_over(&mut self, cx: &Context, roster: &Roster) -> bool {

@@ -11,7 +11,7 @@ use super::digest::Digest;
 use super::slot::Slot;
 use super::table::Part;
 use super::trie::Trie;
-use crate::core::types::identity::{Incarnation, Key, Life};
+use crate::core::types::identity::{Incarnation, InstanceId, Key};
 use crate::core::types::record::Record;
 
 #[derive(Debug, Clone, Default)]
@@ -26,7 +26,7 @@ pub(crate) struct Unreachable {
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Mark {
     pub(crate) key: Key,
-    pub(crate) life: Life,
+    pub(crate) instance: InstanceId,
     pub(crate) incarnation: Incarnation,
     pub(crate) addr: SocketAddr,
     pub(crate) since: Duration,
@@ -102,7 +102,7 @@ impl Unreachable {
         let identity = &slot.record.identity;
         self.listed.insert(Mark {
             key,
-            life: identity.life(),
+            instance: identity.instance_id(),
             incarnation: identity.incarnation,
             addr,
             since,

@@ -32,7 +32,7 @@ pub(crate) enum Kind {
 
 /// Topics, sorted by how often they have been told.
 #[derive(Debug, Clone)]
-pub(crate) struct News {
+pub(crate) struct UpdateQueue {
     told: Vec<VecDeque<Topic>>,
     len: usize,
     /// How many of them are records.
@@ -43,7 +43,7 @@ pub(crate) struct News {
     pub(crate) dropped: u64,
 }
 
-impl News {
+impl UpdateQueue {
     pub(crate) fn new(max: usize) -> Self {
         Self { told: Vec::new(), len: 0, records: 0, max, dropped: 0 }
     }

@@ -37,10 +37,10 @@ impl Node {
     pub fn set_metadata(&mut self, now: Now, key: &str, value: &str) -> Result<bool, SetError> {
         self.advance(now);
         self.check_running()?;
-        let mut metadata = self.directory.own().metadata.clone();
+        let mut metadata = self.membership.own().metadata.clone();
         let changed = metadata.set(key, value)?;
         if changed {
-            self.directory.rewrite(&mut self.cx, |record| record.metadata = metadata);
+            self.membership.rewrite(&mut self.cx, |record| record.metadata = metadata);
         }
         Ok(changed)
     }
@@ -53,10 +53,10 @@ impl Node {
     pub fn remove_metadata(&mut self, now: Now, key: &str) -> Result<bool, CommandError> {
         self.advance(now);
         self.check_running()?;
-        let mut metadata = self.directory.own().metadata.clone();
+        let mut metadata = self.membership.own().metadata.clone();
         let changed = metadata.remove(key);
         if changed {
-            self.directory.rewrite(&mut self.cx, |record| record.metadata = metadata);
+            self.membership.rewrite(&mut self.cx, |record| record.metadata = metadata);
         }
         Ok(changed)
     }
@@ -69,7 +69,7 @@ impl Node {
     pub fn tell_all(&mut self, now: Now, topic: &str, body: &[u8]) -> Result<(), TellError> {
         self.advance(now);
         self.check_running()?;
-        self.hints.begin(self.cx.now.boot, self.cx.life, topic, body)
+        self.broadcasts.begin(self.cx.now.boot, self.cx.instance, topic, body)
     }
 
     /// Tells the other nodes that this node now has another address.
@@ -81,7 +81,7 @@ impl Node {
         self.advance(now);
         self.check_running()?;
         if self.record().addr != addr {
-            self.directory.rewrite(&mut self.cx, |record| record.addr = addr);
+            self.membership.rewrite(&mut self.cx, |record| record.addr = addr);
         }
         Ok(())
     }
@@ -101,12 +101,12 @@ impl Node {
     /// Notes that this node has learnt its address from others, in a former life of the same process, and is to learn it anew if it
     /// changes. For a node that has just been made.
     pub fn follow_place(&mut self) {
-        self.place.learnt = true;
+        self.own_address.learnt = true;
     }
 
     /// Whether this node has learnt its address from others.
     pub fn follows_place(&self) -> bool {
-        self.place.learnt
+        self.own_address.learnt
     }
 
     /// Takes in members from a list that was saved in an earlier life, or comes with the deployment.
@@ -117,16 +117,16 @@ impl Node {
         self.advance(now);
         let view = self.quorum.view().map(|view| &**view);
         for record in records {
-            let over = record.status == Status::Left || self.directory.gone_up_to(view, &record).is_some();
+            let over = record.status == Status::Left || self.membership.gone_up_to(view, &record).is_some();
             let key = record.identity.id.key();
             if record.identity.id != self.cx.identity.id
                 && !over
-                && self.directory.introduce(&self.cx, record)
+                && self.membership.introduce(&self.cx, record)
             {
-                self.reader.start_over(key);
+                self.verdicts.start_over(key);
             }
         }
-        self.meet_neighbours();
+        self.update_neighbours();
         self.cx.revision += 1;
     }
 
@@ -135,13 +135,13 @@ impl Node {
     pub fn introduce_all(&mut self, now: Now, roster: &Roster) {
         self.advance(now);
         // The view on the disk may say that some of the members are dead.
-        if self.quorum.view().is_some() || !self.directory.take_over(&self.cx, roster) {
+        if self.quorum.view().is_some() || !self.membership.take_over(&self.cx, roster) {
             return self.introduce(now, roster.records());
         }
-        for key in self.directory.members.keys().filter(|&key| key != self.cx.key) {
-            self.reader.start_over(key);
+        for key in self.membership.members.keys().filter(|&key| key != self.cx.key) {
+            self.verdicts.start_over(key);
         }
-        self.meet_neighbours();
+        self.update_neighbours();
         self.cx.revision += 1;
     }
 
@@ -157,12 +157,12 @@ impl Node {
         self.advance(now);
         self.check_running()?;
         let max = Pause::clamped(max);
-        self.directory.rewrite(&mut self.cx, |record| record.status = Status::Pausing { max });
+        self.membership.rewrite(&mut self.cx, |record| record.status = Status::Pausing { max });
         self.cx.timers.set(Timer::Resume, self.cx.now.boot + max.get());
         // This does not wait for the next heartbeat: by then, this process may already be stopped.
-        let record = [Item::Record(self.directory.own().clone())];
-        for peer in self.watch.peers.iter() {
-            self.cx.send(peer.addr, peer.life.tag(), &Head::Delta, &record);
+        let record = [Item::Record(self.membership.own().clone())];
+        for peer in self.detection.peers.iter() {
+            self.cx.send(peer.addr, peer.instance.tag(), &Head::Delta, &record);
         }
         Ok(())
     }
@@ -195,15 +195,15 @@ impl Node {
         self.quorum.leave(follows);
         self.drain_quorum();
         if self.quorum.owes_nothing() {
-            self.take_leave();
+            self.start_leave();
         } else {
-            self.course.depart(self.cx.now.boot + self.cx.config.leave_timeout);
+            self.lifecycle.depart(self.cx.now.boot + self.cx.config.leave_timeout);
         }
         Ok(())
     }
 
     fn check_running(&self) -> Result<(), CommandError> {
-        self.course.check_running()
+        self.lifecycle.check_running()
     }
 }
 
@@ -221,7 +221,7 @@ impl Node {
         self.advance(now);
         self.check_running()?;
         let new = self.quorum.acquire(lease);
-        self.meet_neighbours();
+        self.update_neighbours();
         self.drain_quorum();
         Ok(new)
     }
@@ -298,7 +298,7 @@ impl Node {
         if view.level() >= Minor::LEVEL {
             return Ok(());
         }
-        if !cluster_version::voters_read(&view, &self.directory, Minor::LEVEL) {
+        if !cluster_version::voters_read(&view, &self.membership, Minor::LEVEL) {
             return Err(CommandError::Behind);
         }
         self.quorum.raise_level(Minor::LEVEL);
@@ -313,8 +313,8 @@ impl Node {
 
     /// How well the voters are, as far as this node can tell. `None` before there are any.
     pub fn votes(&self) -> Option<Votes> {
-        let Self { cx, directory, watch, quorum, reader, .. } = self;
-        let look = Look { directory, watch, quorum, in_touch: reader.in_touch };
+        let Self { cx, membership, detection, quorum, verdicts, .. } = self;
+        let look = Look { membership, detection, quorum, in_touch: verdicts.in_touch };
         Some(look.votes(cx, quorum.view()?))
     }
 
@@ -322,7 +322,7 @@ impl Node {
     ///
     /// In a large cluster, this goes through all members.
     pub fn level(&self) -> Option<ViewLevel> {
-        Some(ViewLevel::of(self.quorum.view()?, &self.directory))
+        Some(ViewLevel::of(self.quorum.view()?, &self.membership))
     }
 
     /// This node's part in the quorum, to read its state.
@@ -345,43 +345,43 @@ impl Node {
 
     /// The highest suspicion level of any neighbour.
     pub(crate) fn phi_max(&self, now: Duration) -> f64 {
-        let neighbours = self.watch.peers.iter().filter(|peer| peer.neighbour);
+        let neighbours = self.detection.peers.iter().filter(|peer| peer.neighbour);
         neighbours.map(|peer| peer.detector.phi(now)).fold(0.0, f64::max)
     }
 
     /// This node's own record.
     pub fn record(&self) -> &Arc<Record> {
-        self.directory.own()
+        self.membership.own()
     }
 
     /// All members, this node included, in an order that is the same on all nodes.
     pub fn members(&self) -> impl Iterator<Item = Member> {
         let accusers = self.credible_accusers();
-        self.directory.members.iter_listed().map(move |(key, slot)| self.member_of(key, slot, &accusers))
+        self.membership.members.iter_listed().map(move |(key, slot)| self.member_of(key, slot, &accusers))
     }
 
     /// Like [`members`](Self::members), without those that are [unreachable](crate::Event::Unreachable). The cost does not depend on how
     /// many of these there are.
     pub fn reachable_members(&self) -> impl Iterator<Item = Member> {
         let accusers = self.credible_accusers();
-        self.directory.members.iter().map(move |(key, slot)| self.member_of(key, slot, &accusers))
+        self.membership.members.iter().map(move |(key, slot)| self.member_of(key, slot, &accusers))
     }
 
     /// The member with this name, if this node knows it.
     pub fn member(&self, id: &NodeId) -> Option<Member> {
         let key = id.key();
-        let slot = self.directory.members.listed(key).filter(|slot| slot.record.identity.id == *id)?;
-        let accused = slot.accusers > 0 || self.directory.members.of(key).is_none();
+        let slot = self.membership.members.listed(key).filter(|slot| slot.record.identity.id == *id)?;
+        let accused = slot.accusers > 0 || self.membership.members.of(key).is_none();
         let accusers = if accused { self.credible_accusers() } else { BTreeMap::new() };
         Some(self.member_of(key, slot, &accusers))
     }
 
     fn member_of(&self, key: Key, slot: &Slot, accusers: &BTreeMap<Key, usize>) -> Member {
-        let peer = self.watch.neighbour(key).filter(|peer| peer.heard.is_some() || !peer.presumed);
+        let peer = self.detection.neighbour(key).filter(|peer| peer.heard.is_some() || !peer.presumed);
         let opinion = match peer {
-            _ if self.directory.members.unreachable().mark(key).is_some() => Some(Opinion::Suspect),
+            _ if self.membership.members.unreachable().mark(key).is_some() => Some(Opinion::Suspect),
             // The absence of an accusation says nothing to a node that gossip does not reach.
-            None if key != self.cx.key && self.watch.is_cut_off() => Some(Opinion::Unsure),
+            None if key != self.cx.key && self.detection.is_cut_off() => Some(Opinion::Unsure),
             peer => peer.map(|p| p.opinion),
         };
         Member {
@@ -395,7 +395,7 @@ impl Node {
 
     /// How many observers accuse each member, counting only those that are not doubted themselves.
     fn credible_accusers(&self) -> BTreeMap<Key, usize> {
-        self.directory.members.accusers(|observer| self.is_credible(observer))
+        self.membership.members.accusers(|observer| self.is_credible(observer))
     }
 
     /// What every observer of a node thinks of it, sorted by observer. Empty if the node is not a member.
@@ -403,12 +403,12 @@ impl Node {
     /// In a large cluster, this goes through all members.
     pub fn suspicion(&self, id: &NodeId, now: Duration) -> Vec<Suspicion> {
         let target = id.key();
-        let mut observers = match self.directory.members.of(target) {
+        let mut observers = match self.membership.members.of(target) {
             Some(_) => self.observers_of(target),
-            None if self.directory.members.listed(target).is_some() => vec![self.cx.key],
+            None if self.membership.members.listed(target).is_some() => vec![self.cx.key],
             None => return Vec::new(),
         };
-        observers.extend(self.directory.members.doubts_about(target).map(|(observer, _)| observer));
+        observers.extend(self.membership.members.doubts_about(target).map(|(observer, _)| observer));
         observers.sort_unstable();
         observers.dedup();
         let mut said: Vec<Suspicion> =
@@ -421,28 +421,28 @@ impl Node {
     /// a member.
     pub fn opinions(&self, observer: &NodeId, now: Duration) -> Vec<(NodeId, Suspicion)> {
         let observer = observer.key();
-        let Some(slot) = self.directory.members.of(observer) else { return Vec::new() };
+        let Some(slot) = self.membership.members.of(observer) else { return Vec::new() };
         // Neighbours observe each other.
         let mut targets = self.observers_of(observer);
         let doubted =
             slot.opinions.iter().flat_map(|opinions| opinions.doubts.iter()).map(|doubt| doubt.target);
-        targets.extend(doubted.filter(|&target| self.directory.members.doubt(observer, target).is_some()));
+        targets.extend(doubted.filter(|&target| self.membership.members.doubt(observer, target).is_some()));
         targets.sort_unstable();
         targets.dedup();
         let named =
-            |target| Some((self.directory.members.listed(target)?.record.identity.id.clone(), target));
+            |target| Some((self.membership.members.listed(target)?.record.identity.id.clone(), target));
         let held = |(name, target)| Some((name, self.said(observer, target, now)?));
         targets.into_iter().filter_map(named).filter_map(held).collect()
     }
 
     /// The nodes that observe a member. Voters observe each other, however large the cluster is.
     fn observers_of(&self, member: Key) -> Vec<Key> {
-        let mut observers = self.directory.observers_of(member);
+        let mut observers = self.membership.observers_of(member);
         let voters = self.quorum.view().into_iter().flat_map(|view| {
             let next = view.electorate.next.iter().flat_map(|next| next.iter());
             view.electorate.voters.iter().chain(next).map(|(_, name)| name.key())
         });
-        let voters: Vec<Key> = voters.filter(|key| self.directory.members.of(*key).is_some()).collect();
+        let voters: Vec<Key> = voters.filter(|key| self.membership.members.of(*key).is_some()).collect();
         if voters.contains(&member) {
             observers.extend(
                 voters
@@ -455,14 +455,14 @@ impl Node {
     }
 
     fn said(&self, observer: Key, target: Key, now: Duration) -> Option<Suspicion> {
-        let slot = self.directory.members.of(observer)?;
+        let slot = self.membership.members.of(observer)?;
         let observer_id = slot.record.identity.id.clone();
         if observer == self.cx.key {
-            let (opinion, phi) = match self.watch.neighbour(target) {
+            let (opinion, phi) = match self.detection.neighbour(target) {
                 Some(peer) => (peer.opinion, peer.detector.phi(now)),
                 // No detector follows an unreachable member.
                 None => self
-                    .directory
+                    .membership
                     .members
                     .unreachable()
                     .mark(target)
@@ -470,7 +470,7 @@ impl Node {
             };
             return Some(Suspicion { observer: observer_id, opinion, phi });
         }
-        let doubt = self.directory.members.doubt(observer, target);
+        let doubt = self.membership.members.doubt(observer, target);
         Some(Suspicion {
             observer: observer_id,
             opinion: doubt.map_or(Opinion::Trust, |doubt| doubt.opinion),
@@ -487,7 +487,7 @@ impl Node {
     pub fn heartbeats_can_wait(&self, now: Duration) -> bool {
         let interval = self.cx.config.interval;
         let talks = now < self.conversed + 10 * between_looks(interval);
-        let needs_vouchers = self.quorum.is_endangered_by(now + 3 * interval);
+        let needs_vouchers = self.quorum.warns_of_expiry_by(now + 3 * interval);
         !talks && !needs_vouchers
     }
 
@@ -497,7 +497,7 @@ impl Node {
     pub fn can_wait(&self, now: Duration) -> bool {
         let interval = self.cx.config.interval;
         let looks = interval.as_secs_f64() / between_looks(interval).as_secs_f64();
-        self.heartbeats_can_wait(now) && self.watch.peers.len() as f64 >= 1.5 * looks
+        self.heartbeats_can_wait(now) && self.detection.peers.len() as f64 >= 1.5 * looks
     }
 
     /// A number that changes whenever the records or opinions known here change.
@@ -509,7 +509,7 @@ impl Node {
     pub fn counters(&self) -> Counters {
         let mut counters = self.cx.counters;
         counters.sends_dropped += self.cx.outbox.dropped;
-        counters.news_dropped += self.directory.news.dropped;
+        counters.news_dropped += self.membership.updates.dropped;
         counters
     }
 
@@ -526,7 +526,7 @@ impl Node {
 
     /// The verdict on a member, or on a former member.
     pub fn verdict(&self, id: &NodeId) -> Verdict {
-        self.reader.verdict(&self.directory, self.quorum.view().map(|view| &**view), id)
+        self.verdicts.verdict(&self.membership, self.quorum.view().map(|view| &**view), id)
     }
 
     /// Whether this life knows the cluster: it has caught up with another node, or has no seeds and is the first.
@@ -541,19 +541,19 @@ impl Node {
 
     /// How this node has stopped for good. None while it takes part or is still leaving.
     pub fn end(&self) -> Option<End> {
-        self.course.end()
+        self.lifecycle.end()
     }
 
     /// The cluster's time, as far as this node knows it. The answer can be read for a while without asking the node again.
     pub fn clock(&self) -> Clock {
         let view = self.quorum.view().map(|view| &**view);
-        self.clocks.clock(&self.cx, (&self.directory, &self.watch), view)
+        self.clocks.clock(&self.cx, (&self.membership, &self.detection), view)
     }
 
     /// The wall clocks of all neighbours that this node knows.
     pub fn member_clocks(&self, now: Now) -> Vec<MemberClock> {
         let view = self.quorum.view().map(|view| &**view);
-        self.clocks.neighbours(&self.cx, (&self.directory, &self.watch), view, now)
+        self.clocks.neighbours(&self.cx, (&self.membership, &self.detection), view, now)
     }
 
     /// Whether the wall clock of this host is known to be wrong: [`Event::ClockOff`](crate::Event::ClockOff) has said so, and
@@ -567,7 +567,7 @@ impl Node {
     pub fn is_well(&self) -> bool {
         match self.quorum.standing() {
             Standing::InQuorum => true,
-            Standing::Unvoted => self.reader.was_well,
+            Standing::Unvoted => self.verdicts.was_well,
             _ => false,
         }
     }
@@ -576,12 +576,12 @@ impl Node {
     /// others then refuse it as a matter of course.
     pub fn over(&self) -> Option<Over> {
         let view = self.quorum.view().map(|view| &**view);
-        self.course.over(&self.cx.identity, view, self.quorum.standing())
+        self.lifecycle.over(&self.cx.identity, view, self.quorum.standing())
     }
 
     /// Whether others have seen a later state of this node's disk than the one it runs from. This is independent of
     /// whatever else has become of this life: not even a later process may use the disk under its old storage id.
     pub fn is_rewound(&self) -> bool {
-        self.course.is_rewound()
+        self.lifecycle.is_rewound()
     }
 }

@@ -7,7 +7,7 @@ use super::Node;
 use crate::core::events::event::{Event, Refusal};
 use crate::core::lifecycle::End;
 use crate::core::membership::anti_entropy;
-use crate::core::membership::members::Learnt;
+use crate::core::membership::members::Merged;
 use crate::core::types::opinion::Opinions;
 use crate::core::types::record::{Record, Status};
 use crate::wire::{Frame, Head, Item, Minor, More, Tag};
@@ -21,15 +21,15 @@ impl Node {
         if !matches!(frame.head, Head::Heartbeat(_)) {
             self.conversed = self.cx.now.boot;
         }
-        if self.directory.members.unreachable().len() > 0
-            && let Some(key) = self.directory.members.by_life(frame.from)
+        if self.membership.members.unreachable().len() > 0
+            && let Some(key) = self.membership.members.by_instance(frame.from)
         {
             // The datagram may be an old copy, so the sender has to answer a probe before it counts as reachable.
             self.check_rumour(key, frame.from);
         }
-        let (cx, members) = (&mut self.cx, self.directory.members.table_for(frame.reads));
+        let (cx, members) = (&mut self.cx, self.membership.members.table_for(frame.reads));
         // Tables are compared with peers only.
-        let peer = || self.watch.address(frame.from);
+        let peer = || self.detection.address(frame.from);
         match &frame.head {
             Head::Heartbeat(heartbeat) => self.on_heartbeat(from, frame, heartbeat, items),
             Head::Hello { reply } => self.on_hello(from, frame, *reply, items, len),
@@ -42,9 +42,9 @@ impl Node {
                 cx.send(from, frame.from.tag(), &Head::Pong { nonce: *nonce, origin: *origin }, &[]);
             }
             Head::Pong { nonce, origin } => self.on_pong(from, frame, *nonce, *origin),
-            Head::Alive { nonce, life } => {
-                self.watch.on_answer(cx, *nonce, *life);
-                self.on_check_answer(*nonce, *life, (from, frame.from));
+            Head::Alive { nonce, life: instance } => {
+                self.detection.on_answer(cx, *nonce, *instance);
+                self.on_check_answer(*nonce, *instance, (from, frame.from));
             }
             Head::Summary { bucket, sums } => {
                 peer().into_iter().for_each(|to| anti_entropy::on_summary(cx, members, to, *bucket, sums));
@@ -57,7 +57,7 @@ impl Node {
             Head::Want => peer().into_iter().for_each(|to| anti_entropy::on_want(cx, members, to, items)),
             Head::Delta => self.on_delta(from, frame, items),
             Head::Leave => self.on_leave(from, frame, items),
-            Head::LeaveAck { version } => self.course.on_leave_ack(frame.from, *version),
+            Head::LeaveAck { version } => self.lifecycle.on_leave_ack(frame.from, *version),
             Head::Quorum(envelope) => self.on_quorum(from, frame, envelope),
         }
     }
@@ -69,7 +69,7 @@ impl Node {
             // Their senders may not know this life yet, and are told. A question is answered without believing anything, and a
             // farewell is true for ever.
             Head::Heartbeat(_) | Head::Hello { .. } | Head::Ping { .. } | Head::Leave => true,
-            _ => frame.to == Tag::default() || frame.to == self.cx.life.tag(),
+            _ => frame.to == Tag::default() || frame.to == self.cx.instance.tag(),
         }
     }
 }
@@ -80,12 +80,12 @@ impl Node {
     /// observer's own opinions are, if they are new here.
     fn on_delta(&mut self, from: SocketAddr, frame: &Frame, items: &[Item]) {
         if let [Item::More(More::Reachability(_)), Item::Record(_), ..] = items {
-            if self.directory.members.by_life(frame.from).is_some() {
+            if self.membership.members.by_instance(frame.from).is_some() {
                 self.on_unreachable_members(items);
             }
             return;
         }
-        let Some(key) = self.watch.peers.by_life(frame.from).map(|peer| peer.key) else { return };
+        let Some(key) = self.detection.peers.by_instance(frame.from).map(|peer| peer.key) else { return };
         for item in items {
             if let Item::More(More::Reachability(report)) = item {
                 self.on_reachability(frame.from, *report, false);
@@ -93,7 +93,7 @@ impl Node {
             let own = matches!(item, Item::Opinions(opinions) if opinions.observer == key);
             self.on_items(from, std::slice::from_ref(item), own);
             if let Item::Opinions(opinions) = item {
-                self.watch.has_told(key, opinions);
+                self.detection.has_told(key, opinions);
             }
         }
         if frame.reads >= Minor::REACHABILITY {
@@ -107,15 +107,15 @@ impl Node {
             match item {
                 Item::Record(record) => {
                     let learnt = self.learn_record(record, tell);
-                    if matches!(learnt, Learnt::Older | Learnt::Over { .. }) {
-                        self.directory.answer_stale(&mut self.cx, from, record);
+                    if matches!(learnt, Merged::Older | Merged::Over { .. }) {
+                        self.membership.answer_stale(&mut self.cx, from, record);
                     }
                 }
                 Item::Opinions(opinions) if opinions.observer == self.cx.key => self.learn_own(opinions),
                 Item::Opinions(opinions) => {
-                    if self.directory.learn_opinions(&mut self.cx, opinions, tell) {
-                        self.watch.accuse(&mut self.cx, opinions);
-                        self.watch.heed(&mut self.cx, opinions);
+                    if self.membership.learn_opinions(&mut self.cx, opinions, tell) {
+                        self.detection.broadcast_suspicion(&mut self.cx, opinions);
+                        self.detection.handle_suspicions(&mut self.cx, opinions);
                     }
                 }
                 Item::Stamp(_) | Item::Want(_) | Item::Padding(_) | Item::More(_) => {}
@@ -123,90 +123,90 @@ impl Node {
         }
     }
 
-    pub(super) fn learn_record(&mut self, record: &Arc<Record>, tell: bool) -> Learnt {
+    pub(super) fn learn_record(&mut self, record: &Arc<Record>, tell: bool) -> Merged {
         let key = record.identity.id.key();
         if key == self.cx.key {
             return self.learn_own_record(record);
         }
         let view = self.quorum.view().map(|view| &**view);
-        if let Some(highest) = self.directory.gone_up_to(view, record) {
-            return Learnt::Over { highest };
+        if let Some(highest) = self.membership.gone_up_to(view, record) {
+            return Merged::Over { highest };
         }
         if record.status != Status::Left
-            && let Some(highest) = self.directory.disks.rewound(&record.identity)
+            && let Some(highest) = self.membership.rollbacks.rewound(&record.identity)
         {
             // The sender of this record did not know that the disk has gone back in time. The process may never
             // introduce itself here, so it is told now.
             let refused = Head::Refused(Refusal::Rewound { highest });
-            self.cx.send(record.addr, record.identity.life().tag(), &refused, &[]);
-            return Learnt::Over { highest };
+            self.cx.send(record.addr, record.identity.instance_id().tag(), &refused, &[]);
+            return Merged::Over { highest };
         }
-        let learnt = self.directory.learn(&mut self.cx, view, record);
+        let learnt = self.membership.learn(&mut self.cx, view, record);
         match &learnt {
-            Learnt::New | Learnt::Reborn(_) => {
-                if matches!(learnt, Learnt::New) {
-                    self.reader.start_over(key);
+            Merged::New | Merged::Reborn(_) => {
+                if matches!(learnt, Merged::New) {
+                    self.verdicts.start_over(key);
                 }
-                self.watch.peers.remove(key);
-                self.watch.cancel_check(key);
-                self.seeds.forget_buried(record.addr);
-                self.meet_neighbours();
-                self.watch.peers.by_key(key).into_iter().for_each(|peer| peer.presumed = false);
+                self.detection.peers.remove(key);
+                self.detection.cancel_check(key);
+                self.seeds.forget_dead(record.addr);
+                self.update_neighbours();
+                self.detection.peers.by_key(key).into_iter().for_each(|peer| peer.presumed = false);
             }
-            Learnt::Newer(before) => {
-                if let Some(peer) = self.watch.peers.by_key(key) {
+            Merged::Newer(before) => {
+                if let Some(peer) = self.detection.peers.by_key(key) {
                     peer.update(before, record, self.cx.config.pause_max, self.cx.now.boot);
                 }
             }
-            Learnt::Left(_) => {
-                self.watch.peers.remove(key);
-                self.meet_neighbours();
+            Merged::Left(_) => {
+                self.detection.peers.remove(key);
+                self.update_neighbours();
             }
-            Learnt::Conflict { known } => {
-                self.course.report_rival(&mut self.cx, &record.identity, *known);
+            Merged::Conflict { known } => {
+                self.lifecycle.report_conflict(&mut self.cx, &record.identity, *known);
                 return learnt;
             }
             _ => return learnt,
         }
-        self.directory.pass_on(&mut self.cx, record, tell);
+        self.membership.disseminate(&mut self.cx, record, tell);
         learnt
     }
 
     /// Handles what others say about this very node: an echo, a rival, or a successor.
-    fn learn_own_record(&mut self, record: &Record) -> Learnt {
+    fn learn_own_record(&mut self, record: &Record) -> Merged {
         let (own, other) = (&self.cx.identity, &record.identity);
         if own.id != other.id {
             self.cx.counters.conflicts += 1;
-            return Learnt::Collision;
+            return Merged::Collision;
         }
         if other.incarnation > own.incarnation {
             let incarnation = other.incarnation;
             self.cx.events.push(Event::Superseded { incarnation });
-            self.course.stop(&mut self.cx, End::Superseded { incarnation });
-            return Learnt::Known;
+            self.lifecycle.stop(&mut self.cx, End::Superseded { incarnation });
+            return Merged::Known;
         }
         if other.incarnation < own.incarnation {
-            return Learnt::Over { highest: own.incarnation };
+            return Merged::Over { highest: own.incarnation };
         }
         if other.boot != own.boot {
             let known = own.boot;
-            self.course.report_rival(&mut self.cx, other, known);
-            return Learnt::Conflict { known };
+            self.lifecycle.report_conflict(&mut self.cx, other, known);
+            return Merged::Conflict { known };
         }
         // A leaving node's newest record is its farewell, which is not in its own table.
-        if record.version > self.record().version && !self.course.is_taking_leave() {
+        if record.version > self.record().version && !self.lifecycle.is_announcing_leave() {
             // Some node has a higher version than this one has given. The owner's record must become the newest again.
-            self.directory.rewrite(&mut self.cx, |own| own.version = record.version);
+            self.membership.rewrite(&mut self.cx, |own| own.version = record.version);
         }
-        Learnt::Known
+        Merged::Known
     }
 
     /// Handles what others say about this node's own opinions. As with records, only the owner may have the newest
     /// version.
     fn learn_own(&mut self, opinions: &Opinions) {
-        let own = self.directory.own_opinions().map(|own| own.version);
+        let own = self.membership.own_opinions().map(|own| own.version);
         if opinions.incarnation == self.cx.identity.incarnation && own < Some(opinions.version) {
-            self.watch.exceed(opinions.version);
+            self.detection.exceed(opinions.version);
             self.publish_opinions();
         }
     }

@@ -52,9 +52,9 @@ impl Node {
             quorum: self.quorum.handover()?,
             identity: self.cx.identity.clone(),
             record_version: self.record().version,
-            opinions_version: self.directory.own_opinions().map(|opinions| opinions.version),
-            heartbeat_seq: self.watch.beat.seq(),
-            broadcast_seq: self.hints.count,
+            opinions_version: self.membership.own_opinions().map(|opinions| opinions.version),
+            heartbeat_seq: self.detection.schedule.seq(),
+            broadcast_seq: self.broadcasts.count,
         })
     }
 
@@ -73,12 +73,12 @@ impl Node {
             setup.durable.view = Some(handover.quorum.view.clone());
         }
         let mut node = Self::new(now, setup);
-        node.watch.beat.continue_after(handover.heartbeat_seq);
-        node.hints.count = handover.broadcast_seq;
+        node.detection.schedule.continue_after(handover.heartbeat_seq);
+        node.broadcasts.count = handover.broadcast_seq;
         // Both get the next version, which replaces what the previous process has published.
-        node.directory.rewrite(&mut node.cx, |record| record.version = handover.record_version);
+        node.membership.rewrite(&mut node.cx, |record| record.version = handover.record_version);
         if let Some(version) = handover.opinions_version {
-            node.watch.exceed(version);
+            node.detection.exceed(version);
             node.publish_opinions();
         }
         node.quorum.take_over(handover.quorum);

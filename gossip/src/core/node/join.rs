@@ -8,9 +8,9 @@ use super::Node;
 use crate::core::detection::Liveness;
 use crate::core::events::event::{Event, Refusal};
 use crate::core::membership::join::{caller, history};
-use crate::core::membership::members::Learnt;
+use crate::core::membership::members::Merged;
 use crate::core::quorum::Recipient;
-use crate::core::types::identity::{Identity, Life};
+use crate::core::types::identity::{Identity, InstanceId};
 use crate::core::types::opinion::Opinion;
 use crate::core::types::record::{Record, Status};
 use crate::core::view::{Epoch, GenesisId};
@@ -32,7 +32,7 @@ impl Node {
         let (sender, follows) = ((frame.from, frame.reads), history(items));
         // Whoever can say which history it follows is not believed before it has, to this very life. Until then, this may be an old
         // copy of a call, and its sender long dead.
-        let unknown = frame.reads >= Minor::MORE && (follows.is_none() || frame.to != self.cx.life.tag());
+        let unknown = frame.reads >= Minor::MORE && (follows.is_none() || frame.to != self.cx.instance.tag());
         if !unknown && !self.is_for_this_node(from, record, items) {
             return;
         }
@@ -54,7 +54,7 @@ impl Node {
             // An old node says it once. Others answer the first refusal.
             let asks = if frame.reads >= Minor::MORE { !unknown } else { reply };
             if asks && refusal == Refusal::NameConflict {
-                self.directory.show_successor(&mut self.cx, from, frame.from, &record.identity);
+                self.membership.send_successor(&mut self.cx, from, frame.from, &record.identity);
             }
             return;
         }
@@ -65,45 +65,45 @@ impl Node {
             self.follow_lost(from, frame.from);
             self.take_guest(record);
             if self.seeds.has(from) {
-                self.directory.seeds_awaited_until = Duration::ZERO;
+                self.membership.seeds_awaited_until = Duration::ZERO;
             }
         }
-        let known = self.directory.members.by_life(frame.from).is_some();
-        if (reply || unknown) && (known || self.watch.beat.may_welcome()) {
-            self.directory.welcome(&mut self.cx, from, sender, len, unknown);
+        let known = self.membership.members.by_instance(frame.from).is_some();
+        if (reply || unknown) && (known || self.detection.schedule.may_welcome()) {
+            self.membership.welcome(&mut self.cx, from, sender, len, unknown);
         }
     }
 
     /// Whether an introduction is meant for this node, and not for an earlier owner of its address, which may have been a member of another
     /// cluster with the same name.
     fn is_for_this_node(&self, from: SocketAddr, sender: &Record, items: &[Item]) -> bool {
-        if self.seeds.has(from) || self.directory.members.listed(sender.identity.id.key()).is_some() {
+        if self.seeds.has(from) || self.membership.members.listed(sender.identity.id.key()).is_some() {
             return true;
         }
         let has_history = history(items).is_some_and(|history| history.genesis.is_some());
         let Caller { joined, addressee } =
             caller(items).unwrap_or(Caller { joined: has_history, addressee: None });
-        addressee.is_none_or(|key| key == self.cx.key) && !(joined && self.directory.awaits_seeds(&self.cx))
+        addressee.is_none_or(|key| key == self.cx.key) && !(joined && self.membership.awaits_seeds(&self.cx))
     }
 
     /// Whether another process runs under the name that `claim` bears. Trust alone does not show that: a process that is killed and
     /// restarted at once is back before its observers miss it.
     fn namesake_liveness(&mut self, from: SocketAddr, claim: &Record) -> Liveness {
-        let Some(known) = self.directory.namesake(claim) else { return Liveness::Ended };
-        let (key, life) = (known.identity.id.key(), known.identity.life());
-        let peer = self.watch.neighbour(key).filter(|peer| peer.heard.is_some());
+        let Some(known) = self.membership.namesake(claim) else { return Liveness::Ended };
+        let (key, instance) = (known.identity.id.key(), known.identity.instance_id());
+        let peer = self.detection.neighbour(key).filter(|peer| peer.heard.is_some());
         let addr = peer.map_or(known.addr, |peer| peer.addr);
         let trusted = match () {
             () if key == self.cx.key => return Liveness::Alive,
             // A running process keeps its address bound, so a sender at that address has come after it.
-            () if known.addr == from || self.directory.members.of(key).is_none() => Some(false),
-            () if self.directory.is_full_mesh() => Some(self.is_trusted(key)),
-            () => peer.map(|_| !self.watch.doubts(key)),
+            () if known.addr == from || self.membership.members.of(key).is_none() => Some(false),
+            () if self.membership.is_full_mesh() => Some(self.is_trusted(key)),
+            () => peer.map(|_| !self.detection.doubts(key)),
         };
         if trusted == Some(false) {
             return Liveness::Ended;
         }
-        match self.watch.probe_namesake(&mut self.cx, life, addr) {
+        match self.detection.probe_namesake(&mut self.cx, instance, addr) {
             // Its heartbeats have gone on arriving for as long as it was probed.
             Liveness::Ended if trusted.is_some() => Liveness::Alive,
             probed => probed,
@@ -121,9 +121,9 @@ impl Node {
     ) -> bool {
         let Some(theirs) = follows.and_then(|history| history.genesis) else { return false };
         let genesis = if self.cx.config.abandoned == Some(theirs) {
-            self.directory.history.unwrap_or(GenesisId(0))
+            self.membership.history.unwrap_or(GenesisId(0))
         } else {
-            *self.directory.history.get_or_insert(theirs)
+            *self.membership.history.get_or_insert(theirs)
         };
         if genesis != theirs {
             self.cx.send(from, frame.from.tag(), &Head::Refused(Refusal::OtherCluster { genesis }), &[]);
@@ -136,8 +136,8 @@ impl Node {
     }
 
     /// Reports a node of another cluster, once in its life.
-    fn report_foreign(&mut self, by: SocketAddr, life: Life, genesis: GenesisId) {
-        if self.course.foreigners.is_new(life) {
+    fn report_foreign(&mut self, by: SocketAddr, instance: InstanceId, genesis: GenesisId) {
+        if self.lifecycle.foreign_nodes.is_new(instance) {
             self.cx.events.push(Event::Refused { by, reason: Refusal::OtherCluster { genesis } });
         }
     }
@@ -145,7 +145,7 @@ impl Node {
     /// Answers a datagram of a cluster with another name, within limits, by the shortest one that there is. Neither side can read
     /// the other, but a node that has called a seed learns why it hears nothing else. That answer itself is never answered.
     pub(super) fn on_foreign(&mut self, from: SocketAddr, bytes: &[u8], reason: Reject) {
-        let misled = match reason {
+        let foreign_seeds = match reason {
             Reject::Cluster => Event::SeedOfOtherCluster { addr: from },
             #[cfg(feature = "seal")]
             Reject::Flags if let Some(entry) = crate::seal::Sealer::entry_of(bytes) => {
@@ -153,11 +153,11 @@ impl Node {
             }
             _ => return,
         };
-        if self.seeds.has(from) && self.course.misled.is_new(from) {
-            self.cx.events.push(misled);
+        if self.seeds.has(from) && self.lifecycle.foreign_seeds.is_new(from) {
+            self.cx.events.push(foreign_seeds);
         }
         let answered = reason == Reject::Cluster && bytes.len() > ANSWERED_MIN;
-        if answered && self.watch.beat.may_ask(wire::frame::sender(bytes)) {
+        if answered && self.detection.schedule.may_ask(wire::frame::sender(bytes)) {
             self.cx.send(from, Tag::default(), &Head::Who, &[]);
         }
     }
@@ -166,14 +166,14 @@ impl Node {
     /// introduction is `fresh`, nothing is remembered of it or reported: the refused node says it again, to this very life.
     fn objection(&mut self, record: &Record, namesake: Liveness, fresh: bool) -> Option<Refusal> {
         let view = self.quorum.view().map(|view| &**view);
-        if let Some(highest) = self.directory.rewound(view, &record.identity, fresh) {
+        if let Some(highest) = self.membership.rewound(view, &record.identity, fresh) {
             return Some(Refusal::Rewound { highest });
         }
-        if let Some(known) = self.directory.namesake(record) {
+        if let Some(known) = self.membership.namesake(record) {
             let Identity { incarnation, boot, .. } = &known.identity;
             if namesake == Liveness::Alive {
                 if fresh {
-                    self.course.report_rival(&mut self.cx, &record.identity, *boot);
+                    self.lifecycle.report_conflict(&mut self.cx, &record.identity, *boot);
                 }
                 return Some(Refusal::NameConflict);
             }
@@ -181,21 +181,21 @@ impl Node {
                 return Some(Refusal::Incarnation { highest: *incarnation });
             }
         }
-        if let Some(highest) = self.directory.below_floor(view, record) {
+        if let Some(highest) = self.membership.below_floor(view, record) {
             return Some(Refusal::BelowFloor { highest });
         }
         let gone =
-            self.directory.gone_up_to(view, record).filter(|_| record.identity.id != self.cx.identity.id);
+            self.membership.gone_up_to(view, record).filter(|_| record.identity.id != self.cx.identity.id);
         gone.map(|highest| Refusal::Incarnation { highest })
     }
 
     /// Takes in the record of a node that introduces itself, or says why not.
     fn take_in(&mut self, record: &Arc<Record>) -> Option<Refusal> {
-        self.directory.members.lift_tombstone(record.identity.id.key());
+        self.membership.members.lift_tombstone(record.identity.id.key());
         match self.learn_record(record, true) {
-            Learnt::Over { highest } => Some(Refusal::Incarnation { highest }),
-            Learnt::Conflict { .. } | Learnt::Collision => Some(Refusal::NameConflict),
-            Learnt::Full => Some(Refusal::Full),
+            Merged::Over { highest } => Some(Refusal::Incarnation { highest }),
+            Merged::Conflict { .. } | Merged::Collision => Some(Refusal::NameConflict),
+            Merged::Full => Some(Refusal::Full),
             _ => None,
         }
     }
@@ -206,7 +206,7 @@ impl Node {
             Some(Item::Record(record)) => Some(record),
             _ => None,
         };
-        let own = record.filter(|r| r.identity.life() == frame.from && r.status != Status::Left);
+        let own = record.filter(|r| r.identity.instance_id() == frame.from && r.status != Status::Left);
         if own.is_none() {
             self.cx.counters.senseless += 1;
         }
@@ -220,9 +220,9 @@ impl Node {
     pub(super) fn take_guest(&mut self, record: &Record) {
         let key = record.identity.id.key();
         let lives =
-            self.directory.members.listed(key).is_some_and(|slot| slot.record.identity == record.identity);
-        if lives && self.watch.peers.by_key(key).is_none() {
-            self.watch.add_peer(&self.cx, record, false);
+            self.membership.members.listed(key).is_some_and(|slot| slot.record.identity == record.identity);
+        if lives && self.detection.peers.by_key(key).is_none() {
+            self.detection.add_peer(&self.cx, record, false);
         }
     }
 
@@ -235,20 +235,20 @@ impl Node {
     ) {
         let Some(record) = self.introduced(frame, items) else { return };
         let (key, follows) = (record.identity.id.key(), history(items));
-        let is_stranger = self.directory.members.listed(key).is_none();
+        let is_stranger = self.membership.members.listed(key).is_none();
         let expected = self.seeds.expected_at(from);
         if (is_stranger && expected.is_some_and(|expected| expected != key))
             || self.is_foreign(from, frame, record, follows)
         {
             return;
         }
-        self.hear_of_own_place(from, frame, observed);
+        self.handle_observed_addr(from, frame, observed);
         self.follow_lost(from, frame.from);
         if let Some(History { genesis, unknown: true }) = follows {
-            self.directory.answer(&mut self.cx, from, (frame.from, frame.reads));
+            self.membership.answer(&mut self.cx, from, (frame.from, frame.reads));
             let undecided = caller(items).is_some_and(|caller| !caller.joined) && is_stranger;
-            if (genesis.is_none() && self.directory.history.is_some())
-                || (undecided && !self.directory.awaits_seeds(&self.cx))
+            if (genesis.is_none() && self.membership.history.is_some())
+                || (undecided && !self.membership.awaits_seeds(&self.cx))
             {
                 // The sender may belong to another cluster by the time that this answer arrives. If it joins this one, it will send
                 // heartbeats, and be asked who it is.
@@ -256,8 +256,8 @@ impl Node {
             }
         }
         self.seeds.answered = true;
-        self.directory.seeds_awaited_until = Duration::ZERO;
-        self.directory.members.lift_tombstone(key);
+        self.membership.seeds_awaited_until = Duration::ZERO;
+        self.membership.members.lift_tombstone(key);
         self.on_items(from, items, false);
         if !self.is_stopped() {
             self.take_guest(record);
@@ -266,25 +266,29 @@ impl Node {
 
     /// Takes over the address at which others see this node, if its own has changed, and tells the sender at once: nobody else may
     /// know it yet.
-    fn hear_of_own_place(&mut self, from: SocketAddr, frame: &Frame, observed: SocketAddr) {
-        let (own, hearing) = (self.record().addr, self.watch.trusted().count());
+    fn handle_observed_addr(&mut self, from: SocketAddr, frame: &Frame, observed: SocketAddr) {
+        let (own, hearing) = (self.record().addr, self.detection.trusted().count());
         let time = (self.cx.now.boot, self.cx.config.interval);
-        if let Some(addr) = self.place.hear((frame.from, observed), own, hearing, time) {
-            self.directory.rewrite(&mut self.cx, |record| record.addr = addr);
-            self.directory.answer(&mut self.cx, from, (frame.from, frame.reads));
+        if let Some(addr) = self.own_address.hear((frame.from, observed), own, hearing, time) {
+            self.membership.rewrite(&mut self.cx, |record| record.addr = addr);
+            self.membership.answer(&mut self.cx, from, (frame.from, frame.reads));
         }
     }
 
     /// Follows a peer that is not heard to where it has just called from. Whoever is heard is followed by heartbeats, which have
     /// an order. A call may be an old copy, but then there is nothing to lose.
-    fn follow_lost(&mut self, from: SocketAddr, life: Life) {
-        self.directory.members.by_life(life).into_iter().for_each(|key| self.mark_reachable(key, from));
-        let Some(at) = self.watch.peers.position(life) else { return };
-        let peer = self.watch.peers.at(at);
+    fn follow_lost(&mut self, from: SocketAddr, instance: InstanceId) {
+        self.membership
+            .members
+            .by_instance(instance)
+            .into_iter()
+            .for_each(|key| self.mark_reachable(key, from));
+        let Some(at) = self.detection.peers.position(instance) else { return };
+        let peer = self.detection.peers.at(at);
         let (lost, key) = (peer.heard.is_some() && peer.opinion != Opinion::Trust, peer.key);
         if lost
-            && self.watch.follow(at, from)
-            && let Some(record) = self.directory.members.record(key)
+            && self.detection.follow(at, from)
+            && let Some(record) = self.membership.members.record(key)
         {
             self.cx.events.push(Event::AddrChanged { id: record.identity.id.clone(), addr: from });
         }
@@ -292,22 +296,22 @@ impl Node {
 
     /// Tells a peer where this node sees it, if its record says otherwise: at first each time, then less and less often. Behind
     /// some networks the two always differ.
-    pub(super) fn tell_place(&mut self, at: usize) {
-        let peer = self.watch.peers.at(at);
-        let (addr, reader, key) = (peer.addr, (peer.life, peer.reads), peer.key);
-        let known = self.directory.members.of(key).map(|slot| slot.record.addr.ip());
+    pub(super) fn send_observed_addr(&mut self, at: usize) {
+        let peer = self.detection.peers.at(at);
+        let (addr, reader, key) = (peer.addr, (peer.instance, peer.reads), peer.key);
+        let known = self.membership.members.of(key).map(|slot| slot.record.addr.ip());
         if known.is_none_or(|ip| ip == addr.ip()) {
             peer.displaced = 0;
             return;
         }
         peer.displaced = peer.displaced.saturating_add(1);
         if peer.displaced.is_power_of_two() {
-            self.directory.tell_place(&mut self.cx, addr, reader);
+            self.membership.send_observed_addr(&mut self.cx, addr, reader);
         }
     }
 
     pub(super) fn on_refused(&mut self, by: SocketAddr, frame: &Frame, reason: Refusal) {
-        if frame.to != self.cx.life.tag() {
+        if frame.to != self.cx.instance.tag() {
             return;
         }
         self.seeds.refused = true;
@@ -319,7 +323,7 @@ impl Node {
                 // The refusing member does not know this node, and perhaps every node that could introduce it is
                 // refused as well. Without this answer, both sides would stay apart for ever.
                 let reader = (frame.from, frame.reads);
-                self.directory.welcome(&mut self.cx, by, reader, DATAGRAM_MAX, false);
+                self.membership.welcome(&mut self.cx, by, reader, DATAGRAM_MAX, false);
             }
             return;
         }
@@ -327,21 +331,21 @@ impl Node {
             return self.report_foreign(by, frame.from, genesis);
         }
         let once = reason == Refusal::NameConflict && frame.reads >= Minor::MORE;
-        if once && self.course.refusers.is_new(frame.from) {
+        if once && self.lifecycle.refusers.is_new(frame.from) {
             // The call may have been an old copy. What is said to that very life is not, and it reports that.
-            self.directory.answer(&mut self.cx, by, (frame.from, frame.reads));
+            self.membership.answer(&mut self.cx, by, (frame.from, frame.reads));
         }
-        self.hear_objection(by, reason);
+        self.handle_refusal(by, reason);
     }
 
     /// No node talks to a dead one, so the view that records this node's end may never arrive. The objection is enough.
-    pub(super) fn hear_objection(&mut self, by: SocketAddr, reason: Refusal) {
+    pub(super) fn handle_refusal(&mut self, by: SocketAddr, reason: Refusal) {
         self.step_down(reason);
         self.drain_quorum();
         if self.is_leaving() && reason.highest() >= Some(self.cx.identity.incarnation) {
             // The departure is on record, and those who refuse this node have buried it.
-            if self.course.is_departing() {
-                self.take_leave();
+            if self.lifecycle.is_departing() {
+                self.start_leave();
             }
             return;
         }
@@ -351,14 +355,14 @@ impl Node {
 
     /// Answers a node that got a heartbeat from this one and does not know the sender.
     pub(super) fn on_who(&mut self, from: SocketAddr, frame: &Frame) {
-        if frame.to != self.cx.life.tag() {
+        if frame.to != self.cx.instance.tag() {
             return;
         }
         self.seeds.refused |= self.seeds.has(from);
-        let there = || self.watch.peers.iter().filter(|peer| peer.addr == from);
-        if let Some(peer) = there().find(|peer| peer.life == frame.from).or_else(|| there().next()) {
+        let there = || self.detection.peers.iter().filter(|peer| peer.addr == from);
+        if let Some(peer) = there().find(|peer| peer.instance == frame.from).or_else(|| there().next()) {
             let addressee = Some(peer.key).filter(|_| !self.seeds.has(from));
-            self.directory.answer_for(&mut self.cx, from, (frame.from, frame.reads), addressee);
+            self.membership.answer_for(&mut self.cx, from, (frame.from, frame.reads), addressee);
         }
     }
 
@@ -368,7 +372,7 @@ impl Node {
             [Item::Record(record)] if record.status == Status::Left => Some(record),
             _ => None,
         };
-        let Some(record) = record.filter(|record| record.identity.life() == frame.from) else {
+        let Some(record) = record.filter(|record| record.identity.instance_id() == frame.from) else {
             self.cx.counters.senseless += 1;
             return;
         };

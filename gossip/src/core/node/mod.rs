@@ -25,18 +25,18 @@ use crate::config::Config;
 use crate::core::clock_offset::Clocks;
 use crate::core::context::outbox::{Outgoing, Transmit};
 use crate::core::context::timers::Timer;
-use crate::core::detection::{Said, Watch};
+use crate::core::detection::{Detection, OpinionChange};
 use crate::core::events::event::Event;
-use crate::core::lifecycle::Course;
-use crate::core::lifecycle::own_address::Place;
+use crate::core::lifecycle::Lifecycle;
+use crate::core::lifecycle::own_address::OwnAddress;
 use crate::core::lifecycle::seeds::Seeds;
-use crate::core::membership::Directory;
-use crate::core::membership::broadcast::Hints;
-use crate::core::node::observations::Sight;
-use crate::core::status::cluster_version::Ascent;
-use crate::core::status::verdicts::Reader;
-use crate::core::status::voter_health::{Health, Look};
-use crate::core::types::identity::{Identity, Key, Life, Version};
+use crate::core::membership::Membership;
+use crate::core::membership::broadcast::Broadcasts;
+use crate::core::node::observations::LocalObservations;
+use crate::core::status::cluster_version::VersionUpgrade;
+use crate::core::status::verdicts::Verdicts;
+use crate::core::status::voter_health::{Look, VoterHealth};
+use crate::core::types::identity::{Identity, InstanceId, Key, Version};
 use crate::core::types::opinion::Opinion;
 use crate::core::types::record::{Metadata, Record, Status};
 use crate::core::types::time::{Moment, Now};
@@ -132,16 +132,16 @@ pub struct Setup {
 #[derive(Debug, Clone)]
 pub struct Node {
     cx: Context,
-    course: Course,
-    directory: Directory,
-    watch: Watch,
+    lifecycle: Lifecycle,
+    membership: Membership,
+    detection: Detection,
     seeds: Seeds,
     quorum: Quorum,
-    reader: Reader,
-    health: Health,
-    hints: Hints,
-    ascent: Ascent,
-    place: Place,
+    verdicts: Verdicts,
+    health: VoterHealth,
+    broadcasts: Broadcasts,
+    upgrade: VersionUpgrade,
+    own_address: OwnAddress,
     retries: Retries,
     clocks: Clocks,
     /// When the last datagram other than a heartbeat came or went.
@@ -175,16 +175,16 @@ impl Node {
         };
         let cx = Context::new(now, config, identity, rng_seed);
         let mut node = Self {
-            course: Course::default(),
-            directory: Directory::new(&cx, record),
-            watch: Watch::default(),
+            lifecycle: Lifecycle::default(),
+            membership: Membership::new(&cx, record),
+            detection: Detection::default(),
             seeds: Seeds::new(seeds),
             quorum: Quorum::new(now, start),
-            reader: Reader::default(),
-            health: Health::default(),
-            hints: Hints::default(),
-            ascent: Ascent::default(),
-            place: Place::new(addr),
+            verdicts: Verdicts::default(),
+            health: VoterHealth::default(),
+            broadcasts: Broadcasts::default(),
+            upgrade: VersionUpgrade::default(),
+            own_address: OwnAddress::new(addr),
             retries: Retries::default(),
             clocks: Clocks::default(),
             conversed: now.boot,
@@ -194,8 +194,8 @@ impl Node {
         node.cx.events.push(Event::Started { incarnation: node.cx.identity.incarnation });
         node.cx.events.extend(abandoned.map(|view| Event::HistoryAbandoned { view }));
         if let Some(view) = node.quorum.view().cloned() {
-            node.directory.history = Some(view.genesis);
-            node.heed_owners(&view);
+            node.membership.history = Some(view.genesis);
+            node.check_lease_owners(&view);
             node.cx.events.push(Event::View { view: view.clone() });
             node.check_lease_length(&view);
         }
@@ -214,7 +214,8 @@ impl Node {
             self.become_ready();
         } else {
             self.quorum.set_waiting(true);
-            self.directory.seeds_awaited_until = now + Seeds::AWAITED_RETRIES * self.cx.config.seed_retry_max;
+            self.membership.seeds_awaited_until =
+                now + Seeds::AWAITED_RETRIES * self.cx.config.seed_retry_max;
         }
     }
 
@@ -232,7 +233,7 @@ impl Node {
         self.advance(now);
         // Arrival times during a pause of this process do not matter: the pause is taken out of all silences.
         let arrived = self.clocks.arrived(&self.cx, arrived);
-        self.cx.arrived = arrived.min(self.cx.now.boot).max(self.watch.pauses.accounted());
+        self.cx.arrived = arrived.min(self.cx.now.boot).max(self.detection.pauses.accounted());
         self.cx.counters.received += 1;
         self.cx.counters.received_bytes += bytes.len() as u64;
         let mut items = std::mem::take(&mut self.scratch);
@@ -243,7 +244,7 @@ impl Node {
                     self.on_foreign(from, bytes, reason);
                 }
             }
-            Ok(frame) if self.is_stopped() || frame.from == self.cx.life => {}
+            Ok(frame) if self.is_stopped() || frame.from == self.cx.instance => {}
             Ok(frame) => self.on_frame(from, &frame, &items, bytes.len()),
         }
         items.clear();
@@ -259,14 +260,14 @@ impl Node {
             match timer {
                 Timer::Tick => self.on_tick(),
                 Timer::Turn => self.send_heartbeats(),
-                Timer::Watch => {
-                    self.watch.on_timeout(&mut self.cx);
+                Timer::Detection => {
+                    self.detection.on_timeout(&mut self.cx);
                     self.publish_opinions();
                 }
-                Timer::Warn => self.watch.warn(&mut self.cx),
+                Timer::Warn => self.detection.warn(&mut self.cx),
                 Timer::Call => {
                     let absent = !self.absent_voters().is_empty();
-                    self.seeds.call(&mut self.cx, &self.directory, &self.watch, absent);
+                    self.seeds.call(&mut self.cx, &self.membership, &self.detection, absent);
                 }
                 Timer::Resume => self.end_pause(),
                 Timer::Quorum => self.run_quorum(),
@@ -277,13 +278,13 @@ impl Node {
     /// Takes a reading of the clocks, and notices whether this process has not run for a while.
     fn advance(&mut self, now: Now) {
         self.cx.advance(now);
-        self.clocks.read(&mut self.cx, &mut self.watch);
+        self.clocks.read(&mut self.cx, &mut self.detection);
         // A lease that has run out by now ends before the new input is handled.
         self.quorum.advance(self.cx.now);
         let due = self.cx.timers.next();
-        let late = |due| self.watch.pauses.lateness(due, self.cx.now.boot, self.cx.config.interval);
+        let late = |due| self.detection.pauses.lateness(due, self.cx.now.boot, self.cx.config.interval);
         let Some(length) = due.and_then(late) else { return };
-        self.watch.be_late(&mut self.cx, length);
+        self.detection.handle_local_pause(&mut self.cx, length);
         self.quorum.stalled(length);
         if length >= self.cx.config.pause_reported {
             self.cx.events.push(Event::ProcessPaused { length });
@@ -294,90 +295,91 @@ impl Node {
     /// Does what is due once an interval. The work depends on the number of neighbours, not of members.
     fn on_tick(&mut self) {
         // If this process was late, some heartbeats of the last interval have yet to go out.
-        while self.watch.beat.is_behind(self.cx.config.interval) {
+        while self.detection.schedule.is_behind(self.cx.config.interval) {
             self.send_heartbeats();
         }
-        let next = self.watch.beat.next(self.cx.now.into(), self.cx.config.interval);
+        let next = self.detection.schedule.next(self.cx.now.into(), self.cx.config.interval);
         self.cx.timers.set(Timer::Tick, next);
-        if self.course.is_taking_leave() {
+        if self.lifecycle.is_announcing_leave() {
             self.cx.timers.unset(Timer::Turn);
-            self.say_farewell();
+            self.announce_leave();
             return;
         }
         self.send_heartbeats();
-        if self.course.is_tired(self.cx.now.boot) {
+        if self.lifecycle.leave_timed_out(self.cx.now.boot) {
             // Nobody has put the departure on record in time.
-            self.take_leave();
+            self.start_leave();
         }
-        self.watch.look_round(&mut self.cx);
+        self.detection.tick(&mut self.cx);
         self.review_reachability();
-        if self.watch.has_renewed_for_long() && !self.quorum.relies_on_vouchers() {
+        if self.detection.has_renewed_for_long() && !self.quorum.relies_on_vouchers() {
             self.pace();
         }
         self.call_absent_voters();
-        self.look_at_clocks();
-        self.directory.members.forget_left(self.cx.now.boot, self.cx.config.left_kept);
-        if self.is_voter() && !self.directory.is_full_mesh() {
-            self.watch.call_the_roll(&mut self.cx, &self.directory.members);
+        self.update_clocks();
+        self.membership.members.forget_left(self.cx.now.boot, self.cx.config.left_kept);
+        if self.is_voter() && !self.membership.is_full_mesh() {
+            self.detection.sweep_members(&mut self.cx, &self.membership.members);
         }
-        if !self.directory.is_full_mesh() && !self.is_voter() && self.watch.is_orphaned() {
-            self.quorum.follow_voters(self.watch.beat.seq().wrapping_add(self.cx.life.0));
+        if !self.membership.is_full_mesh() && !self.is_voter() && self.detection.is_orphaned() {
+            self.quorum.poll_voters(self.detection.schedule.seq().wrapping_add(self.cx.instance.0));
         }
         self.quorum.vouch_for_self(self.cx.now.into());
         self.run_quorum();
         if let Some(view) = self.quorum.view().cloned() {
-            let touched = std::mem::take(&mut self.directory.members.touched);
-            let rooms = (&self.directory, &self.watch);
-            self.reader.read(&mut self.cx, rooms, touched, &view, self.quorum.standing());
-            self.reader.look_at_self(&self.cx, &self.directory, &view);
-            self.look_at_voters(&view);
-            self.look_at_level(&view);
+            let dirty = std::mem::take(&mut self.membership.members.dirty);
+            let rooms = (&self.membership, &self.detection);
+            self.verdicts.read(&mut self.cx, rooms, dirty, &view, self.quorum.standing());
+            self.verdicts.update_own_health(&self.cx, &self.membership, &view);
+            self.update_voter_health(&view);
+            self.update_cluster_version(&view);
         }
     }
 
     fn send_heartbeats(&mut self) {
-        let urgent = self.directory.news.is_urgent(self.watch.peers.len()) || self.hints.is_passing();
-        self.watch.send_heartbeats(&mut self.cx, urgent);
+        let urgent =
+            self.membership.updates.is_urgent(self.detection.peers.len()) || self.broadcasts.is_passing();
+        self.detection.send_heartbeats(&mut self.cx, urgent);
     }
 
     /// Takes what a heartbeat says about clocks. This path must not allocate.
-    fn hear_clock(&mut self, at: usize, beat: &Heartbeat, asked: Moment, items: &[Item]) {
+    fn handle_peer_clock(&mut self, at: usize, beat: &Heartbeat, asked: Moment, items: &[Item]) {
         let time = items.iter().find_map(|item| match item {
             Item::More(More::Time(time)) => Some(time),
             _ => None,
         });
-        let (members, peer) = (&self.directory.members, self.watch.peers.at(at));
+        let (members, peer) = (&self.membership.members, self.detection.peers.at(at));
         let key = peer.key;
         let name = || members.record(key).map(|record| record.identity.id.clone());
         self.clocks.hear(&mut self.cx, peer, beat, asked, time, name);
     }
 
     /// Looks at the clocks once an interval.
-    fn look_at_clocks(&mut self) {
-        let surveys = self.watch.beat.surveys(self.cx.life, 0);
+    fn update_clocks(&mut self) {
+        let surveys = self.detection.schedule.surveys(self.cx.instance, 0);
         let view = self.quorum.view().map(|view| &**view);
-        self.clocks.look(&mut self.cx, (&self.directory, &self.watch), view, surveys);
+        self.clocks.look(&mut self.cx, (&self.membership, &self.detection), view, surveys);
     }
 
     /// Tells who cannot follow the views, and has their level raised once everybody could follow for long enough.
-    fn look_at_level(&mut self, view: &View) {
-        self.ascent.tell_outdated(&mut self.cx, view, &self.directory, &self.watch);
+    fn update_cluster_version(&mut self, view: &View) {
+        self.upgrade.report_outdated(&mut self.cx, view, &self.membership, &self.detection);
         let standing = self.quorum.standing();
-        if self.is_voter() && self.ascent.is_due(&self.cx, view, &self.directory, standing) {
+        if self.is_voter() && self.upgrade.is_due(&self.cx, view, &self.membership, standing) {
             self.quorum.raise_level(Minor::LEVEL);
             self.drain_quorum();
         }
     }
 
     /// Tells how the voters are, and which of those are missing that this node has asked for.
-    fn look_at_voters(&mut self, view: &View) {
-        let Self { cx, directory, watch, quorum, reader, health, .. } = self;
-        health.look(cx, view, &Look { directory, watch, quorum, in_touch: reader.in_touch });
-        health.look_for_wanted(cx, (directory, watch), quorum.asked_for(), view.level());
+    fn update_voter_health(&mut self, view: &View) {
+        let Self { cx, membership, detection, quorum, verdicts, health, .. } = self;
+        health.look(cx, view, &Look { membership, detection, quorum, in_touch: verdicts.in_touch });
+        health.report_missing_voters(cx, (membership, detection), quorum.requested_voters(), view.level());
         if cx.config.readmits
-            && quorum.asked_for().is_none()
+            && quorum.requested_voters().is_none()
             && view.electorate.next.is_none()
-            && let Some(names) = health.to_readmit(cx, view, directory)
+            && let Some(names) = health.to_readmit(cx, view, membership)
         {
             quorum.change_voters(names);
             self.drain_quorum();
@@ -392,8 +394,8 @@ impl Node {
         let transmit = loop {
             match self.cx.outbox.pop()? {
                 // The peer may have been removed since.
-                Outgoing::Heartbeat(life, seq) => {
-                    if let Some(transmit) = self.write_heartbeat(life, seq, buf) {
+                Outgoing::Heartbeat(instance, seq) => {
+                    if let Some(transmit) = self.write_heartbeat(instance, seq, buf) {
                         break transmit;
                     }
                 }
@@ -420,21 +422,26 @@ impl Node {
     }
 
     /// Writes a heartbeat for one peer. None if the peer has been removed since.
-    fn write_heartbeat(&mut self, life: Life, seq: u64, buf: &mut [u8; DATAGRAM_MAX]) -> Option<Transmit> {
+    fn write_heartbeat(
+        &mut self,
+        instance: InstanceId,
+        seq: u64,
+        buf: &mut [u8; DATAGRAM_MAX],
+    ) -> Option<Transmit> {
         let now = self.cx.now.boot;
-        let at = self.watch.peers.position(life)?;
+        let at = self.detection.peers.position(instance)?;
         let interval = HeartbeatInterval::clamped(self.cx.config.interval);
-        let mesh = self.directory.is_full_mesh();
-        let pace = self.watch.peers.at(at).pacing.said();
-        let surveys = self.watch.beat.surveys(life, pace.map_or(0, Pace::skips));
-        let reads = self.watch.peers.at(at).reads;
+        let mesh = self.membership.is_full_mesh();
+        let pace = self.detection.peers.at(at).rate.said();
+        let surveys = self.detection.schedule.surveys(instance, pace.map_or(0, Pace::skips));
+        let reads = self.detection.peers.at(at).reads;
         let survey = surveys.then(|| Survey {
-            digest: Tag(self.directory.members.table_for(reads).digest()),
+            digest: Tag(self.membership.members.table_for(reads).digest()),
             wall: self.clocks.shown(self.cx.now),
-            contact: if mesh { None } else { self.reader.contacts.tell(interval.get(), now) },
+            contact: if mesh { None } else { self.verdicts.contacts.tell(interval.get(), now) },
         });
         let voucher = self.write_voucher(at);
-        let peer = self.watch.peers.at(at);
+        let peer = self.detection.peers.at(at);
         let ack_lag = peer.acked.map(|acked| seq.saturating_sub(acked));
         let heartbeat = Heartbeat {
             seq: Count::clamped(seq),
@@ -450,13 +457,13 @@ impl Node {
         };
         let head = Head::Heartbeat(heartbeat);
         let mut encoder =
-            Encoder::new(&self.cx.config, buf, self.cx.life, life.tag(), &head).to_reader(peer.reads);
+            Encoder::new(&self.cx.config, buf, self.cx.instance, instance.tag(), &head).to_reader(peer.reads);
         let (to, listens) = (peer.addr, peer.listens());
         if let Some(pace) = pace {
             encoder.push(&Item::More(More::Pace(pace)));
         }
         if listens {
-            self.directory.tell_news(&mut encoder, self.cx.config.retransmit, self.watch.peers.len());
+            self.membership.piggyback(&mut encoder, self.cx.config.retransmit, self.detection.peers.len());
         }
         if surveys
             && !mesh
@@ -467,8 +474,9 @@ impl Node {
         }
         if listens {
             let time = (now, self.cx.config.interval);
-            self.hints
-                .fill(&mut encoder, time, || self.watch.peers.iter().filter(|peer| peer.listens()).count());
+            self.broadcasts.fill(&mut encoder, time, || {
+                self.detection.peers.iter().filter(|peer| peer.listens()).count()
+            });
         }
         Some(Transmit { to, len: encoder.finish() })
     }
@@ -477,24 +485,24 @@ impl Node {
 /// What follows in other rooms.
 impl Node {
     /// The quorum, and what the rest of the node observes for it.
-    fn quorum_and_sight(&mut self) -> (&mut Quorum, Sight<'_>) {
-        let has_majority = self.directory.members.unreachable().len() > 0 && self.has_majority();
-        let Self { cx, directory, watch, quorum, .. } = self;
-        (quorum, Sight { cx, directory, watch, judges_unreachable: has_majority })
+    fn quorum_and_observations(&mut self) -> (&mut Quorum, LocalObservations<'_>) {
+        let has_majority = self.membership.members.unreachable().len() > 0 && self.has_majority();
+        let Self { cx, membership, detection, quorum, .. } = self;
+        (quorum, LocalObservations { cx, membership, detection, judges_unreachable: has_majority })
     }
 
     /// Whether what an observer says may be up to date: neither this node nor two others doubt it.
     fn is_credible(&self, observer: Key) -> bool {
-        let slot = self.directory.members.of(observer);
-        slot.is_some_and(|slot| slot.doubters < 2) && !self.watch.doubts(observer)
+        let slot = self.membership.members.of(observer);
+        slot.is_some_and(|slot| slot.doubters < 2) && !self.detection.doubts(observer)
     }
 
     /// Whether most of those who observe a member trust it, in a full mesh, where each knows what all others think.
     fn is_trusted(&self, member: Key) -> bool {
-        let observers = self.directory.observers_of(member).into_iter().filter(|&key| self.is_credible(key));
+        let observers = self.membership.observers_of(member).into_iter().filter(|&key| self.is_credible(key));
         let doubts = |&observer: &Key| match observer == self.cx.key {
-            true => self.watch.doubts(member),
-            false => self.directory.members.doubt(observer, member).is_some(),
+            true => self.detection.doubts(member),
+            false => self.membership.members.doubt(observer, member).is_some(),
         };
         let (doubting, trusting): (Vec<Key>, Vec<Key>) = observers.partition(doubts);
         !trusting.is_empty() && trusting.len() >= doubting.len()
@@ -510,18 +518,18 @@ impl Node {
     }
 
     /// Changes who is observed, after members or voters have changed.
-    fn meet_neighbours(&mut self) {
-        let wanted = self.directory.neighbours(self.needed());
-        self.watch.observe(&wanted, self.cx.now.boot);
+    fn update_neighbours(&mut self) {
+        let wanted = self.membership.neighbours(self.needed());
+        self.detection.observe(&wanted, self.cx.now.boot);
         self.report_opinions();
         for &key in &wanted {
-            if self.watch.peers.by_key(key).is_none()
-                && let Some(record) = self.directory.members.record(key)
+            if self.detection.peers.by_key(key).is_none()
+                && let Some(record) = self.membership.members.record(key)
             {
-                self.watch.add_peer(&self.cx, record, true);
+                self.detection.add_peer(&self.cx, record, true);
             }
         }
-        let renews = self.directory.is_full_mesh() || self.is_voter();
+        let renews = self.membership.is_full_mesh() || self.is_voter();
         self.quorum.set_renewing(renews);
         self.pace();
         self.publish_opinions();
@@ -529,27 +537,29 @@ impl Node {
 
     /// Tells the watch with whom promises are exchanged: these links need every heartbeat.
     fn pace(&mut self) {
-        let to_all = self.directory.is_full_mesh() && self.is_voter();
+        let to_all = self.membership.is_full_mesh() && self.is_voter();
         let voters = if self.quorum.relies_on_vouchers() { self.electorate() } else { Vec::new() };
-        self.watch.pace(&self.cx, |key| to_all || voters.contains(&key));
-        self.quorum.waive_vouchers();
+        self.detection.pace(&self.cx, |key| to_all || voters.contains(&key));
+        self.quorum.drop_unused_vouchers();
     }
 
     /// Reports what this node has come to think of its neighbours.
     fn report_opinions(&mut self) {
-        while let Some(said) = self.watch.poll() {
+        while let Some(said) = self.detection.poll() {
             self.cx.counters.suspicions +=
-                u64::from(matches!(said, Said::Opinion { opinion: Opinion::Suspect, .. }));
-            let name = |key| self.directory.members.record(key).map(|record| &record.identity);
+                u64::from(matches!(said, OpinionChange::Opinion { opinion: Opinion::Suspect, .. }));
+            let name = |key| self.membership.members.record(key).map(|record| &record.identity);
             let event = match said {
-                Said::Opinion { key, incarnation, opinion, phi } => name(key).map(|target| Event::Opinion {
-                    observer: self.cx.identity.id.clone(),
-                    target: target.id.clone(),
-                    incarnation,
-                    opinion,
-                    phi,
-                }),
-                Said::Unobserved { key } => name(key).map(|Identity { id, incarnation, .. }| {
+                OpinionChange::Opinion { key, incarnation, opinion, phi } => {
+                    name(key).map(|target| Event::Opinion {
+                        observer: self.cx.identity.id.clone(),
+                        target: target.id.clone(),
+                        incarnation,
+                        opinion,
+                        phi,
+                    })
+                }
+                OpinionChange::Unobserved { key } => name(key).map(|Identity { id, incarnation, .. }| {
                     Event::Unobserved { id: id.clone(), incarnation: *incarnation }
                 }),
             };
@@ -560,32 +570,33 @@ impl Node {
     /// Reports and publishes this node's opinions, if they have changed.
     fn publish_opinions(&mut self) {
         self.report_opinions();
-        let known = self.directory.own_opinions();
-        if let Some(opinions) = self.watch.opinions(&self.cx, known.as_deref())
-            && self.directory.publish(&mut self.cx, &opinions)
+        let known = self.membership.own_opinions();
+        if let Some(opinions) = self.detection.opinions(&self.cx, known.as_deref())
+            && self.membership.publish(&mut self.cx, &opinions)
         {
-            self.watch.accuse(&mut self.cx, &opinions);
+            self.detection.broadcast_suspicion(&mut self.cx, &opinions);
         }
     }
 
     /// Ends an announced pause.
     fn end_pause(&mut self) {
         if matches!(self.record().status, Status::Pausing { .. }) {
-            self.directory.rewrite(&mut self.cx, |record| record.status = Status::Running);
+            self.membership.rewrite(&mut self.cx, |record| record.status = Status::Running);
         }
     }
 
     /// Begins to say farewell.
-    fn take_leave(&mut self) {
-        let told = self.watch.peers.iter().filter(|peer| peer.neighbour).map(|peer| peer.life).collect();
-        self.course.take_leave(&self.cx, self.directory.own(), told);
-        self.directory.changed(&mut self.cx);
-        self.say_farewell();
+    fn start_leave(&mut self) {
+        let told =
+            self.detection.peers.iter().filter(|peer| peer.neighbour).map(|peer| peer.instance).collect();
+        self.lifecycle.start_leave(&self.cx, self.membership.own(), told);
+        self.membership.changed(&mut self.cx);
+        self.announce_leave();
     }
 
-    fn say_farewell(&mut self) {
-        let peers = self.watch.peers.iter().map(|peer| (peer.life, peer.addr));
-        self.course.say_farewell(&mut self.cx, peers);
+    fn announce_leave(&mut self) {
+        let peers = self.detection.peers.iter().map(|peer| (peer.instance, peer.addr));
+        self.lifecycle.announce_leave(&mut self.cx, peers);
     }
 }
 

@@ -3,18 +3,18 @@
 use std::time::Duration;
 
 use crate::core::context::Context;
-use crate::core::detection::Watch;
+use crate::core::detection::Detection;
 use crate::core::detection::peer::Peer;
-use crate::core::membership::Directory;
+use crate::core::membership::Membership;
 use crate::core::quorum::{Sighting, Subject, Witness};
 use crate::core::types::identity::{Identity, Key, NodeId, StorageId};
 use crate::core::types::opinion::Opinion;
 
 /// The parts of the node that observe.
-pub(crate) struct Sight<'a> {
+pub(crate) struct LocalObservations<'a> {
     pub(crate) cx: &'a Context,
-    pub(crate) directory: &'a Directory,
-    pub(crate) watch: &'a Watch,
+    pub(crate) membership: &'a Membership,
+    pub(crate) detection: &'a Detection,
     /// Whether unreachable members are suspects. Without a majority, asking about them would only cause traffic.
     pub(crate) judges_unreachable: bool,
 }
@@ -22,23 +22,24 @@ pub(crate) struct Sight<'a> {
 /// The most unreachable members that are suspects at a time. The others follow when these have their verdicts.
 const UNREACHABLE_SUSPECTS_MAX: usize = 128;
 
-impl Sight<'_> {
+impl LocalObservations<'_> {
     /// Since when a member has not answered the roll.
     fn absence(&self, key: Key) -> Option<Duration> {
-        self.watch.absent_since(key, self.cx.now.boot, self.cx.config.interval)
+        self.detection.absent_since(key, self.cx.now.boot, self.cx.config.interval)
     }
 
     /// The neighbour with this name, if it can be judged: it has been heard, or has announced a pause.
     fn observed(&self, id: &NodeId) -> Option<&Peer> {
         let known = |peer: &&Peer| peer.heard.is_some() || peer.waits_for_pause(self.cx.now.boot);
-        self.watch.neighbour(id.key()).filter(known)
+        self.detection.neighbour(id.key()).filter(known)
     }
 
     /// The neighbour with this voter's name, if it can be judged and runs from the voter's disk.
     fn voter(&self, voter: &StorageId, name: &NodeId) -> Option<&Peer> {
         let runs = |peer: &Peer| {
-            let identity = self.directory.members.record(peer.key).map(|record| &record.identity);
-            identity.is_some_and(|identity| identity.life() == peer.life && identity.storage == *voter)
+            let identity = self.membership.members.record(peer.key).map(|record| &record.identity);
+            identity
+                .is_some_and(|identity| identity.instance_id() == peer.instance && identity.storage == *voter)
         };
         self.observed(name).filter(|peer| runs(peer))
     }
@@ -47,14 +48,14 @@ impl Sight<'_> {
     fn deaf(&self, peer: &Peer) -> bool {
         // The peer may acknowledge a heartbeat from before it was last added. Nothing was sent to it in between.
         let acked = peer.acked.unwrap_or_default().max(peer.met_at_beat);
-        let unheard = self.watch.beat.seq().saturating_sub(acked);
+        let unheard = self.detection.schedule.seq().saturating_sub(acked);
         let sent_for = self.cx.config.interval.saturating_mul(u32::try_from(unheard).unwrap_or(u32::MAX));
         let said = peer.detector.interval().saturating_mul(u32::from(peer.ack_lag));
         peer.is_deaf(self.cx.now.boot, sent_for.min(said), self.cx.deaf_after)
     }
 }
 
-impl Witness for Sight<'_> {
+impl Witness for LocalObservations<'_> {
     fn sight(&self, subject: &Subject) -> Option<Sighting> {
         let peer = self.observed(&subject.id)?;
         if peer.incarnation < subject.incarnation {
@@ -65,13 +66,13 @@ impl Witness for Sight<'_> {
             heard: peer.silent_since(self.cx.now.boot),
             outlived: peer.incarnation > subject.incarnation,
             deaf: self.deaf(peer),
-            isolated: peer.is_zombie(self.cx.now.boot, self.cx.deaf_after),
+            isolated: peer.is_long_isolated(self.cx.now.boot, self.cx.deaf_after),
         })
     }
 
     fn suspects(&self) -> Vec<Subject> {
         let subject = |key: Key| {
-            let identity = &self.directory.members.record(key)?.identity;
+            let identity = &self.membership.members.record(key)?.identity;
             Some(Subject { id: identity.id.clone(), incarnation: identity.incarnation })
         };
         // A silent neighbour that others reach is not suspected. Once its silence has lasted too long for the owner of
@@ -81,24 +82,24 @@ impl Witness for Sight<'_> {
             self.cx.now.boot >= p.silent_since(self.cx.now.boot) + longest
         };
         let doubted = |p: &&Peer| {
-            let zombie = || p.is_zombie(self.cx.now.boot, self.cx.deaf_after);
+            let zombie = || p.is_long_isolated(self.cx.now.boot, self.cx.deaf_after);
             p.neighbour && (p.opinion == Opinion::Suspect || silent(p) || zombie() || self.deaf(p))
         };
-        let own = self.watch.peers.iter().filter(doubted).map(|p| p.key);
+        let own = self.detection.peers.iter().filter(doubted).map(|p| p.key);
         // A node that died together with all its observers has new ones, which never hear it. That is no evidence, but
         // a reason to ask.
-        let others = self.directory.members.doubted((self.cx.config.rings / 2).max(2));
-        let observed = |key: &Key| self.watch.peers.iter().any(|p| p.neighbour && p.key == *key);
+        let others = self.membership.members.doubted((self.cx.config.rings / 2).max(2));
+        let observed = |key: &Key| self.detection.peers.iter().any(|p| p.neighbour && p.key == *key);
         let others = others.into_iter().filter(|key| !observed(key) && *key != self.cx.identity.id.key());
-        let others = others.chain(self.watch.absent(self.cx.now.boot, self.cx.config.interval));
-        let unreachable = self.directory.members.unreachable().oldest_first().map(|mark| mark.key);
+        let others = others.chain(self.detection.absent(self.cx.now.boot, self.cx.config.interval));
+        let unreachable = self.membership.members.unreachable().oldest_first().map(|mark| mark.key);
         let others = others.chain(unreachable.take(if self.judges_unreachable {
             UNREACHABLE_SUSPECTS_MAX
         } else {
             0
         }));
         let mut suspects: Vec<Subject> = own.chain(others).filter_map(subject).collect();
-        suspects.extend_from_slice(&self.directory.outlived);
+        suspects.extend_from_slice(&self.membership.outlived);
         suspects
     }
 
@@ -117,25 +118,25 @@ impl Witness for Sight<'_> {
         if *name == self.cx.identity.id {
             return Some(self.cx.identity.clone());
         }
-        let peer = self.watch.peers.iter().find(|peer| peer.key == name.key() && peer.heard.is_some())?;
-        let identity = &self.directory.members.record(peer.key)?.identity;
-        (identity.life() == peer.life).then(|| identity.clone())
+        let peer = self.detection.peers.iter().find(|peer| peer.key == name.key() && peer.heard.is_some())?;
+        let identity = &self.membership.members.record(peer.key)?.identity;
+        (identity.instance_id() == peer.instance).then(|| identity.clone())
     }
 
     fn absent_since(&self, subject: &Subject) -> Option<Duration> {
         let key = subject.id.key();
-        let known = self.directory.members.of(key).map(|slot| slot.record.identity.incarnation);
+        let known = self.membership.members.of(key).map(|slot| slot.record.identity.incarnation);
         self.absence(key).filter(|_| known == Some(subject.incarnation))
     }
 
     fn observers(&self, subject: &Subject) -> Vec<Key> {
         let key = subject.id.key();
-        if self.directory.is_full_mesh() || self.directory.members.unreachable().mark(key).is_some() {
+        if self.membership.is_full_mesh() || self.membership.members.unreachable().mark(key).is_some() {
             return Vec::new();
         }
-        let mut observers = self.directory.observers_of(key);
+        let mut observers = self.membership.observers_of(key);
         // Whom nobody reaches cannot answer.
-        let lost = |observer| self.watch.doubts(observer) || self.absence(observer).is_some();
+        let lost = |observer| self.detection.doubts(observer) || self.absence(observer).is_some();
         observers.retain(|&observer| observer != self.cx.key && observer != key && !lost(observer));
         observers
     }

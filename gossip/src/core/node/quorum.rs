@@ -15,7 +15,7 @@ use crate::core::quorum::{
     Cause, Durable, Envelope, GenesisId, Gone, Message, Moment, Names, Output, Recipient, Standing, View,
     Voters,
 };
-use crate::core::types::identity::{Identity, Key, Life, NodeId, StorageId};
+use crate::core::types::identity::{Identity, InstanceId, Key, NodeId, StorageId};
 use crate::core::types::time::Now;
 use crate::hash;
 use crate::wire::{Frame, Head, Heartbeat, Minor, Tag, Voucher};
@@ -31,7 +31,7 @@ impl Node {
     /// Gives the quorum its turn: once an interval, when its own timer is due, and when an opinion has changed.
     pub(super) fn run_quorum(&mut self) {
         let now = self.cx.now;
-        let (quorum, sight) = self.quorum_and_sight();
+        let (quorum, sight) = self.quorum_and_observations();
         quorum.handle_timeout(now, &sight);
         self.drain_quorum();
     }
@@ -48,19 +48,19 @@ impl Node {
     pub fn handle_written(&mut self, now: Now, good: bool) {
         self.advance(now);
         let now = self.cx.now;
-        let (quorum, sight) = self.quorum_and_sight();
+        let (quorum, sight) = self.quorum_and_observations();
         quorum.handle_written(now, &sight, good);
         self.drain_quorum();
     }
 
     pub(super) fn on_quorum(&mut self, from: SocketAddr, frame: &Frame, envelope: &Envelope) {
-        let certain = frame.to == self.cx.life.tag();
+        let certain = frame.to == self.cx.instance.tag();
         // A message to a former life of this node means nothing to this one. One to no life in particular may be an old copy: the
         // register and the record of views are proof against these, requests are not.
         let request = matches!(envelope.message, Message::Request { .. });
         let meant = certain || (frame.to == Tag::default() && !request);
-        let members = &self.directory.members;
-        let known = members.by_life(frame.from);
+        let members = &self.membership.members;
+        let known = members.by_instance(frame.from);
         let storage = known.and_then(|key| members.record(key)).map(|record| record.identity.storage);
         // A voter still votes when its life is over and it is no longer a member. Any other stranger has to introduce
         // itself first.
@@ -71,7 +71,7 @@ impl Node {
             && self.quorum.view().is_some()
             && self.cx.config.abandoned != Some(envelope.genesis);
         let honest = storage.map_or(voter || foreign, |storage| storage == envelope.from);
-        if !meant || !honest || self.directory.disks.refuses(frame.from) {
+        if !meant || !honest || self.membership.rollbacks.refuses(frame.from) {
             self.cx.counters.senseless += 1;
             return;
         }
@@ -84,7 +84,7 @@ impl Node {
         };
         // Voters are asked by all who have lost their neighbours, and have deaths to decide meanwhile.
         let fetches = matches!(envelope.message, Message::Fetch { .. }) && !voter;
-        if in_vain || (fetches && !self.watch.may_serve(frame.from)) {
+        if in_vain || (fetches && !self.detection.may_serve(frame.from)) {
             return;
         }
         let sender = match (&envelope.message, known) {
@@ -93,10 +93,10 @@ impl Node {
             _ => Recipient::Sender(from, frame.from.tag()),
         };
         if certain {
-            self.directory.voter_addrs.note(self.quorum.view().map(|view| &**view), envelope.from, from);
+            self.membership.voter_addrs.note(self.quorum.view().map(|view| &**view), envelope.from, from);
         }
         if let Message::Decided { epoch, .. } = envelope.message
-            && let Some(peer) = self.watch.peers.by_life(frame.from)
+            && let Some(peer) = self.detection.peers.by_instance(frame.from)
         {
             peer.told = peer.told.max(Some(epoch));
         }
@@ -106,7 +106,7 @@ impl Node {
 
     fn hand_in(&mut self, sender: Recipient, envelope: &Envelope) {
         let now = self.cx.now;
-        let (quorum, sight) = self.quorum_and_sight();
+        let (quorum, sight) = self.quorum_and_observations();
         quorum.handle_message(now, &sight, sender, envelope);
     }
 
@@ -149,8 +149,8 @@ impl Node {
                 return self.hand_in(Recipient::Voter(own), &envelope);
             }
             Recipient::Sender(addr, tag) => (addr, tag),
-            Recipient::Member(key) => match self.directory.members.record(key) {
-                Some(record) => (record.addr, record.identity.life().tag()),
+            Recipient::Member(key) => match self.membership.members.record(key) {
+                Some(record) => (record.addr, record.identity.instance_id().tag()),
                 None => return,
             },
             Recipient::Voter(storage) => match self.voter_addr(storage, level) {
@@ -167,32 +167,32 @@ impl Node {
         let electorate = &self.quorum.view()?.electorate;
         let of = |voters: &Voters| voters.get(&storage).map(NodeId::key);
         let key = of(&electorate.voters).or_else(|| electorate.next.as_ref().and_then(of))?;
-        let record = self.directory.members.record(key).filter(|record| record.identity.storage == storage);
-        let peer = self.watch.peers.iter().find(|peer| peer.key == key && peer.heard.is_some());
+        let record = self.membership.members.record(key).filter(|record| record.identity.storage == storage);
+        let peer = self.detection.peers.iter().find(|peer| peer.key == key && peer.heard.is_some());
         let reads = record.map_or(Minor::FIRST, |record| Minor::announced(record.identity.boot));
         if !reads.can_be_sent(level) {
             return None;
         }
         if let Some(record) = record {
             let addr = peer.map_or(record.addr, |peer| peer.addr);
-            return Some((addr, record.identity.life().tag()));
+            return Some((addr, record.identity.instance_id().tag()));
         }
-        self.directory.voter_addrs.of(storage).map(|addr| (addr, Tag::default()))
+        self.membership.voter_addrs.of(storage).map(|addr| (addr, Tag::default()))
     }
 
     fn call_member(&mut self, key: Key, question: u32) {
-        if let Some(record) = self.directory.members.record(key) {
+        if let Some(record) = self.membership.members.record(key) {
             let ping = Head::Ping { nonce: Tag(question), origin: self.cx.key };
-            self.cx.send(record.addr, record.identity.life().tag(), &ping, &[]);
+            self.cx.send(record.addr, record.identity.instance_id().tag(), &ping, &[]);
         } else {
             self.quorum.handle_uncallable(question);
         }
     }
 
     /// A member has answered this node's own call.
-    pub(super) fn on_own_pong(&mut self, life: Life, question: u32) {
-        let members = &self.directory.members;
-        if let Some(record) = members.by_life(life).and_then(|key| members.record(key)) {
+    pub(super) fn on_own_pong(&mut self, instance: InstanceId, question: u32) {
+        let members = &self.membership.members;
+        if let Some(record) = members.by_instance(instance).and_then(|key| members.record(key)) {
             let Identity { id, incarnation, .. } = &record.identity;
             self.quorum.handle_pong(self.cx.now, question, id, *incarnation);
             self.drain_quorum();
@@ -203,28 +203,28 @@ impl Node {
 /// What an adopted view means for members, neighbours and this node itself.
 impl Node {
     pub(super) fn on_adopted(&mut self, view: &Arc<View>, before: Option<&View>, decided_here: bool) {
-        self.directory.history = Some(view.genesis);
-        self.reader.report_decided(&mut self.cx, view, before);
-        self.heed_owners(view);
+        self.membership.history = Some(view.genesis);
+        self.verdicts.report_decided(&mut self.cx, view, before);
+        self.check_lease_owners(view);
         let over = |(id, gone): (&NodeId, &Gone)| {
-            let identity = &self.directory.members.listed(id.key())?.record.identity;
+            let identity = &self.membership.members.listed(id.key())?.record.identity;
             let ended = identity.id == *id && identity.incarnation <= gone.incarnation;
             (ended && *id != self.cx.identity.id).then_some((id.key(), gone.cause == Cause::Left))
         };
-        let news = view.gone.iter().filter(|(_, gone)| view.is_news(gone.epoch, before));
+        let news = view.gone.iter().filter(|(_, gone)| view.is_new_since(gone.epoch, before));
         let buried: BTreeMap<Key, bool> = news.filter_map(over).collect();
         for (key, left) in buried {
-            self.bury(key, left);
+            self.remove_ended(key, left);
         }
         self.forget_outranked(view);
-        self.directory.outlived.retain(|former| !view.is_gone(&former.id, former.incarnation));
+        self.membership.outlived.retain(|former| !view.is_gone(&former.id, former.incarnation));
         self.note_restored(view, before);
         self.spread(view, decided_here);
         let electorate = |view: &View| view.electorate.since;
         if before.map(electorate) != Some(electorate(view)) {
-            self.meet_neighbours();
+            self.update_neighbours();
         }
-        self.directory.changed(&mut self.cx);
+        self.membership.changed(&mut self.cx);
         self.on_left_decided(view);
         self.cx.events.push(Event::View { view: view.clone() });
         if before.map(|before| before.vouch_for) != Some(view.vouch_for) {
@@ -245,36 +245,36 @@ impl Node {
     fn note_restored(&mut self, view: &View, before: Option<&View>) {
         let suspended = before.into_iter().flat_map(|before| before.suspended.iter());
         for (id, suspension) in suspended {
-            let Some(peer) = self.watch.peers.by_key(id.key()) else { continue };
+            let Some(peer) = self.detection.peers.by_key(id.key()) else { continue };
             if view.is_good(id, suspension.incarnation) {
-                peer.be_restored(self.cx.now.boot, self.cx.deaf_after);
+                peer.note_restored(self.cx.now.boot, self.cx.deaf_after);
             }
         }
     }
 
     /// Removes a member whose life is over. If it has left, reports that, just as when its farewell arrives first.
-    pub(super) fn bury(&mut self, key: Key, left: bool) {
+    pub(super) fn remove_ended(&mut self, key: Key, left: bool) {
         let view = self.quorum.view().map(|view| &**view);
-        let Some(record) = self.directory.bury(key, view) else { return };
+        let Some(record) = self.membership.remove_ended(key, view) else { return };
         let Identity { id, incarnation, storage, .. } = &record.identity;
         if left {
             self.cx.events.push(Event::Left { id: id.clone(), incarnation: *incarnation });
         } else {
-            self.seeds.remember_buried(record.addr, key);
+            self.seeds.remember_dead(record.addr, key);
         }
-        if let Some(peer) = self.watch.peers.remove(key) {
-            self.directory.voter_addrs.note(view, *storage, peer.addr);
+        if let Some(peer) = self.detection.peers.remove(key) {
+            self.membership.voter_addrs.note(view, *storage, peer.addr);
         }
-        self.meet_neighbours();
+        self.update_neighbours();
     }
 
     /// Removes members that the owner of a lease outranks (I2). They have to introduce themselves again. Then they are
     /// refused, or have begun another life above the owner.
     fn forget_outranked(&mut self, view: &View) {
-        for (former, owner) in self.directory.outranked(view) {
-            self.bury(former.id.key(), false);
+        for (former, owner) in self.membership.outranked(view) {
+            self.remove_ended(former.id.key(), false);
             if former.incarnation < owner.incarnation {
-                self.directory.note_outlived(self.quorum.view().map(|view| &**view), &former);
+                self.membership.note_superseded(self.quorum.view().map(|view| &**view), &former);
             }
         }
     }
@@ -282,7 +282,7 @@ impl Node {
     /// Tells neighbours about a view that they may lack. In a full mesh, only the node that decided the view does so.
     fn spread(&mut self, view: &View, decided_here: bool) {
         let Some(step) = self.quorum.newest_step() else { return };
-        if self.directory.is_full_mesh() && !decided_here {
+        if self.membership.is_full_mesh() && !decided_here {
             return;
         }
         // The step may already be one of a later view.
@@ -290,8 +290,8 @@ impl Node {
         let lacks = |peer: &&Peer| {
             peer.neighbour && peer.epoch.max(peer.told) < Some(view.epoch) && peer.reads.can_be_sent(level)
         };
-        let peers = self.watch.peers.iter().filter(lacks);
-        let to: Vec<_> = peers.map(|peer| Recipient::Sender(peer.addr, peer.life.tag())).collect();
+        let peers = self.detection.peers.iter().filter(lacks);
+        let to: Vec<_> = peers.map(|peer| Recipient::Sender(peer.addr, peer.instance.tag())).collect();
         for to in to {
             self.send_quorum(to, step.clone());
         }
@@ -301,8 +301,8 @@ impl Node {
     fn on_left_decided(&mut self, view: &View) {
         let Identity { id, incarnation, .. } = &self.cx.identity;
         let over = view.is_gone(id, *incarnation) || self.quorum.owes_nothing();
-        if self.course.is_departing() && over {
-            self.take_leave();
+        if self.lifecycle.is_departing() && over {
+            self.start_leave();
         }
     }
 
@@ -313,15 +313,15 @@ impl Node {
             .electorate
             .voters
             .iter()
-            .filter(|(disk, name)| !self.directory.runs_from(name.key(), **disk));
-        absent.filter_map(|(disk, name)| Some((self.directory.voter_addrs.of(*disk)?, name.key()))).collect()
+            .filter(|(disk, name)| !self.membership.runs_from(name.key(), **disk));
+        absent.filter_map(|(disk, name)| Some((self.membership.voter_addrs.of(*disk)?, name.key()))).collect()
     }
 
     /// Sends join requests to the absent voters, so that one that has lost its storage finds this cluster before it bootstraps another.
     pub(super) fn call_absent_voters(&mut self) {
-        if self.watch.beat.seq().is_multiple_of(ABSENT_VOTER_INTERVALS) {
+        if self.detection.schedule.seq().is_multiple_of(ABSENT_VOTER_INTERVALS) {
             for voter in self.absent_voters() {
-                self.seeds.call_member(&mut self.cx, &self.directory, voter);
+                self.seeds.call_member(&mut self.cx, &self.membership, voter);
             }
         }
     }
@@ -359,7 +359,7 @@ impl Node {
         };
         let keys = if needs { self.electorate() } else { Vec::new() };
         let others = keys.into_iter().filter(|&key| key != self.cx.key);
-        others.filter(|&key| self.directory.members.listed(key).is_some()).collect()
+        others.filter(|&key| self.membership.members.listed(key).is_some()).collect()
     }
 }
 
@@ -367,25 +367,36 @@ impl Node {
 impl Node {
     /// Pings the target for another member.
     pub(super) fn on_probe(&mut self, frame: &Frame, nonce: Tag, target: Key) {
-        let Some(origin) = self.directory.members.by_life(frame.from).filter(|_| self.watch.may_relay())
+        let Some(origin) =
+            self.membership.members.by_instance(frame.from).filter(|_| self.detection.may_relay())
         else {
             return;
         };
-        if let Some(record) = self.directory.members.listed(target).map(|slot| &slot.record) {
-            self.cx.send(record.addr, record.identity.life().tag(), &Head::Ping { nonce, origin }, &[]);
+        if let Some(record) = self.membership.members.listed(target).map(|slot| &slot.record) {
+            self.cx.send(
+                record.addr,
+                record.identity.instance_id().tag(),
+                &Head::Ping { nonce, origin },
+                &[],
+            );
         }
     }
 
     /// Passes the answer on, but only to a member, since only a member can have asked.
     pub(super) fn on_pong(&mut self, from: SocketAddr, frame: &Frame, nonce: Tag, origin: Key) {
         if origin == self.cx.key {
-            self.watch.has_answered(frame.from, self.cx.now.boot);
-            self.watch.on_answer(&mut self.cx, nonce, frame.from);
+            self.detection.has_answered(frame.from, self.cx.now.boot);
+            self.detection.on_answer(&mut self.cx, nonce, frame.from);
             self.on_check_answer(nonce, frame.from, (from, frame.from));
             self.on_own_pong(frame.from, nonce.0);
-        } else if let Some(record) = self.directory.members.listed(origin).map(|slot| &slot.record) {
-            let addr = self.watch.peers.by_key(origin).map_or(record.addr, |peer| peer.addr);
-            self.cx.send(addr, record.identity.life().tag(), &Head::Alive { nonce, life: frame.from }, &[]);
+        } else if let Some(record) = self.membership.members.listed(origin).map(|slot| &slot.record) {
+            let addr = self.detection.peers.by_key(origin).map_or(record.addr, |peer| peer.addr);
+            self.cx.send(
+                addr,
+                record.identity.instance_id().tag(),
+                &Head::Alive { nonce, life: frame.from },
+                &[],
+            );
         }
     }
 }
@@ -407,15 +418,15 @@ impl Node {
     }
 
     pub(super) fn note_refusal(&mut self, reason: Refusal) {
-        self.course.note_refusal(self.cx.identity.incarnation, self.seeds.ready, reason);
+        self.lifecycle.note_refusal(self.cx.identity.incarnation, self.seeds.ready, reason);
     }
 
     /// Checks a view that is now in force, and steps down if the owner of a lease outranks this life (I2). In that case
     /// this life began where neither the others nor its own disk remembered how far its name had come.
-    pub(super) fn heed_owners(&mut self, view: &View) {
+    pub(super) fn check_lease_owners(&mut self, view: &View) {
         let Some(owner) = view.outranks(&self.cx.identity) else { return };
         let (by, highest) = (self.record().addr, owner.incarnation);
-        if self.course.objected_up_to().is_some_and(|known| known >= highest) {
+        if self.lifecycle.objected_up_to().is_some_and(|known| known >= highest) {
             return;
         }
         let (reason, why) = match storage_rollback::rewound(owner, &self.cx.identity) {
@@ -423,7 +434,7 @@ impl Node {
             None => (Refusal::Incarnation { highest }, Why::TooLow),
         };
         self.step_down(reason);
-        self.course.object(highest, why);
+        self.lifecycle.object(highest, why);
         self.cx.events.push(Event::Refused { by, reason });
     }
 }
@@ -433,30 +444,34 @@ impl Node {
     /// The voucher for the receiver of a heartbeat, if this node is a voter and has heard the receiver.
     pub(super) fn write_voucher(&mut self, at: usize) -> Option<Voucher> {
         let genesis = self.quorum.view()?.genesis;
-        let peer = Some(self.watch.peers.at(at)).filter(|peer| peer.pacing.wants_promises())?;
-        let (life, receipt, shown) = (peer.life, peer.heard_at?, peer.epoch);
-        let record =
-            self.directory.members.record(peer.key).filter(|record| record.identity.life() == life)?;
+        let peer = Some(self.detection.peers.at(at)).filter(|peer| peer.rate.wants_vouchers())?;
+        let (instance, receipt, shown) = (peer.instance, peer.heard_at?, peer.epoch);
+        let record = self
+            .membership
+            .members
+            .record(peer.key)
+            .filter(|record| record.identity.instance_id() == instance)?;
         if !self.quorum.has_seen_floor(&record.identity, shown) {
             return None;
         }
         let (electorate, length) = self.quorum.vouch(&record.identity, receipt)?;
-        Some(Voucher { bond: bond(genesis, self.cx.life, life), electorate, length })
+        Some(Voucher { bond: bond(genesis, self.cx.instance, instance), electorate, length })
     }
 
     /// Counts a voucher that came with the acknowledgement of a heartbeat sent at `sent`.
     pub(super) fn on_voucher(&mut self, at: usize, voucher: &Voucher, sent: Moment) {
         let Some(genesis) = self.quorum.view().map(|view| view.genesis) else { return };
-        let peer = self.watch.peers.at(at);
-        if !peer.pacing.promises && !self.quorum.relies_on_vouchers() {
+        let peer = self.detection.peers.at(at);
+        if !peer.rate.promises && !self.quorum.relies_on_vouchers() {
             return;
         }
-        let (key, life) = (peer.key, peer.life);
-        if voucher.bond != bond(genesis, life, self.cx.life) {
+        let (key, instance) = (peer.key, peer.instance);
+        if voucher.bond != bond(genesis, instance, self.cx.instance) {
             self.cx.counters.senseless += 1;
             return;
         }
-        let record = self.directory.members.record(key).filter(|record| record.identity.life() == life);
+        let record =
+            self.membership.members.record(key).filter(|record| record.identity.instance_id() == instance);
         if let Some(record) = record {
             let voter = record.identity.storage;
             self.quorum.handle_voucher(voter, voucher.electorate, voucher.length, sent);
@@ -464,19 +479,19 @@ impl Node {
     }
 
     /// Takes what a heartbeat says about its sender's view and standing.
-    pub(super) fn on_said(&mut self, at: usize, from: SocketAddr, beat: &Heartbeat) {
-        let peer = self.watch.peers.at(at);
+    pub(super) fn on_peer_status(&mut self, at: usize, from: SocketAddr, beat: &Heartbeat) {
+        let peer = self.detection.peers.at(at);
         peer.isolated = match beat.standing {
             Standing::Isolated => peer.isolated.or(Some(self.cx.now.boot)),
             _ => None,
         };
         peer.epoch = beat.epoch;
-        let to = Recipient::Sender(from, peer.life.tag());
+        let to = Recipient::Sender(from, peer.instance.tag());
         self.quorum.handle_epoch(to, beat.epoch);
     }
 }
 
 /// The fingerprint that binds a voucher to a history, the voter's life and the receiver's life.
-fn bond(genesis: GenesisId, voter: Life, receiver: Life) -> Key {
+fn bond(genesis: GenesisId, voter: InstanceId, receiver: InstanceId) -> Key {
     Key(hash::words(&[genesis.0, voter.0, receiver.0]))
 }

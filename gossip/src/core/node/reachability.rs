@@ -16,9 +16,9 @@ use std::time::Duration;
 use super::Node;
 use crate::core::detection::peer::Peer;
 use crate::core::detection::reachability_check::{CHECKS_MAX, Cause, Target};
-use crate::core::membership::members::Learnt;
+use crate::core::membership::members::Merged;
 use crate::core::membership::unreachable::Mark;
-use crate::core::types::identity::{Key, Life, NodeId};
+use crate::core::types::identity::{InstanceId, Key, NodeId};
 use crate::core::types::opinion::Doubt;
 use crate::core::types::record::{Record, Status};
 use crate::core::types::time::Now;
@@ -51,39 +51,39 @@ impl Node {
     /// Once an interval: starts, advances and concludes checks, and forgets members whose time is up.
     pub(super) fn review_reachability(&mut self) {
         let (now, interval) = (self.cx.now.boot, self.cx.config.interval);
-        let failed = self.watch.advance_checks(&mut self.cx);
+        let failed = self.detection.advance_checks(&mut self.cx);
         let mut changed = false;
         for target in failed {
             changed |= self.on_check_failed(target);
         }
         if changed {
-            self.meet_neighbours();
+            self.update_neighbours();
         }
         self.check_silent_neighbours();
         self.check_doubted_by_legacy();
         self.retry_unreachable();
-        while let Some(key) = self.directory.due_to_forget(&self.cx, false) {
-            self.directory.forget(&mut self.cx, key, false);
+        while let Some(key) = self.membership.due_to_forget(&self.cx, false) {
+            self.membership.forget(&mut self.cx, key, false);
         }
         // A legacy member learns of a crash only from published doubts.
-        let members = &self.directory.members;
-        let is_wanted = |life, since| {
-            members.by_life(life).is_some()
+        let members = &self.membership.members;
+        let is_wanted = |instance, since| {
+            members.by_instance(instance).is_some()
                 && (members.has_legacy() || now < since + DOUBT_RETAINED_INTERVALS * interval)
         };
-        if self.watch.withdraw_doubts(is_wanted) {
+        if self.detection.withdraw_doubts(is_wanted) {
             self.publish_opinions();
         }
     }
 
     fn check_silent_neighbours(&mut self) {
         let (now, interval) = (self.cx.now.boot, self.cx.config.interval);
-        if self.watch.silent_neighbours(&self.cx, CHECK_AFTER_INTERVALS * interval).next().is_none() {
+        if self.detection.silent_neighbours(&self.cx, CHECK_AFTER_INTERVALS * interval).next().is_none() {
             return;
         }
         let is_overdue =
             |peer: &&mut Peer| peer.presumed && peer.is_silent(now, CHECK_AFTER_INTERVALS * interval);
-        for peer in self.watch.peers.iter_mut().filter(is_overdue) {
+        for peer in self.detection.peers.iter_mut().filter(is_overdue) {
             peer.presumed = false;
             self.cx.revision += 1;
         }
@@ -93,18 +93,19 @@ impl Node {
             Some(view) => view.vouch_for.get() + VERDICT_TIMEOUT_INTERVALS * interval,
             None => CHECK_AFTER_INTERVALS * interval,
         };
-        let silent: Vec<Key> = self.watch.silent_neighbours(&self.cx, silence).map(|peer| peer.key).collect();
+        let silent: Vec<Key> =
+            self.detection.silent_neighbours(&self.cx, silence).map(|peer| peer.key).collect();
         silent.into_iter().for_each(|key| self.check_reachable(key, Cause::Silent));
-        if !has_majority && !self.directory.is_full_mesh() && self.watch.sees_mass_failure() {
+        if !has_majority && !self.membership.is_full_mesh() && self.detection.sees_mass_failure() {
             self.sweep();
         }
     }
 
     /// A legacy observer publishes its doubt and does nothing more, so this node makes the check for it.
     fn check_doubted_by_legacy(&mut self) {
-        let members = &self.directory.members;
+        let members = &self.membership.members;
         if members.has_legacy() && members.doubt_targets().len() > 0 && !self.has_majority() {
-            let unobserved = members.doubt_targets().filter(|key| self.watch.neighbour(*key).is_none());
+            let unobserved = members.doubt_targets().filter(|key| self.detection.neighbour(*key).is_none());
             let running =
                 |key: &Key| members.of(*key).is_some_and(|slot| slot.record.status == Status::Running);
             let doubted: Vec<Key> = unobserved.filter(running).take(CHECKS_MAX).collect();
@@ -115,10 +116,10 @@ impl Node {
     /// Checks members that this node does not observe, because their observers may have failed with them.
     fn sweep(&mut self) {
         let mut from = self.retries.sweep_from.unwrap_or_else(|| Key(self.cx.rng.word()));
-        for _ in 0..CHECKS_MAX.min(self.directory.members.len()) {
-            let Some((key, slot)) = self.directory.members.at_or_after(from) else { break };
+        for _ in 0..CHECKS_MAX.min(self.membership.members.len()) {
+            let Some((key, slot)) = self.membership.members.at_or_after(from) else { break };
             from = Key(key.0.wrapping_add(1));
-            if slot.record.status == Status::Running && self.watch.neighbour(key).is_none() {
+            if slot.record.status == Status::Running && self.detection.neighbour(key).is_none() {
                 self.check_reachable(key, Cause::Silent);
             }
         }
@@ -129,7 +130,7 @@ impl Node {
     /// time since the last failure, and does not depend on how many members have failed.
     fn retry_unreachable(&mut self) {
         let (now, interval) = (self.cx.now.boot, self.cx.config.interval);
-        let unreachable = self.directory.members.unreachable();
+        let unreachable = self.membership.members.unreachable();
         let Some(newest) = unreachable.newest() else { return };
         let gap_max = match unreachable.len() {
             0 => self.cx.config.seed_retry_max,
@@ -140,14 +141,14 @@ impl Node {
         }
         self.retries.last = now;
         let count = unreachable.len() + unreachable.tombstones();
-        let turn = self.cx.rng.below(self.directory.members.len());
+        let turn = self.cx.rng.below(self.membership.members.len());
         if turn < RETRYING_NODES * count {
             // Recent failures are the likeliest to end, so each doubling of the rank gets the same share of the probes.
             let ranks = 1 << self.cx.rng.below(count.next_power_of_two().trailing_zeros() as usize + 1);
             let target = unreachable
                 .by_rank(self.cx.rng.below(count.min(ranks)))
                 .map(|mark| target(mark, Cause::Retry));
-            target.into_iter().for_each(|target| self.watch.check(&mut self.cx, target));
+            target.into_iter().for_each(|target| self.detection.check(&mut self.cx, target));
         }
         if turn < RETRYING_NODES * unreachable.len() && self.has_majority() {
             self.report_to_voter();
@@ -157,7 +158,7 @@ impl Node {
     /// Sends a voter the records of the members that have been unreachable longest. It may have started after they failed, and
     /// anti-entropy does not bring it unreachable members.
     fn report_to_voter(&mut self) {
-        let (members, voters) = (&self.directory.members, self.electorate());
+        let (members, voters) = (&self.membership.members, self.electorate());
         let voter = voters.get(self.cx.rng.below(voters.len().max(1))).filter(|voter| **voter != self.cx.key);
         let Some(voter) = voter.and_then(|voter| members.of(*voter)).map(|slot| &slot.record) else { return };
         let overdue = |mark: &&Mark| self.cx.now.boot >= mark.since + self.cx.deaf_after;
@@ -165,7 +166,7 @@ impl Node {
         let with_record = |mark| Some([report(mark), Item::Record(members.record(mark.key)?.clone())]);
         let items: Vec<Item> = marks.filter_map(with_record).flatten().collect();
         if !items.is_empty() && Minor::announced(voter.identity.boot) >= Minor::REACHABILITY {
-            self.cx.send_newest(voter.addr, voter.identity.life().tag(), &Head::Delta, &items);
+            self.cx.send_newest(voter.addr, voter.identity.instance_id().tag(), &Head::Delta, &items);
         }
     }
 
@@ -174,14 +175,14 @@ impl Node {
         let Some(view) = self.quorum.view() else { return false };
         let is_well = |key: Key| {
             key == self.cx.key
-                || self.directory.members.of(key).is_some_and(|slot| slot.accusers < 2)
-                    && !self.watch.doubts(key)
+                || self.membership.members.of(key).is_some_and(|slot| slot.accusers < 2)
+                    && !self.detection.doubts(key)
         };
         let voters = &view.electorate.voters;
         let well = voters
             .iter()
             .enumerate()
-            .filter(|(at, (_, name))| self.reader.in_touch.has(*at) && is_well(name.key()));
+            .filter(|(at, (_, name))| self.verdicts.in_touch.has(*at) && is_well(name.key()));
         2 * well.count() > voters.len()
     }
 }
@@ -190,33 +191,36 @@ impl Node {
 impl Node {
     /// Starts a check of a member that counts as reachable. Reports about a neighbour that this node trusts are ignored.
     fn check_reachable(&mut self, key: Key, cause: Cause) {
-        let Some(slot) = self.directory.members.of(key).filter(|_| key != self.cx.key) else { return };
-        if cause == Cause::Silent || self.watch.trusted().all(|peer| peer.key != key) {
-            let addr = self.watch.peers.by_key(key).map_or(slot.record.addr, |peer| peer.addr);
-            self.watch.check(&mut self.cx, Target { key, life: slot.record.identity.life(), addr, cause });
+        let Some(slot) = self.membership.members.of(key).filter(|_| key != self.cx.key) else { return };
+        if cause == Cause::Silent || self.detection.trusted().all(|peer| peer.key != key) {
+            let addr = self.detection.peers.by_key(key).map_or(slot.record.addr, |peer| peer.addr);
+            self.detection.check(
+                &mut self.cx,
+                Target { key, instance: slot.record.identity.instance_id(), addr, cause },
+            );
         }
     }
 
     /// Starts a check of a member that is unreachable or forgotten here, because `source` suggests that it runs.
-    pub(super) fn check_rumour(&mut self, key: Key, source: Life) {
+    pub(super) fn check_rumour(&mut self, key: Key, source: InstanceId) {
         if let Some(mark) = self.mark_of(key) {
-            self.watch.check(&mut self.cx, target(&mark, Cause::Rumoured(source)));
+            self.detection.check(&mut self.cx, target(&mark, Cause::Rumoured(source)));
         }
     }
 
     fn mark_of(&self, key: Key) -> Option<Mark> {
-        let unreachable = self.directory.members.unreachable();
+        let unreachable = self.membership.members.unreachable();
         unreachable.mark(key).or_else(|| unreachable.tombstone(key)).copied()
     }
 
     /// Returns whether the member counted as reachable until now.
-    fn on_check_failed(&mut self, Target { key, life, cause, .. }: Target) -> bool {
-        if self.directory.members.by_life(life) != Some(key)
+    fn on_check_failed(&mut self, Target { key, instance, cause, .. }: Target) -> bool {
+        if self.membership.members.by_instance(instance) != Some(key)
             || matches!(cause, Cause::Rumoured(_) | Cause::Retry)
         {
             return false;
         }
-        self.watch.give_up_on(&mut self.cx, key);
+        self.detection.give_up_on(&mut self.cx, key);
         let marked = self.mark_unreachable(key);
         if cause == Cause::ReportedForgotten {
             self.forget_on_request(key);
@@ -225,54 +229,62 @@ impl Node {
     }
 
     /// Handles the answer of `life` to a probe. It has come from `sender`, which is either the member or a relay.
-    pub(super) fn on_check_answer(&mut self, nonce: Tag, life: Life, (from, sender): (SocketAddr, Life)) {
-        let Some(Target { key, life: expected, addr, .. }) = self.watch.checked_with(nonce) else { return };
-        if life == expected {
-            self.watch.pass_check(&self.cx, key);
+    pub(super) fn on_check_answer(
+        &mut self,
+        nonce: Tag,
+        instance: InstanceId,
+        (from, sender): (SocketAddr, InstanceId),
+    ) {
+        let Some(Target { key, instance: expected, addr, .. }) = self.detection.checked_with(nonce) else {
+            return;
+        };
+        if instance == expected {
+            self.detection.pass_check(&self.cx, key);
             self.mark_reachable(key, addr);
-            if sender != life {
-                self.watch.note_relay(key, (from, sender.tag()));
+            if sender != instance {
+                self.detection.note_relay(key, (from, sender.tag()));
             }
         }
-        if self.mark_of(key).is_some() && self.directory.members.by_life(life).is_none() {
+        if self.mark_of(key).is_some() && self.membership.members.by_instance(instance).is_none() {
             // The member was forgotten, or another process runs at its address, which may be its next incarnation.
-            if life == expected {
-                self.directory.members.lift_tombstone(key);
+            if instance == expected {
+                self.membership.members.lift_tombstone(key);
             }
-            self.watch.pass_check(&self.cx, key);
-            self.seeds.call_member(&mut self.cx, &self.directory, (addr, key));
+            self.detection.pass_check(&self.cx, key);
+            self.seeds.call_member(&mut self.cx, &self.membership, (addr, key));
         }
     }
 
     /// Returns whether the member counted as reachable. The caller then has to choose the neighbours anew.
     fn mark_unreachable(&mut self, key: Key) -> bool {
-        let Some(recorded) = self.directory.members.of(key).map(|slot| slot.record.addr) else {
+        let Some(recorded) = self.membership.members.of(key).map(|slot| slot.record.addr) else {
             return false;
         };
-        let addr = self.watch.peers.by_key(key).map_or(recorded, |peer| peer.addr);
-        self.watch.cancel_check(key);
+        let addr = self.detection.peers.by_key(key).map_or(recorded, |peer| peer.addr);
+        self.detection.cancel_check(key);
         self.report_opinions();
         // Heartbeats to the voters go on, so that leases and ballots resume as soon as the network allows.
         if !self.needed().contains(&key) {
-            self.watch.retire(key, self.cx.now.boot);
+            self.detection.retire(key, self.cx.now.boot);
         }
-        self.directory.mark_unreachable(&mut self.cx, key, addr)
+        self.membership.mark_unreachable(&mut self.cx, key, addr)
     }
 
     /// Notes that a member has just been heard at `addr`.
     pub(super) fn mark_reachable(&mut self, key: Key, addr: SocketAddr) {
-        if self.directory.mark_reachable(&mut self.cx, key) {
-            self.watch.pass_check(&self.cx, key);
-            self.watch.withdraw_doubts(|life, _| self.directory.members.by_life(life) != Some(key));
-            self.reader.start_over(key);
-            self.meet_neighbours();
-            self.watch.peers.by_key(key).into_iter().for_each(|peer| peer.addr = addr);
+        if self.membership.mark_reachable(&mut self.cx, key) {
+            self.detection.pass_check(&self.cx, key);
+            self.detection
+                .withdraw_doubts(|instance, _| self.membership.members.by_instance(instance) != Some(key));
+            self.verdicts.start_over(key);
+            self.update_neighbours();
+            self.detection.peers.by_key(key).into_iter().for_each(|peer| peer.addr = addr);
         }
     }
 
     fn forget_on_request(&mut self, key: Key) {
-        if !self.directory.has_voters(&self.cx) {
-            self.directory.forget(&mut self.cx, key, true);
+        if !self.membership.has_voters(&self.cx) {
+            self.membership.forget(&mut self.cx, key, true);
         }
     }
 
@@ -285,12 +297,12 @@ impl Node {
     /// or if the node has stopped. Nothing is changed then.
     pub fn forget(&mut self, now: Now, id: &NodeId) -> Result<(), CommandError> {
         self.advance(now);
-        self.course.check_running()?;
-        let (key, members) = (id.key(), &self.directory.members);
+        self.lifecycle.check_running()?;
+        let (key, members) = (id.key(), &self.membership.members);
         if key == self.cx.key || members.listed(key).is_none_or(|slot| slot.record.identity.id != *id) {
             return Err(CommandError::NoSuchMember);
         }
-        if self.directory.has_voters(&self.cx) {
+        if self.membership.has_voters(&self.cx) {
             return Err(CommandError::HasVoters);
         }
         if members.has_legacy() {
@@ -298,7 +310,7 @@ impl Node {
         }
         self.mark_unreachable(key);
         self.forget_on_request(key);
-        self.meet_neighbours();
+        self.update_neighbours();
         Ok(())
     }
 }
@@ -306,9 +318,9 @@ impl Node {
 /// What other nodes report.
 impl Node {
     /// Handles a report from `source`. If it came with a heartbeat it is `recent`; otherwise it may date from before a partition healed.
-    pub(super) fn on_reachability(&mut self, source: Life, report: Reachability, recent: bool) {
+    pub(super) fn on_reachability(&mut self, source: InstanceId, report: Reachability, recent: bool) {
         let Reachability { key, incarnation, reach } = report;
-        let known = self.directory.members.of(key).map(|slot| slot.record.identity.incarnation);
+        let known = self.membership.members.of(key).map(|slot| slot.record.identity.incarnation);
         if known.or(self.mark_of(key).map(|mark| mark.incarnation)) != Some(incarnation) {
             return;
         }
@@ -319,7 +331,7 @@ impl Node {
             // Two observers have probed the member in vain. If every node did so again, a crash would cost probes from all of them.
             (Reach::Unreachable, _) if recent && self.is_accused(key) && !self.has_majority() => {
                 self.mark_unreachable(key);
-                self.meet_neighbours();
+                self.update_neighbours();
             }
             (Reach::Unreachable, _) => self.check_reachable(key, Cause::ReportedUnreachable),
         }
@@ -329,14 +341,14 @@ impl Node {
     fn is_accused(&self, key: Key) -> bool {
         let accuses = |(observer, doubt): &(Key, &Doubt)| doubt.is_suspicion() && self.is_credible(*observer);
         key != self.cx.key
-            && self.directory.members.of(key).is_some()
-            && self.watch.neighbour(key).is_none()
-            && self.directory.members.doubts_about(key).filter(accuses).nth(1).is_some()
+            && self.membership.members.of(key).is_some()
+            && self.detection.neighbour(key).is_none()
+            && self.membership.members.doubts_about(key).filter(accuses).nth(1).is_some()
     }
 
     /// Tells a peer which of the records that it has sent belong to members that are unreachable or forgotten here. Both sides then check
     /// these members, and the one that was wrong corrects its table.
-    pub(super) fn dispute(&mut self, (addr, peer): (SocketAddr, Life), items: &[Item]) {
+    pub(super) fn dispute(&mut self, (addr, peer): (SocketAddr, InstanceId), items: &[Item]) {
         let records =
             items.iter().filter_map(|item| if let Item::Record(record) = item { Some(record) } else { None });
         let marks: Vec<Mark> = records.filter_map(|record| self.mark_of(record.identity.id.key())).collect();
@@ -353,18 +365,18 @@ impl Node {
                 && self.is_news_to_voter(record)
             {
                 self.mark_unreachable(record.identity.id.key());
-                self.meet_neighbours();
+                self.update_neighbours();
             }
         }
     }
 
     fn is_news_to_voter(&mut self, record: &Arc<Record>) -> bool {
-        self.is_voter() && matches!(self.learn_record(record, false), Learnt::New)
+        self.is_voter() && matches!(self.learn_record(record, false), Merged::New)
     }
 }
 
 fn target(mark: &Mark, cause: Cause) -> Target {
-    Target { key: mark.key, life: mark.life, addr: mark.addr, cause }
+    Target { key: mark.key, instance: mark.instance, addr: mark.addr, cause }
 }
 
 fn report(mark: &Mark) -> Item {

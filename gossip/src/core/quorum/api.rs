@@ -62,7 +62,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Polls the voters in turn for new views, for a node that has no neighbours to learn them from.
-    pub(crate) fn follow_voters(&mut self, turn: u64) {
+    pub(crate) fn poll_voters(&mut self, turn: u64) {
         self.catchup.poll_voter(&mut self.cx, turn);
     }
 
@@ -140,17 +140,17 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Drops all received vouchers, unless this node relies on them.
-    pub(crate) fn waive_vouchers(&mut self) {
+    pub(crate) fn drop_unused_vouchers(&mut self) {
         self.vouchers.waive(&mut self.cx, &mut self.leases);
     }
 
     /// Whether this node has long been in quorum, but has no valid voucher from this voter.
-    pub(crate) fn misses_vouchers_of(&self, voter: &StorageId) -> bool {
+    pub(crate) fn lacks_voucher_from(&self, voter: &StorageId) -> bool {
         self.vouchers.is_missing(&self.cx, voter)
     }
 
     /// Whether this node is in quorum, and will have warned of the expiry by `then` unless new vouchers arrive.
-    pub(crate) fn is_endangered_by(&self, then: Duration) -> bool {
+    pub(crate) fn warns_of_expiry_by(&self, then: Duration) -> bool {
         self.vouchers.warns_by(then)
     }
 
@@ -266,7 +266,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// The voters that this node has requested and not yet obtained, and since when.
-    pub(crate) fn asked_for(&self) -> Option<(&Names, Duration)> {
+    pub(crate) fn requested_voters(&self) -> Option<(&Names, Duration)> {
         self.leases.requested_voters()
     }
 }

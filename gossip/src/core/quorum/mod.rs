@@ -57,6 +57,6 @@ pub use message::{Envelope, Message, Recipient, Wish, Wish as RequestKind};
 pub use observations::{Sighting, Sighting as Observation, Witness, Witness as Observations};
 pub use output::{Output, Outputs};
 pub use register::{Desk, Desk as RegisterContext, Register};
-pub(crate) use settings::Demands;
+pub(crate) use settings::LeaseConstraints;
 pub use settings::{Settings, lease_of};
 pub use vouchers::{given::Vouching, received::Vouched};

@@ -37,7 +37,7 @@ impl Settings {
     pub fn check_vouch(&self, length: Duration) -> Result<(), ConfigError> {
         // W grows with the lease length.
         let demands = self.demands();
-        Demands { deaf_after: demands.deaf_after.max(length), ..demands }.check(length)
+        LeaseConstraints { deaf_after: demands.deaf_after.max(length), ..demands }.check(length)
     }
 
     /// Whether leases of this length are long enough for the heartbeat interval.
@@ -49,9 +49,9 @@ impl Settings {
         self.check_vouch(length)
     }
 
-    fn demands(&self) -> Demands {
+    fn demands(&self) -> LeaseConstraints {
         let &Self { rho: drift, margin, interval, deaf_after, .. } = self;
-        Demands { interval, drift, margin, deaf_after }
+        LeaseConstraints { interval, drift, margin, deaf_after }
     }
 }
 
@@ -63,14 +63,14 @@ pub fn lease_of(voucher: VouchFor, rho: f64, margin: Duration) -> Duration {
 }
 
 /// The constraints that a configuration puts on the initial lease length and on any later one.
-pub(crate) struct Demands {
+pub(crate) struct LeaseConstraints {
     pub(crate) interval: Duration,
     pub(crate) drift: f64,
     pub(crate) margin: Duration,
     pub(crate) deaf_after: Duration,
 }
 
-impl Demands {
+impl LeaseConstraints {
     /// Checks a lease length against these constraints.
     pub(crate) fn check(&self, lease: Duration) -> Result<(), ConfigError> {
         let &Self { interval, drift, margin, deaf_after } = self;

@@ -6,10 +6,10 @@
 use std::time::Duration;
 
 use crate::core::context::Context;
-use crate::core::detection::Watch;
+use crate::core::detection::Detection;
 use crate::core::events::event::Event;
-use crate::core::membership::Directory;
-use crate::core::types::identity::{Identity, Life, NodeId};
+use crate::core::membership::Membership;
+use crate::core::types::identity::{Identity, InstanceId, NodeId};
 use crate::core::types::standing::Standing;
 use crate::core::view::View;
 use crate::wire::Minor;
@@ -31,13 +31,13 @@ pub struct ViewLevel {
 }
 
 impl ViewLevel {
-    pub(crate) fn of(view: &View, directory: &Directory) -> Self {
+    pub(crate) fn of(view: &View, membership: &Membership) -> Self {
         let decided = view.level();
         let next = Some(Minor::LEVEL).filter(|next| *next > decided);
         let wanted = next.unwrap_or(decided);
-        let listed = directory.members.iter().map(|(_, slot)| &slot.record.identity);
+        let listed = membership.members.iter().map(|(_, slot)| &slot.record.identity);
         let behind = listed.filter(|identity| !reads(identity, wanted)).map(|identity| &identity.id);
-        let mut behind: Vec<NodeId> = behind.chain(voters_away(view, directory)).cloned().collect();
+        let mut behind: Vec<NodeId> = behind.chain(voters_away(view, membership)).cloned().collect();
         behind.sort_unstable();
         behind.dedup();
         Self { decided, next, behind }
@@ -50,39 +50,39 @@ pub(crate) fn reads(identity: &Identity, level: Minor) -> bool {
 }
 
 /// The voters whose disks no member runs from, so that nobody knows what they will read when they are back.
-fn voters_away<'a>(view: &'a View, directory: &'a Directory) -> impl Iterator<Item = &'a NodeId> {
+fn voters_away<'a>(view: &'a View, membership: &'a Membership) -> impl Iterator<Item = &'a NodeId> {
     let voters =
         view.electorate.voters.iter().chain(view.electorate.next.iter().flat_map(|next| next.iter()));
-    voters.filter(|(disk, name)| !directory.runs_from(name.key(), **disk)).map(|(_, name)| name)
+    voters.filter(|(disk, name)| !membership.runs_from(name.key(), **disk)).map(|(_, name)| name)
 }
 
 /// Whether all voters are there and can follow views of this level.
-pub(crate) fn voters_read(view: &View, directory: &Directory, level: Minor) -> bool {
+pub(crate) fn voters_read(view: &View, membership: &Membership, level: Minor) -> bool {
     let reads = |name: &NodeId| {
-        directory.members.of(name.key()).is_some_and(|slot| reads(&slot.record.identity, level))
+        membership.members.of(name.key()).is_some_and(|slot| reads(&slot.record.identity, level))
     };
-    voters_away(view, directory).next().is_none()
+    voters_away(view, membership).next().is_none()
         && view.electorate.voters.iter().all(|(_, name)| reads(name))
 }
 
 /// What this node has seen of the others' releases.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Ascent {
+pub(crate) struct VersionUpgrade {
     /// Since when everybody has been able to follow the next level.
     able_since: Option<Duration>,
     /// When to look at all members again.
     look_at: Duration,
     /// The neighbours that were said to be outdated.
-    told: Vec<Life>,
+    told: Vec<InstanceId>,
 }
 
-impl Ascent {
+impl VersionUpgrade {
     /// Whether everybody has been able to follow the next level for long enough. Voters ask once an interval.
     pub(crate) fn is_due(
         &mut self,
         cx: &Context,
         view: &View,
-        directory: &Directory,
+        membership: &Membership,
         standing: Standing,
     ) -> bool {
         if standing != Standing::InQuorum {
@@ -95,7 +95,7 @@ impl Ascent {
             return false;
         }
         self.look_at = now + after / LOOKS;
-        if view.electorate.next.is_some() || !ViewLevel::of(view, directory).behind.is_empty() {
+        if view.electorate.next.is_some() || !ViewLevel::of(view, membership).behind.is_empty() {
             self.able_since = None;
             return false;
         }
@@ -103,23 +103,23 @@ impl Ascent {
     }
 
     /// Tells which neighbours cannot follow the present view, once for each of their lives.
-    pub(crate) fn tell_outdated(
+    pub(crate) fn report_outdated(
         &mut self,
         cx: &mut Context,
         view: &View,
-        directory: &Directory,
-        watch: &Watch,
+        membership: &Membership,
+        detection: &Detection,
     ) {
         let level = view.level();
         if level == Minor::FIRST {
             return;
         }
-        self.told.retain(|life| watch.peers.position(*life).is_some());
-        for peer in watch.peers.iter() {
-            let identity = directory.members.record(peer.key).map(|record| &record.identity);
+        self.told.retain(|instance| detection.peers.position(*instance).is_some());
+        for peer in detection.peers.iter() {
+            let identity = membership.members.record(peer.key).map(|record| &record.identity);
             let Some(identity) = identity.filter(|identity| !reads(identity, level)) else { continue };
-            if !self.told.contains(&peer.life) {
-                self.told.push(peer.life);
+            if !self.told.contains(&peer.instance) {
+                self.told.push(peer.instance);
                 let reads = Minor::announced(identity.boot);
                 cx.events.push(Event::Outdated { id: identity.id.clone(), reads });
             }

@@ -6,10 +6,10 @@ use std::time::Duration;
 use super::cluster_version::reads;
 use super::verdicts::InTouch;
 use crate::core::context::Context;
-use crate::core::detection::Watch;
+use crate::core::detection::Detection;
 use crate::core::events::event::Event;
 use crate::core::events::votes::{VoterCondition, Votes};
-use crate::core::membership::Directory;
+use crate::core::membership::Membership;
 use crate::core::quorum::{Names, Quorum};
 use crate::core::types::identity::{NodeId, StorageId};
 use crate::core::view::{Epoch, VOTERS_MAX, View};
@@ -27,16 +27,16 @@ struct State {
 
 /// What has been told of the voters.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Health {
+pub(crate) struct VoterHealth {
     told: Option<State>,
     told_at: Duration,
     /// What is true now and has not been told, and since when.
-    news: Option<(State, Duration)>,
+    updates: Option<(State, Duration)>,
     /// Of the voters that this node has asked for, those that were missing when that was last told.
     awaited: Vec<NodeId>,
 }
 
-impl Health {
+impl VoterHealth {
     /// Once an interval: tells how the voters are, if that has changed and has lasted. Returns what it has told. While nothing
     /// changes, this allocates nothing.
     pub(crate) fn look(&mut self, cx: &mut Context, view: &View, look: &Look<'_>) -> Option<Arc<Votes>> {
@@ -46,16 +46,16 @@ impl Health {
             None => state.conditions.iter().any(|condition| *condition != VoterCondition::Well),
         };
         if !fresh {
-            self.news = None;
+            self.updates = None;
             return None;
         }
         let now = cx.now.boot;
-        let since = self.news.filter(|(news, _)| *news == state).map_or(now, |(_, since)| since);
-        self.news = Some((state, since));
+        let since = self.updates.filter(|(news, _)| *news == state).map_or(now, |(_, since)| since);
+        self.updates = Some((state, since));
         if now < since + STEADY * cx.config.interval {
             return None;
         }
-        (self.told, self.told_at, self.news) = (Some(state), now, None);
+        (self.told, self.told_at, self.updates) = (Some(state), now, None);
         let votes = Arc::new(state.votes(view));
         cx.events.push(Event::Votes { votes: votes.clone() });
         Some(votes)
@@ -63,7 +63,7 @@ impl Health {
 
     /// The names of the voters, if some of them have lost their disks, a majority can admit the new ones, and it is this node's turn to
     /// ask for that. Others of that majority may not have been told to.
-    pub(crate) fn to_readmit(&self, cx: &Context, view: &View, directory: &Directory) -> Option<Names> {
+    pub(crate) fn to_readmit(&self, cx: &Context, view: &View, membership: &Membership) -> Option<Names> {
         let told = self.told.filter(|told| told.electorate == view.electorate.since)?;
         let votes = told.votes(view);
         let mut well = votes.voters.iter().filter(|(_, condition)| *condition == VoterCondition::Well);
@@ -77,7 +77,7 @@ impl Health {
         }
         // A node that now runs without a disk cannot vote, nor can one that cannot follow the views.
         let diskless = |(id, _): &(NodeId, _)| {
-            let record = directory.members.record(id.key());
+            let record = membership.members.record(id.key());
             record.is_some_and(|record| {
                 record.identity.storage == StorageId::default() || !reads(&record.identity, view.level())
             })
@@ -91,10 +91,10 @@ impl Health {
     }
 
     /// Tells which of the voters that this node has asked for are missing, when that has lasted, and again when it changes.
-    pub(crate) fn look_for_wanted(
+    pub(crate) fn report_missing_voters(
         &mut self,
         cx: &mut Context,
-        (directory, watch): (&Directory, &Watch),
+        (membership, detection): (&Membership, &Detection),
         wanted: Option<(&Names, Duration)>,
         level: Minor,
     ) {
@@ -106,9 +106,9 @@ impl Health {
             return;
         }
         let there = |name: &&NodeId| {
-            let record = directory.members.of(name.key()).map(|slot| &slot.record.identity);
+            let record = membership.members.of(name.key()).map(|slot| &slot.record.identity);
             record.is_some_and(|identity| identity.storage != StorageId::default() && reads(identity, level))
-                && !watch.doubts(name.key())
+                && !detection.doubts(name.key())
         };
         let missing: Vec<NodeId> = names.keys().filter(|name| !there(name)).cloned().collect();
         if missing != self.awaited {
@@ -122,8 +122,8 @@ impl Health {
 
 /// What this node knows of the voters.
 pub(crate) struct Look<'a> {
-    pub(crate) directory: &'a Directory,
-    pub(crate) watch: &'a Watch,
+    pub(crate) membership: &'a Membership,
+    pub(crate) detection: &'a Detection,
     pub(crate) quorum: &'a Quorum,
     /// Those that are known to have been alive lately.
     pub(crate) in_touch: InTouch,
@@ -152,8 +152,8 @@ impl Look<'_> {
         heard: bool,
     ) -> VoterCondition {
         let key = name.key();
-        let identity = self.directory.members.record(key).map(|record| &record.identity);
-        let slot = self.directory.members.of(key);
+        let identity = self.membership.members.record(key).map(|record| &record.identity);
+        let slot = self.membership.members.of(key);
         // Nothing is decided against it. Whoever has just stopped was still heard lately.
         let takes_part = slot.is_some_and(|slot| view.is_good(name, slot.record.identity.incarnation));
         let disk = identity.map(|identity| identity.storage);
@@ -163,8 +163,8 @@ impl Look<'_> {
             // It says nothing that counts, whatever its disk.
             () if identity.is_some_and(|identity| !reads(identity, view.level())) => VoterCondition::Silent,
             () if disk.is_some_and(|disk| disk != *storage) => VoterCondition::DiskLost,
-            () if !heard || !takes_part || self.watch.doubts(key) => VoterCondition::Silent,
-            () if self.quorum.misses_vouchers_of(storage) => {
+            () if !heard || !takes_part || self.detection.doubts(key) => VoterCondition::Silent,
+            () if self.quorum.lacks_voucher_from(storage) => {
                 let suspected = slot.is_some_and(|slot| slot.accusers > 0);
                 if suspected { VoterCondition::Silent } else { VoterCondition::DiskFailed }
             }

@@ -205,7 +205,7 @@ pub struct Identity {
 
 impl Identity {
     /// The fingerprint that stands for this identity in every datagram.
-    pub fn life(&self) -> Life {
+    pub fn instance_id(&self) -> InstanceId {
         let half = |b: &[u8; 16], at: usize| {
             let mut word = [0; 8];
             word.copy_from_slice(&b[at..at + 8]);
@@ -220,6 +220,11 @@ impl Identity {
             half(&self.boot.0, 8),
         ]))
     }
+
+    /// The earlier name of [`instance_id`](Self::instance_id).
+    pub fn life(&self) -> Life {
+        self.instance_id()
+    }
 }
 
 /// The hash of a node's name. Members are ordered by it, referred to by it, and placed on the rings by it.
@@ -233,6 +238,8 @@ pub struct Key(pub u64);
 /// sender for its whole identity.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Life(pub u64);
+
+pub use Life as InstanceId;
 
 impl Life {
     /// The half that says which life a datagram is meant for.

@@ -120,7 +120,7 @@ impl View {
     }
 
     /// Whether a decision made at the epoch `decided` is new to a node whose previous view was `before`.
-    pub(crate) fn is_news(&self, decided: Epoch, before: Option<&Self>) -> bool {
+    pub(crate) fn is_new_since(&self, decided: Epoch, before: Option<&Self>) -> bool {
         before.is_none_or(|before| before.genesis != self.genesis || decided > before.epoch)
     }
 

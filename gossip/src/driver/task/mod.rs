@@ -34,10 +34,10 @@ use crate::driver::net::batch::Batch;
 use crate::driver::net::link::Link;
 use crate::driver::net::socket::Room;
 use crate::driver::net::udp::Udp;
-use crate::driver::shared_status::Board;
-use crate::driver::storage_writer::{Failed, Keeper, Opened};
+use crate::driver::shared_status::SharedStatus;
+use crate::driver::storage_writer::{Failed, Opened, StorageWriter};
 use crate::driver::timer::Alarm;
-use crate::driver::wakeups::Attention;
+use crate::driver::wakeups::Wakeups;
 use crate::output::advice;
 use crate::seal::Keys;
 use crate::{Config, DATAGRAM_MAX, Event, GenesisId, Identity, Incarnation, LeaseState, Metadata, Refusal};
@@ -109,7 +109,7 @@ pub(crate) struct Launch {
     pub(crate) on_wrong_clock: OnWrongClock,
     /// Whether the runtime runs nothing but this node.
     pub(crate) apart: bool,
-    pub(crate) board: Arc<Board>,
+    pub(crate) board: Arc<SharedStatus>,
     #[cfg(feature = "faults")]
     pub(crate) faults: Option<crate::driver::net::faults::LinkFaults>,
 }
@@ -138,8 +138,8 @@ pub(crate) fn start(
             Some(Sealing::new(&launch.config, keys, &launch.identity, reader))
         }
     };
-    let keeper = Keeper::new(launch.storage);
-    let attention = Attention::new(launch.config.interval(), launch.room.least);
+    let writer = StorageWriter::new(launch.storage);
+    let wakeups = Wakeups::new(launch.config.interval(), launch.room.least);
     let blocked = (!launch.apart).then(|| Blocked::new(launch.config.interval()));
     let setup = Setup {
         config: launch.config.clone(),
@@ -147,7 +147,7 @@ pub(crate) fn start(
         addr: launch.addr,
         seeds: launch.resolved.clone(),
         metadata: launch.metadata,
-        durable: keeper.durable(),
+        durable: writer.durable(),
         rng_seed,
     };
     let core = match launch.handover {
@@ -173,7 +173,7 @@ pub(crate) fn start(
         config: launch.config,
         seeds: launch.seeds,
         resolved: launch.resolved,
-        keeper,
+        writer,
         on_eviction: launch.on_eviction,
         wrong_clock: WrongClock::new(launch.on_wrong_clock),
         comebacks: Comebacks::default(),
@@ -193,7 +193,7 @@ pub(crate) fn start(
         incoming: Batch::new(),
         alarm,
         alarm_at: None,
-        attention,
+        wakeups,
         receive_max: launch.room.most.min(RECEIVE_MAX),
         blocked,
     };
@@ -211,7 +211,7 @@ struct Task {
     seeds: Seeds,
     /// The latest addresses of the seeds.
     resolved: Vec<SocketAddr>,
-    keeper: Keeper,
+    writer: StorageWriter,
     on_eviction: OnEviction,
     wrong_clock: WrongClock,
     comebacks: Comebacks,
@@ -235,7 +235,7 @@ struct Task {
     alarm: Alarm,
     /// When it will ring, if it is set.
     alarm_at: Option<Duration>,
-    attention: Attention,
+    wakeups: Wakeups,
     /// The most datagrams received from one queue in a round: as many as it can hold. So each round takes in all heartbeats that had
     /// arrived when it began.
     receive_max: usize,
@@ -248,7 +248,7 @@ impl Task {
         let reason = self.live().await;
         tracing::info!(%reason, "gossip.stopped");
         // The handles of leases must be dead before anything else ends.
-        let Self { link, mut keeper, status, seed_changes, leases, feeds, core, handles, .. } = self;
+        let Self { link, mut writer, status, seed_changes, leases, feeds, core, handles, .. } = self;
         drop(leases);
         // A disk may hang. Nobody who waits for the address, or for the end of a lease, is to wait for the disk too.
         drop((feeds, link, handles));
@@ -258,13 +258,13 @@ impl Task {
         if core.is_rewound() {
             // Whatever ended the process, its next start must not take this disk for what it was (I3).
             let highest = core.over().map_or(core.identity().incarnation, |over| over.highest);
-            if let Err(failed) = keeper.next_life(highest, true).await {
+            if let Err(failed) = writer.next_incarnation(highest, true).await {
                 tracing::error!(?failed, "gossip.storage_still_rewound");
             }
         }
         // Whoever waits for the end may open the same directory at once, so the write has to be over.
-        keeper.settle().await;
-        drop(keeper);
+        writer.settle().await;
+        drop(writer);
         status.send_modify(|s| s.stopped = Some(reason));
     }
 
@@ -279,7 +279,7 @@ impl Task {
             self.comebacks.note(self.clocks.boot(), self.core.is_well());
             if let Some(over) = self.core.over()
                 && self.may_come_back(over.why)
-                && let Err(reason) = self.live_again(over.highest).await
+                && let Err(reason) = self.start_incarnation(over.highest).await
             {
                 return reason;
             }
@@ -345,7 +345,7 @@ impl Task {
                 Poll::Ready(Err(error)) => return Poll::Ready(Wake::Broken(error)),
                 Poll::Pending => {}
             }
-            if let Poll::Ready(good) = self.keeper.poll(cx) {
+            if let Poll::Ready(good) = self.writer.poll(cx) {
                 return Poll::Ready(Wake::Written(good));
             }
             match self.link.poll_readable(cx) {
@@ -365,7 +365,7 @@ impl Task {
     /// Decides whether heartbeats wake the task from now on, or wait until something else does.
     fn attend(&mut self) {
         let now = self.clocks.boot();
-        let rests = self.attention.rests(now, self.link.is_patient() && self.core.heartbeats_can_wait(now));
+        let rests = self.wakeups.rests(now, self.link.is_patient() && self.core.heartbeats_can_wait(now));
         if let Err(error) = self.link.set_watched(!rests) {
             // The system has no room to watch the socket now. Looking at each timer is enough until the next attempt.
             tracing::debug!(%error, "gossip.socket_not_watched");
@@ -446,10 +446,10 @@ impl Task {
         // This comes first: handles must be dead before anybody else is told that their leases are free (T1).
         self.leases.settle(&mut self.core);
         // The write begins before anything is sent. Messages that depend on it stay in the core until it has succeeded.
-        if self.keeper.is_idle()
+        if self.writer.is_idle()
             && let Some(durable) = self.core.poll_write()
         {
-            self.keeper.begin(durable.clone());
+            self.writer.begin(durable.clone());
         }
         while let Some(transmit) = self.core.poll_transmit(&mut self.outgoing) {
             let plain = &self.outgoing[..transmit.len];
@@ -529,10 +529,10 @@ impl Task {
 
     /// Begins another life above the incarnation that others have seen. The last one was evicted or began too low, for example
     /// because the storage was older than what others remember, or because there is none and the wall clock went back.
-    async fn live_again(&mut self, seen: Incarnation) -> Result<(), StopReason> {
+    async fn start_incarnation(&mut self, seen: Incarnation) -> Result<(), StopReason> {
         let rewound = self.core.is_rewound();
-        let life = tokio::select! {
-            life = self.keeper.next_life(seen, rewound) => life.map_err(|failed| match failed {
+        let instance = tokio::select! {
+            instance = self.writer.next_incarnation(seen, rewound) => instance.map_err(|failed| match failed {
                 Failed::Lost => StopReason::Lost,
                 Failed::Storage(error) => StopReason::Storage(Arc::new(error)),
             })?,
@@ -540,7 +540,7 @@ impl Task {
             _ = self.handles.ending.wait_for(|ending| *ending) => return Err(StopReason::Shutdown),
         };
         let record = self.core.record().clone();
-        let incarnation = life.incarnation;
+        let incarnation = instance.incarnation;
         tracing::info!(%seen, %incarnation, "gossip.incarnation_raised");
         self.rng_seed = self.rng_seed.wrapping_add(1);
         let setup = Setup {
@@ -548,13 +548,13 @@ impl Task {
             // The boot id stays, because it identifies the process.
             identity: Identity {
                 incarnation,
-                storage: life.storage.unwrap_or(record.identity.storage),
+                storage: instance.storage.unwrap_or(record.identity.storage),
                 ..record.identity.clone()
             },
             addr: record.addr,
             seeds: self.resolved.clone(),
             metadata: record.metadata.clone(),
-            durable: self.keeper.durable(),
+            durable: self.writer.durable(),
             rng_seed: self.rng_seed,
         };
         // The former life owns nothing any more, so its handles must be dead before another life begins.

@@ -24,7 +24,7 @@ impl Task {
         let until = self.link.sorts().then_some(began + ROUND);
         let (_, all_others) = self.receive_from(Queue::Others, until)?;
         let all = all_heartbeats && all_others;
-        self.attention.looked(began, heartbeats, all);
+        self.wakeups.looked(began, heartbeats, all);
         Ok(all)
     }
 
@@ -60,7 +60,7 @@ impl Task {
             let Some((datagram, bytes)) = self.incoming.get_mut(index) else { break };
             self.receive_errors = 0;
             let ago = datagram.stamp.and_then(|stamp| self.clocks.ago(now, stamp));
-            let arrived = self.attention.arrived(now.boot, ago);
+            let arrived = self.wakeups.arrived(now.boot, ago);
             let opened = match &mut self.sealing {
                 Some(sealing) => sealing.open(&mut self.core, now, datagram.from, bytes),
                 None => Ok(&*bytes),

@@ -61,10 +61,10 @@ pub struct Grant {
 
 impl From<&crate::View> for View {
     fn from(view: &crate::View) -> Self {
-        let life = |node: &NodeId, incarnation, epoch| Life { node: node.clone(), incarnation, epoch };
+        let instance = |node: &NodeId, incarnation, epoch| Life { node: node.clone(), incarnation, epoch };
         let gone = |cause: Cause| {
             let of_cause = view.gone.iter().filter(|(_, gone)| gone.cause == cause);
-            of_cause.map(|(node, gone)| life(node, gone.incarnation, gone.epoch)).collect()
+            of_cause.map(|(node, gone)| instance(node, gone.incarnation, gone.epoch)).collect()
         };
         let grant = |(name, grant): (&LeaseName, &crate::core::quorum::Grant)| Grant {
             name: name.clone(),
@@ -79,7 +79,11 @@ impl From<&crate::View> for View {
             next: view.electorate.next.as_ref().map(names),
             lease: view.vouch_for.get().as_secs_f64(),
             level: view.level().get(),
-            suspended: view.suspended.iter().map(|(node, s)| life(node, s.incarnation, s.since)).collect(),
+            suspended: view
+                .suspended
+                .iter()
+                .map(|(node, s)| instance(node, s.incarnation, s.since))
+                .collect(),
             dead: gone(Cause::Dead),
             left: gone(Cause::Left),
             leases: view.leases.iter().map(grant).collect(),

@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use crate::config::Config;
 use crate::core::events::event::{Event, Refusal};
-use crate::core::membership::members::Learnt;
+use crate::core::membership::members::Merged;
 use crate::core::quorum::{Cause, Delta, Durable, Epoch, Founders, Gone, View, Voters, VouchFor};
-use crate::core::types::identity::{BootId, Identity, Incarnation, Life, NodeId, StorageId};
+use crate::core::types::identity::{BootId, Identity, Incarnation, InstanceId, NodeId, StorageId};
 use crate::core::types::record::{Metadata, Record};
 use crate::core::types::time::Now;
 use crate::core::{End, Node, Over, Setup, Why};
@@ -42,8 +42,12 @@ fn node(seeds: &[&str], view: Option<View>) -> Node {
 }
 
 fn refuse(node: &mut Node, reason: Refusal) {
-    let frame =
-        Frame { from: Life(7), to: node.cx.life.tag(), reads: Minor::OURS, head: Head::Refused(reason) };
+    let frame = Frame {
+        from: InstanceId(7),
+        to: node.cx.instance.tag(),
+        reads: Minor::OURS,
+        head: Head::Refused(reason),
+    };
     node.on_refused("10.0.0.2:7000".parse().expect("an address"), &frame, reason);
 }
 
@@ -146,29 +150,29 @@ fn a_life_that_an_owner_of_its_name_outranks_is_not_let_in() {
     let owner = Identity { incarnation: incarnation(5), boot: BootId([2; 16]), ..first.clone() };
     let view = owned(owner.clone());
     let mut node = node(&[], Some(View::clone(&view)));
-    assert_eq!(node.directory.rewound(Some(&view), &first, true), Some(incarnation(5)));
+    assert_eq!(node.membership.rewound(Some(&view), &first, true), Some(incarnation(5)));
     let mut record = Record::clone(node.record());
     record.identity = Identity { storage: StorageId([2; 16]), ..first };
     assert!(
-        matches!(node.learn_record(&record.clone().into(), true), Learnt::Over { highest } if highest == incarnation(5))
+        matches!(node.learn_record(&record.clone().into(), true), Merged::Over { highest } if highest == incarnation(5))
     );
     // This member let the process in before it knew of the lease.
     let mut early = self::node(&[], Some(view_with(None)));
-    assert!(matches!(early.learn_record(&record.clone().into(), true), Learnt::New));
+    assert!(matches!(early.learn_record(&record.clone().into(), true), Merged::New));
     early.on_adopted(&view, None, false);
     assert!(
-        early.directory.members.of(record.identity.id.key()).is_none(),
+        early.membership.members.of(record.identity.id.key()).is_none(),
         "it has to introduce itself again"
     );
-    assert_eq!(early.directory.outlived.len(), 1, "nor may it be dead without anybody to say so (I4)");
+    assert_eq!(early.membership.outlived.len(), 1, "nor may it be dead without anybody to say so (I4)");
     // A member that remembers the owner reports a conflict of two processes.
     record.identity = owner.clone();
-    assert!(matches!(node.learn_record(&record.clone().into(), true), Learnt::New));
+    assert!(matches!(node.learn_record(&record.clone().into(), true), Merged::New));
     (record.identity.boot, record.identity.storage) = (BootId([3; 16]), StorageId([2; 16]));
     let conflict = node.learn_record(&record.clone().into(), true);
-    assert!(matches!(conflict, Learnt::Conflict { known } if known == owner.boot), "{conflict:?}");
+    assert!(matches!(conflict, Merged::Conflict { known } if known == owner.boot), "{conflict:?}");
     record.identity.incarnation = incarnation(6);
-    assert!(matches!(node.learn_record(&record.into(), true), Learnt::Reborn(_)));
+    assert!(matches!(node.learn_record(&record.into(), true), Merged::Reborn(_)));
 }
 
 /// A view in which `owner` owns a lease.

@@ -50,7 +50,7 @@ fn roster(own: u64) -> Roster {
 
 fn peers(node: &Node) -> Vec<Key> {
     let mut keys: Vec<Key> =
-        node.watch.peers.iter().filter(|peer| peer.neighbour).map(|peer| peer.key).collect();
+        node.detection.peers.iter().filter(|peer| peer.neighbour).map(|peer| peer.key).collect();
     keys.sort_unstable();
     keys
 }
@@ -74,8 +74,8 @@ fn a_roster_introduces_its_members_as_one_by_one() {
         assert_eq!(known(&node), known(&expected), "{own}, {acquainted}");
         assert_eq!(peers(&node), peers(&expected));
         assert_eq!(
-            node.directory.members.table_for(crate::wire::Minor::OURS).digest(),
-            expected.directory.members.table_for(crate::wire::Minor::OURS).digest()
+            node.membership.members.table_for(crate::wire::Minor::OURS).digest(),
+            expected.membership.members.table_for(crate::wire::Minor::OURS).digest()
         );
         assert_eq!(node.record().identity, record(0, 2).identity);
     }
@@ -99,9 +99,9 @@ fn whoever_is_on_record_as_dead_is_introduced_in_a_later_life_only() {
         } else {
             node.introduce(Now::from(NOW), (1..40).map(|number| record(number, 1)));
         }
-        assert_eq!(node.directory.members.len(), 39, "all but the dead one");
+        assert_eq!(node.membership.members.len(), 39, "all but the dead one");
         node.introduce(Now::from(NOW), [record(7, 2)]);
-        assert_eq!(node.directory.members.len(), 40);
+        assert_eq!(node.membership.members.len(), 40);
     }
 }
 
@@ -112,9 +112,9 @@ fn a_roster_takes_back_no_farewell() {
     let mut farewell = Record::clone(&record(7, 1));
     (farewell.status, farewell.version) = (Status::Left, farewell.version.next());
     node.learn_record(&Arc::new(farewell), false);
-    assert_eq!(node.directory.members.len(), 1);
+    assert_eq!(node.membership.members.len(), 1);
     node.introduce_all(Now::from(NOW), &roster(2));
-    assert_eq!(node.directory.members.len(), 39, "all but the one that has left");
+    assert_eq!(node.membership.members.len(), 39, "all but the one that has left");
 }
 
 /// The node keeps its own record. Otherwise its next version could be one that others have already seen.
@@ -127,7 +127,7 @@ fn a_roster_replaces_no_word_of_the_node_itself() {
     later.version = later.version.next();
     let records = (1..40).map(|number| record(number, 1));
     node.introduce_all(Now::from(NOW), &Roster::new(records.chain([Arc::new(later)])));
-    assert_eq!((node.record(), node.directory.members.len()), (&own, 40));
+    assert_eq!((node.record(), node.membership.members.len()), (&own, 40));
 }
 
 #[test]
@@ -137,14 +137,14 @@ fn what_one_node_learns_the_others_that_share_a_roster_do_not() {
     one.introduce_all(Now::from(NOW), &roster);
     other.introduce_all(Now::from(NOW), &roster);
     one.introduce(Now::from(NOW), [record(7, 2), record(50, 1)]);
-    assert_eq!((one.directory.members.len(), other.directory.members.len(), roster.len()), (41, 40, 40));
-    let life = |node: &Node| {
-        node.directory.members.record(record(7, 1).identity.id.key()).map(|r| r.identity.incarnation)
+    assert_eq!((one.membership.members.len(), other.membership.members.len(), roster.len()), (41, 40, 40));
+    let instance = |node: &Node| {
+        node.membership.members.record(record(7, 1).identity.id.key()).map(|r| r.identity.incarnation)
     };
-    assert!(life(&one) > life(&other));
+    assert!(instance(&one) > instance(&other));
     assert_ne!(
-        one.directory.members.table_for(crate::wire::Minor::OURS).digest(),
-        other.directory.members.table_for(crate::wire::Minor::OURS).digest()
+        one.membership.members.table_for(crate::wire::Minor::OURS).digest(),
+        other.membership.members.table_for(crate::wire::Minor::OURS).digest()
     );
 }
 
@@ -152,5 +152,5 @@ fn what_one_node_learns_the_others_that_share_a_roster_do_not() {
 fn no_more_members_are_taken_in_than_there_may_be() {
     let mut node = node(20);
     node.introduce_all(Now::from(NOW), &roster(2));
-    assert_eq!(node.directory.members.len(), 20);
+    assert_eq!(node.membership.members.len(), 20);
 }

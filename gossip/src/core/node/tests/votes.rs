@@ -72,10 +72,10 @@ fn only_voters_are_remembered_beyond_their_lives() {
     let mut node = voter(founders(2));
     for number in 2..100 {
         introduce(&mut node, number);
-        assert!(node.watch.peers.by_key(identity(number).id.key()).is_some());
-        node.bury(identity(number).id.key(), false);
+        assert!(node.detection.peers.by_key(identity(number).id.key()).is_some());
+        node.remove_ended(identity(number).id.key(), false);
     }
-    let known = |number: u8| node.directory.voter_addrs.of(identity(number).storage);
+    let known = |number: u8| node.membership.voter_addrs.of(identity(number).storage);
     assert_eq!((1..100).filter_map(known).collect::<Vec<_>>(), [addr(2)]);
 }
 
@@ -123,7 +123,12 @@ impl Judge {
         let message = Message::Inquire { question: 4, subject };
         let envelope = Envelope { genesis: self.view.genesis, from: identity(2).storage, message };
         let head = Head::Quorum(Box::new(envelope.clone()));
-        let frame = Frame { from: identity(2).life(), to: self.node.cx.life.tag(), reads: Minor::OURS, head };
+        let frame = Frame {
+            from: identity(2).instance_id(),
+            to: self.node.cx.instance.tag(),
+            reads: Minor::OURS,
+            head,
+        };
         self.node.on_quorum(addr(2), &frame, &envelope);
         self.wait(Duration::from_millis(20)).into_iter().find_map(|message| match message {
             Message::Testimony { question: 4, opinion, .. } => Some(opinion),
@@ -156,7 +161,7 @@ impl Judge {
                 from: identity(author).storage,
                 message: message.clone(),
             };
-            let (from, to) = (identity(by).life(), self.node.cx.life.tag());
+            let (from, to) = (identity(by).instance_id(), self.node.cx.instance.tag());
             let frame =
                 Frame { from, to, reads: Minor::OURS, head: Head::Quorum(Box::new(envelope.clone())) };
             self.node.on_quorum(addr(by), &frame, &envelope);
@@ -171,11 +176,11 @@ impl Judge {
 #[test]
 fn an_observer_says_nothing_of_a_life_that_it_never_heard() {
     let mut observer = Judge::new();
-    let life = |incarnation| Subject { id: identity(4).id, incarnation };
-    assert_eq!(observer.testimony(life(Incarnation::FIRST)), None, "it knows of it, and no more");
+    let instance = |incarnation| Subject { id: identity(4).id, incarnation };
+    assert_eq!(observer.testimony(instance(Incarnation::FIRST)), None, "it knows of it, and no more");
     observer.hear(4);
-    assert_eq!(observer.testimony(life(Incarnation::FIRST)), Some(Opinion::Trust));
-    assert_eq!(observer.testimony(life(Incarnation::FIRST.next())), None, "another machine, perhaps");
+    assert_eq!(observer.testimony(instance(Incarnation::FIRST)), Some(Opinion::Trust));
+    assert_eq!(observer.testimony(instance(Incarnation::FIRST.next())), None, "another machine, perhaps");
 }
 
 /// D1: the words of two voters make a majority of three. They count only if these voters send them themselves, not if a

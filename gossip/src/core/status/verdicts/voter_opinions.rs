@@ -2,37 +2,37 @@
 
 use super::is_majority;
 use crate::core::context::Context;
-use crate::core::detection::Watch;
-use crate::core::membership::Directory;
+use crate::core::detection::Detection;
+use crate::core::membership::Membership;
 use crate::core::membership::slot::Slot;
 use crate::core::types::identity::Key;
 use crate::core::types::opinion::{Opinion, Opinions};
 
 /// Collected once for all members: when thousands have died together, this is asked about each of them once an interval.
-pub(super) struct Voices<'a> {
+pub(super) struct VoterOpinions<'a> {
     voters: usize,
     /// The voters that were heard, each with what it publishes.
     heard: Vec<(Key, Option<&'a Opinions>)>,
     /// Whom any of them doubts, or doubted in a former life, in order.
     doubted: Vec<Key>,
     own: Key,
-    watch: &'a Watch,
+    detection: &'a Detection,
     /// Where voters do not observe everybody: so many published accusations are as good as the voters' word.
     accusers: Option<usize>,
 }
 
-impl<'a> Voices<'a> {
+impl<'a> VoterOpinions<'a> {
     pub(super) fn new(
         cx: &Context,
-        (directory, watch): (&'a Directory, &'a Watch),
+        (membership, detection): (&'a Membership, &'a Detection),
         voters: usize,
         heard: Vec<Key>,
     ) -> Self {
-        let said = |voter: Key| directory.members.of(voter).and_then(|slot| slot.opinions.as_deref());
+        let said = |voter: Key| membership.members.of(voter).and_then(|slot| slot.opinions.as_deref());
         let heard: Vec<(Key, Option<&Opinions>)> =
             heard.into_iter().map(|voter| (voter, said(voter))).collect();
         let published = heard.iter().filter_map(|(_, said)| *said).flat_map(|said| said.doubts.iter());
-        let here = watch.peers.iter().filter(|peer| peer.opinion != Opinion::Trust).map(|peer| peer.key);
+        let here = detection.peers.iter().filter(|peer| peer.opinion != Opinion::Trust).map(|peer| peer.key);
         let mut doubted: Vec<Key> = published.map(|doubt| doubt.target).chain(here).collect();
         doubted.sort_unstable();
         Self {
@@ -40,8 +40,8 @@ impl<'a> Voices<'a> {
             heard,
             doubted,
             own: cx.key,
-            watch,
-            accusers: (!directory.is_full_mesh()).then_some(cx.config.rings),
+            detection,
+            accusers: (!membership.is_full_mesh()).then_some(cx.config.rings),
         }
     }
 
@@ -56,7 +56,7 @@ impl<'a> Voices<'a> {
         let present = slot.record.identity.incarnation;
         let opinion = |voter: Key, said: Option<&Opinions>| {
             if voter == self.own {
-                return self.watch.neighbour(member).map_or(Opinion::Trust, |peer| peer.opinion);
+                return self.detection.neighbour(member).map_or(Opinion::Trust, |peer| peer.opinion);
             }
             let doubt = said.and_then(|said| said.of(member)).filter(|doubt| doubt.incarnation == present);
             doubt.map_or(Opinion::Trust, |doubt| doubt.opinion)

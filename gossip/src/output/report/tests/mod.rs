@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::{Line, Opinion, Report, Verdict};
 use crate::{Ahead, Epoch, Event, Standing, StorageState};
-use samples::{addr, id, life};
+use samples::{addr, id, instance};
 
 /// Written by the `node` example of commit 781e4e6 from the same samples. Never change these lines: scripts read them.
 const RELEASED: &str = include_str!("781e4e6.jsonl");
@@ -35,7 +35,7 @@ fn what_the_library_says_is_written_as_released() {
         let message = read_message(line);
         assert_eq!(written(report(&message)), line);
     };
-    check(&|_| Report::started(&own, life(3), addr(7001), 42));
+    check(&|_| Report::started(&own, instance(3), addr(7001), 42));
     check(&|_| Report::ready(&own, 3));
     for event in samples::events() {
         check(&|message| Report::of(&own, &event, |_| message.to_owned()).expect("has a line"));

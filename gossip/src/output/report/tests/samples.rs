@@ -19,7 +19,7 @@ pub(super) fn addr(port: u16) -> SocketAddr {
     SocketAddr::from(([127, 0, 0, 1], port))
 }
 
-pub(super) fn life(number: u64) -> Incarnation {
+pub(super) fn instance(number: u64) -> Incarnation {
     Incarnation::new(number).expect("a good number")
 }
 
@@ -60,7 +60,7 @@ pub(super) fn view() -> View {
 
 /// Events of every kind that has a line.
 pub(super) fn events() -> Vec<Event> {
-    let (n2, incarnation, epoch) = (id("n2"), life(3), Epoch::GENESIS.next());
+    let (n2, incarnation, epoch) = (id("n2"), instance(3), Epoch::GENESIS.next());
     let second = Duration::from_secs(1);
     let mut events = vec![
         Event::Joined { id: id("n2"), incarnation, addr: addr(7002) },
@@ -93,7 +93,7 @@ pub(super) fn events() -> Vec<Event> {
         opinion: Opinion::Suspect,
         phi: f64::INFINITY,
     });
-    let highest = life(9);
+    let highest = instance(9);
     let refusals = [
         Refusal::Incarnation { highest },
         Refusal::NameConflict,
@@ -147,7 +147,7 @@ pub(super) fn members() -> Vec<Member> {
             identity: Identity {
                 id: id(name),
                 storage: StorageId([1; 16]),
-                incarnation: life(4),
+                incarnation: instance(4),
                 boot: BootId([8; 16]),
             },
             version: Version::FIRST,
@@ -205,7 +205,7 @@ pub(super) fn ends() -> Vec<StopReason> {
     vec![
         StopReason::Left { acknowledged: 2, told: 3 },
         StopReason::Shutdown,
-        StopReason::Superseded { incarnation: life(5) },
+        StopReason::Superseded { incarnation: instance(5) },
         StopReason::Evicted { epoch: Some(Epoch::GENESIS.next()) },
     ]
 }
