@@ -164,11 +164,15 @@ pub(crate) struct Member {
     pub(crate) member: report::Member,
     /// Whether it may be sent work: it is heard, ready, and not draining.
     pub(crate) usable: bool,
+    /// Whether it answers no probe, so that the agent has stopped observing it.
+    #[serde(default)]
+    pub(crate) unreachable: bool,
 }
 
 impl From<&gossip::Member> for Member {
     fn from(member: &gossip::Member) -> Self {
-        Self { member: member.into(), usable: Filter::default().admits(member) }
+        let unreachable = member.opinion == Some(gossip::Opinion::Suspect) && member.link.is_none();
+        Self { member: member.into(), usable: Filter::default().admits(member), unreachable }
     }
 }
 

@@ -148,6 +148,8 @@ pub(crate) fn subject(report: &Report) -> Option<&NodeId> {
         | Report::Ready { node, .. }
         | Report::Joined { node, .. }
         | Report::Left { node, .. }
+        | Report::Unreachable { node, .. }
+        | Report::Reachable { node, .. }
         | Report::Forgotten { node, .. }
         | Report::Unobserved { node, .. }
         | Report::Suspected { node, .. }

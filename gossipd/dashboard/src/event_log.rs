@@ -60,8 +60,10 @@ impl EventLog {
                 self.suspicions.retain(|(_, suspected)| suspected != node);
                 self.add_text(at, describe(own, report));
             }
-            Report::Verdict { node, verdict: Verdict::Dead | Verdict::Left, .. } => {
-                // Observers that learnt the verdict earlier have dropped their suspicion. Do not show that as a recovery.
+            Report::Verdict { node, verdict: Verdict::Dead | Verdict::Left, .. }
+            | Report::Unreachable { node, .. }
+            | Report::Forgotten { node, .. } => {
+                // Observers that learnt this earlier have dropped their suspicion. Do not show that as a recovery.
                 self.suspicions.retain(|(_, suspected)| suspected != node);
                 self.entries.retain(|entry| {
                     let of = |content: &Content| matches!(content, Content::Opinion { node: of, suspects: false, .. } if of == node);
@@ -160,6 +162,9 @@ fn describe(own: &NodeId, report: &Report) -> Option<Phrase> {
             about(node, &format!(" joins, incarnation {incarnation}"))
         }
         Report::Left { node, .. } => about(node, " leaves gracefully"),
+        Report::Unreachable { node, .. } => about(node, " is unreachable"),
+        Report::Reachable { node, .. } => about(node, " is reachable again"),
+        Report::Forgotten { node, .. } => about(node, " is forgotten, and rejoins if it is alive"),
         Report::Moved { node, addr, .. } => about(node, &format!(" is now at {addr}")),
         Report::Verdict { node, incarnation, verdict, epoch: Some(epoch), .. } => {
             let content = match verdict {

@@ -72,6 +72,21 @@ fn a_dead_node_stays_listed_and_is_in_the_headline() {
 }
 
 #[test]
+fn without_voters_a_crashed_node_is_unreachable_and_then_forgotten() {
+    let collector = collector(&[
+        r#"{"t":1.0,"event":"unreachable","node":"n2","incarnation":1}"#,
+        r#"{"t":2.0,"event":"reachable","node":"n2","incarnation":1}"#,
+        r#"{"t":3.0,"event":"forgotten","node":"n3","incarnation":1}"#,
+    ]);
+    let news = collector.picture(Duration::from_secs(4)).news;
+    let news: Vec<String> = news.iter().map(|news| news.text.to_string()).collect();
+    assert_eq!(
+        news,
+        ["n3 is forgotten, and rejoins if it is alive", "n2 is reachable again", "n2 is unreachable"]
+    );
+}
+
+#[test]
 fn a_rejoined_node_is_not_listed_as_dead() {
     let collector = collector(&[
         VIEW,

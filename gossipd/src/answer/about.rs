@@ -25,6 +25,8 @@ pub(crate) struct About {
     pub(crate) accusers: usize,
     pub(crate) metadata: BTreeMap<String, String>,
     pub(crate) usable: bool,
+    #[serde(default)]
+    pub(crate) unreachable: bool,
     /// For how many seconds it has announced to be silent.
     pub(crate) pause: Option<f64>,
     /// Round trip to it in seconds, if the agent observes it.

@@ -51,8 +51,12 @@ impl Forget {
 
 fn table(members: &[Member]) -> Table {
     let mut table = Table::new(&["name", "verdict", "suspected by", "address", "metadata"]);
-    for Member { member, .. } in members {
-        let accusers = if member.accusers == 0 { "nobody".to_owned() } else { member.accusers.to_string() };
+    for Member { member, unreachable, .. } in members {
+        let accusers = match member.accusers {
+            _ if *unreachable => "unreachable".to_owned(),
+            0 => "nobody".to_owned(),
+            count => count.to_string(),
+        };
         table.row([
             member.node.to_string(),
             member.verdict.to_string(),

@@ -84,6 +84,7 @@ fn verdict(about: &About) -> String {
 fn why_unusable(about: &About) -> String {
     let says = |key: &str, value: &str| about.metadata.get(key).is_some_and(|is| is == value);
     match (about.status, about.verdict, about.opinion) {
+        _ if about.unreachable => "it is unreachable".to_owned(),
         _ if says(Metadata::DRAINING, "true") => "it is draining".to_owned(),
         _ if says(Metadata::READY, "false") => "it is not ready".to_owned(),
         (Some(Status::Pausing), ..) => "it is pausing".to_owned(),
@@ -130,6 +131,7 @@ mod tests {
             accusers: 0,
             metadata: Default::default(),
             usable: false,
+            unreachable: false,
             pause: None,
             rtt: None,
             clock: None,

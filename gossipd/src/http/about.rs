@@ -4,13 +4,12 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use axum::Json;
-use gossip::pool::Filter;
 use gossip::report::{self, Report};
 use gossip::{Incarnation, NodeId, Status, Suspicion, Verdict, View};
 
 use super::request::Named;
 use crate::access::ToRead;
-use crate::answer::{About, DescribedEvent, ObserverOpinion, Problem};
+use crate::answer::{About, DescribedEvent, Member, ObserverOpinion, Problem};
 use crate::event_log::{Entry, subject};
 
 /// The largest number of events in an answer.
@@ -31,7 +30,10 @@ pub(super) async fn about(ToRead(agent): ToRead, Named(name): Named) -> Result<J
     let suspicions = node.suspicion(&id).await?;
     let votes = node.votes().await?;
     let clock = node.clock().members().await?.into_iter().find(|clock| clock.id == id);
-    let listed = member.as_ref().map(report::Member::from);
+    let described_member = member.as_ref().map(Member::from);
+    let (usable, unreachable) =
+        described_member.as_ref().map(|member| (member.usable, member.unreachable)).unwrap_or_default();
+    let listed = described_member.map(|member| member.member);
     let record = member.as_ref().map(|member| &member.record);
     let held = |said: Suspicion| ObserverOpinion {
         since: since(&entries, node.id(), &said),
@@ -52,7 +54,8 @@ pub(super) async fn about(ToRead(agent): ToRead, Named(name): Named) -> Result<J
         status: listed.as_ref().map(|member| member.status),
         opinion: listed.as_ref().and_then(|member| member.opinion),
         accusers: listed.as_ref().map_or(0, |member| member.accusers),
-        usable: member.as_ref().is_some_and(|member| Filter::default().admits(member)),
+        usable,
+        unreachable,
         pause: record.and_then(|record| match record.status {
             Status::Pausing { max } => Some(max.get().as_secs_f64()),
             _ => None,
