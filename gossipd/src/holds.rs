@@ -16,7 +16,7 @@ use tokio::time::{Instant, sleep};
 
 use crate::agent::Agent;
 use crate::answer::{Held, HeldState, Problem};
-use crate::hold::clock::Moment;
+use crate::clock::Moment;
 use crate::stream::Out;
 
 /// The least time that the agent keeps a lease whose holder has gone without a word: what it started may die a little later.

@@ -18,6 +18,7 @@ mod answer;
 mod args;
 mod cli;
 mod client;
+mod clock;
 mod command;
 mod escape;
 mod event_log;

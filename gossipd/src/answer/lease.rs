@@ -5,7 +5,7 @@ use std::time::Duration;
 use gossip::{Epoch, LeaseName, NodeId};
 use serde::{Deserialize, Serialize};
 
-use crate::hold::clock::{Moment, seconds};
+use crate::clock::{Moment, seconds};
 
 /// The leases that the voters have granted.
 #[derive(Debug, Clone, Serialize, Deserialize)]

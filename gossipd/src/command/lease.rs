@@ -15,8 +15,8 @@ use super::Shell;
 use crate::answer::{self, Leases, Released};
 use crate::args::value::duration;
 use crate::client::{Deadline, in_path};
+use crate::clock::Moment;
 use crate::failure::Failure;
-use crate::hold::clock::Moment;
 use crate::hold::{self, Task};
 use crate::print::Table;
 

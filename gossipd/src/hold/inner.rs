@@ -7,14 +7,14 @@ use std::process::ExitCode;
 use rustix::process::{Signal, set_parent_process_death_signal};
 use tokio::task::yield_now;
 
-use super::ask::{self, Hold};
-use super::clock::{Alarm, Moment};
-use super::family::{self, Family};
+use super::log::Voice;
 use super::plan::{Plan, Step};
+use super::process_tree::{self, Family};
+use super::session::{self, Hold};
 use super::signals::{Heard, Signals};
-use super::voice::Voice;
 use super::{ENDED, KILLING, Outer, Task, comes_to_all, passed_on, start, status_of};
 use crate::answer::{Held, HeldState};
+use crate::clock::{Alarm, Moment};
 use crate::failure::Failure;
 
 /// Whoever lives for so many rounds of killing cannot be killed.
@@ -53,7 +53,7 @@ pub(super) async fn guard(task: &Task, outer: &Outer) -> Result<ExitCode, Failur
     };
     guard.live().await.map_err(unable())?;
     if outer.is_gone() {
-        ask::give_back(task, &outer.id).await;
+        session::give_back(task, &outer.id).await;
     }
     Ok(guard.report(task))
 }
@@ -184,7 +184,7 @@ impl Guard<'_> {
         self.kills += 1;
         if self.kills == ROUNDS_MAX {
             let left: Vec<_> =
-                family::descendants().iter().map(|pid| pid.as_raw_nonzero().to_string()).collect();
+                process_tree::descendants().iter().map(|pid| pid.as_raw_nonzero().to_string()).collect();
             self.voice.say(&format!(
                 "cannot kill {}: it hangs in the kernel, or has become another user. Only the token keeps it from writing now",
                 left.join(", ")

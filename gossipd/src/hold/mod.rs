@@ -11,7 +11,7 @@
 //!   when* it is good, on the two clocks of the host. When only the time of grace is left, all get SIGTERM, and before the end SIGKILL
 //!   ([`plan`]). Silence of the agent, for whatever reason, counts like silence of the voters.
 //! - The **outer** guard is the process that the user has started. It has one task: to end all that is left if the inner one dies.
-//! - Both are *child subreapers* ([`family`]), so a daemon that has left its parent, group and session behind is found as well.
+//! - Both are *child subreapers* ([`process_tree`]), so a daemon that has left its parent, group and session behind is found as well.
 //! - The kernel tells the inner guard when the outer one dies, and kills the command when the inner one does (`PR_SET_PDEATHSIG`).
 //!   A process has to ask for that itself, so the command begins as `gossipd`, which then becomes it ([`start`]).
 //! - The **agent** gives a lease back at once only if the guard says that nobody is left. If the connection just ends, it keeps the
@@ -43,15 +43,14 @@
 //! - a process hangs in the kernel, so that SIGKILL does not end it, or has become another user, whom the guards may not kill;
 //! - a write is already under way to a resource elsewhere.
 
-mod ask;
-pub(crate) mod clock;
-mod family;
 mod inner;
+mod log;
 mod outer;
 mod plan;
+mod process_tree;
+mod session;
 mod signals;
 pub(crate) mod start;
-mod voice;
 
 use std::env;
 use std::ffi::OsString;

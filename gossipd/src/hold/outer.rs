@@ -7,17 +7,17 @@ use std::process::ExitCode;
 use rustix::process::WaitStatus;
 use tokio::time::sleep;
 
-use super::family::Family;
+use super::log::Voice;
+use super::process_tree::Family;
 use super::signals::{Heard, Signals};
-use super::voice::Voice;
-use super::{KILLING, OUTER, Outer, Task, ask, comes_to_all, passed_on, start};
+use super::{KILLING, OUTER, Outer, Task, comes_to_all, passed_on, session, start};
 use crate::failure::Failure;
 
 pub(super) async fn guard(task: &Task) -> Result<ExitCode, Failure> {
     let outer = Outer::new();
     let family = live(&outer).await.map_err(Failure::system("cannot guard a command"))?;
     // Nobody is left. If the agent does not hear of it, it waits until its promise has ended.
-    ask::give_back(task, &outer.id).await;
+    session::give_back(task, &outer.id).await;
     if family.end().is_some_and(WaitStatus::signaled) {
         Voice::default().say("the guard of the command was killed, so the command was killed too");
     }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::clock::Moment;
+use crate::clock::Moment;
 
 /// SIGKILL comes that long before the end of the lease, or a tenth of it if that is less. A busy host may let the guard wait.
 const MARGIN_MAX: Duration = Duration::from_millis(100);

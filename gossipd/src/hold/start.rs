@@ -8,7 +8,7 @@ use std::process::{Command, ExitCode};
 
 use rustix::process::{Pid, Signal, getpid, getppid, set_parent_process_death_signal};
 
-use super::ask::Hold;
+use super::session::Hold;
 use super::{OUTER, Task};
 use crate::failure::Failure;
 use crate::print;

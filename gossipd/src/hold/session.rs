@@ -8,11 +8,11 @@ use hyper::body::Incoming;
 use tokio::time::{Instant, sleep, timeout};
 
 use super::Task;
-use super::clock::Moment;
+use super::log::Voice;
 use super::plan::longest_grace;
-use super::voice::Voice;
 use crate::answer::{Held, Leases};
 use crate::client::{Client, Deadline, in_path};
+use crate::clock::Moment;
 use crate::failure::Failure;
 
 /// What the agent says is much shorter.

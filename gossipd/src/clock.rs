@@ -77,10 +77,10 @@ pub(crate) mod seconds {
 
 /// An alarm clock. If the host sleeps too long, it rings as soon as the host wakes up, which ordinary timers do not.
 #[derive(Debug)]
-pub(super) struct Alarm(AsyncFd<OwnedFd>);
+pub(crate) struct Alarm(AsyncFd<OwnedFd>);
 
 impl Alarm {
-    pub(super) fn new() -> io::Result<Self> {
+    pub(crate) fn new() -> io::Result<Self> {
         let timer = timerfd_create(TimerfdClockId::Boottime, TimerfdFlags::NONBLOCK | TimerfdFlags::CLOEXEC)?;
         #[allow(
             deprecated,
@@ -90,7 +90,7 @@ impl Alarm {
     }
 
     /// Waits that long. A new call takes the place of the one before.
-    pub(super) async fn ring_in(&self, wait: Duration) -> io::Result<()> {
+    pub(crate) async fn ring_in(&self, wait: Duration) -> io::Result<()> {
         // Zero would switch the timer off.
         let it_value = Timespec::try_from(wait.max(Duration::from_nanos(1))).map_err(io::Error::other)?;
         let once = Itimerspec { it_interval: Timespec::default(), it_value };
