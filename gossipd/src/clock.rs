@@ -14,13 +14,13 @@ use tokio::io::unix::AsyncFd;
 
 /// A moment on both clocks, as all processes of this host read them.
 ///
-/// Whoever relies on a promise lets it end when the first clock says so, and whoever has given it when the last one does.
+/// For its holder a lease expires when the first clock reaches the moment, and for the agent when the last one does.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub(crate) struct Moment {
     /// `CLOCK_BOOTTIME`, which also runs while the host sleeps.
     #[serde(with = "seconds")]
     pub(crate) boot: Duration,
-    /// `CLOCK_MONOTONIC_RAW`, which nobody slews.
+    /// `CLOCK_MONOTONIC_RAW`, which is never slewed.
     #[serde(with = "seconds")]
     pub(crate) raw: Duration,
 }
@@ -90,7 +90,7 @@ impl Alarm {
     }
 
     /// Waits that long. A new call takes the place of the one before.
-    pub(crate) async fn ring_in(&self, wait: Duration) -> io::Result<()> {
+    pub(crate) async fn sleep(&self, wait: Duration) -> io::Result<()> {
         // Zero would switch the timer off.
         let it_value = Timespec::try_from(wait.max(Duration::from_nanos(1))).map_err(io::Error::other)?;
         let once = Itimerspec { it_interval: Timespec::default(), it_value };
@@ -112,7 +112,7 @@ mod tests {
     const SECOND: Duration = Duration::from_secs(1);
 
     #[test]
-    fn who_relies_on_a_promise_goes_by_the_first_clock_and_who_gave_it_by_the_last() {
+    fn the_holder_goes_by_the_first_clock_and_the_agent_by_the_last() {
         let now = Moment { boot: 10 * SECOND, raw: 5 * SECOND };
         let then = Moment { boot: 12 * SECOND, raw: 8 * SECOND };
         assert_eq!((then.until_first(now), then.until_last(now)), (2 * SECOND, 3 * SECOND));
@@ -140,14 +140,14 @@ mod tests {
         let alarm = Alarm::new().expect("a timer");
         for wait in [Duration::ZERO, Duration::from_millis(5), Duration::from_millis(1)] {
             let before = Moment::now();
-            alarm.ring_in(wait).await.expect("rings");
+            alarm.sleep(wait).await.expect("rings");
             assert!(Moment::now().boot - before.boot >= wait);
         }
         // One that is given up does not disturb the next.
-        let given_up = tokio::time::timeout(Duration::from_millis(1), alarm.ring_in(Duration::from_secs(60)));
+        let given_up = tokio::time::timeout(Duration::from_millis(1), alarm.sleep(Duration::from_secs(60)));
         assert!(given_up.await.is_err());
         let before = Moment::now();
-        alarm.ring_in(Duration::from_millis(10)).await.expect("rings");
+        alarm.sleep(Duration::from_millis(10)).await.expect("rings");
         assert!(Moment::now().boot - before.boot >= Duration::from_millis(10));
     }
 }

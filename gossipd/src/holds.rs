@@ -22,44 +22,44 @@ use crate::stream::Out;
 /// The least time that the agent keeps a lease whose holder has gone without a word: what it started may die a little later.
 const KEEP_MIN: Duration = Duration::from_secs(2);
 /// How often to look whether somebody else was faster, once the time to wait for others is over.
-const GLANCE: Duration = Duration::from_millis(20);
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
-/// A place for each lease that somebody here holds or waits for.
+/// A slot for each lease that somebody here holds or waits for.
 #[derive(Debug, Default)]
-pub(crate) struct Holds(Mutex<BTreeMap<LeaseName, Weak<Place>>>);
+pub(crate) struct Holds(Mutex<BTreeMap<LeaseName, Weak<Slot>>>);
 
 #[derive(Debug, Default)]
-struct Place {
+struct Slot {
     /// Whoever has it may ask the voters.
     turn: Arc<tokio::sync::Mutex<()>>,
     hold: Mutex<Option<Arc<Hold>>>,
 }
 
 impl Holds {
-    fn places(&self) -> MutexGuard<'_, BTreeMap<LeaseName, Weak<Place>>> {
+    fn slots(&self) -> MutexGuard<'_, BTreeMap<LeaseName, Weak<Slot>>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn place(&self, lease: &LeaseName) -> Arc<Place> {
-        let mut places = self.places();
-        places.retain(|_, place| place.strong_count() > 0);
-        if let Some(place) = places.get(lease).and_then(Weak::upgrade) {
-            return place;
+    fn slot(&self, lease: &LeaseName) -> Arc<Slot> {
+        let mut slots = self.slots();
+        slots.retain(|_, slot| slot.strong_count() > 0);
+        if let Some(slot) = slots.get(lease).and_then(Weak::upgrade) {
+            return slot;
         }
-        let place = Arc::new(Place::default());
-        places.insert(lease.clone(), Arc::downgrade(&place));
-        place
+        let slot = Arc::new(Slot::default());
+        slots.insert(lease.clone(), Arc::downgrade(&slot));
+        slot
     }
 
     /// Who holds this lease here.
     pub(crate) fn get(&self, lease: &LeaseName) -> Option<Arc<Hold>> {
-        let place = self.places().get(lease).and_then(Weak::upgrade)?;
-        place.hold().clone()
+        let slot = self.slots().get(lease).and_then(Weak::upgrade)?;
+        slot.hold().clone()
     }
 
     fn all(&self) -> Vec<Arc<Hold>> {
-        let places: Vec<_> = self.places().values().filter_map(Weak::upgrade).collect();
-        places.iter().filter_map(|place| place.hold().clone()).collect()
+        let slots: Vec<_> = self.slots().values().filter_map(Weak::upgrade).collect();
+        slots.iter().filter_map(|slot| slot.hold().clone()).collect()
     }
 
     /// Wants all leases back, and waits until nobody works under one any more. Nobody may ask for new ones by then.
@@ -86,18 +86,18 @@ impl Holds {
         lease: LeaseName,
         wait: Option<Duration>,
     ) -> Result<Granted, Problem> {
-        let place = self.place(&lease);
+        let slot = self.slot(&lease);
         let time = sleep(wait.unwrap_or(Duration::MAX));
         tokio::pin!(time);
         let turn = tokio::select! {
             biased;
             () = agent.left() => return Err(Problem::leaving()),
-            turn = place.turn.clone().lock_owned() => turn,
+            turn = slot.turn.clone().lock_owned() => turn,
             () = time.as_mut() => return Err(late("another program on this host holds it, or was the first to ask")),
         };
         let patience = async {
             time.await;
-            hopeless(agent, &lease).await
+            why_late(agent, &lease).await
         };
         let lease = tokio::select! {
             biased;
@@ -105,18 +105,18 @@ impl Holds {
             granted = agent.node().acquire(lease.as_str()) => granted?,
             problem = patience => return Err(problem),
         };
-        Ok(Granted { place, turn, lease })
+        Ok(Granted { slot, turn, lease })
     }
 }
 
-impl Place {
+impl Slot {
     fn hold(&self) -> MutexGuard<'_, Option<Arc<Hold>>> {
         self.hold.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
 /// Returns when somebody else has the lease, or when the voters have had their time to decide. They need some even if it is free.
-async fn hopeless(agent: &Agent, lease: &LeaseName) -> Problem {
+async fn why_late(agent: &Agent, lease: &LeaseName) -> Problem {
     let begun = Instant::now();
     loop {
         let view = match agent.node().view().await {
@@ -129,7 +129,7 @@ async fn hopeless(agent: &Agent, lease: &LeaseName) -> Problem {
                 return late(&format!("{} holds it", grant.owner.id));
             }
             _ if begun.elapsed() > length(&view) => return late("no majority of the voters has decided"),
-            _ => sleep(GLANCE).await,
+            _ => sleep(POLL_INTERVAL).await,
         }
     }
 }
@@ -148,25 +148,25 @@ pub(crate) fn length(view: &View) -> Duration {
 pub(crate) struct Granted {
     lease: gossip::Lease,
     turn: OwnedMutexGuard<()>,
-    place: Arc<Place>,
+    slot: Arc<Slot>,
 }
 
 impl Granted {
     /// Lets the program at the other end hold the lease, until it has gone, and what it was promised has ended.
     pub(crate) async fn serve(self, agent: Agent, holder: Holder, out: Out) {
-        let Self { place, turn, lease } = self;
+        let Self { slot, turn, lease } = self;
         let hold = Arc::new(Hold { lease, holder, stage: watch::Sender::new(Stage::Held) });
-        *place.hold() = Some(hold.clone());
-        let farewell = tokio::select! {
-            farewell = hold.tell(&agent, &out) => farewell,
-            () = hold.reached(Stage::Finished) => Farewell::Said,
+        *slot.hold() = Some(hold.clone());
+        let ending = tokio::select! {
+            ending = hold.tell(&agent, &out) => ending,
+            () = hold.reached(Stage::Finished) => Ending::Said,
         };
-        if farewell == Farewell::None {
+        if ending == Ending::None {
             hold.outlast().await;
         }
         // This fails if the node has stopped. Then all leases are over.
         _ = agent.node().release(hold.lease.name().as_str()).await;
-        *place.hold() = None;
+        *slot.hold() = None;
         hold.enter(Stage::Over);
         drop(turn);
     }
@@ -191,7 +191,7 @@ pub(crate) struct Hold {
 
 /// How the connection of a program has ended.
 #[derive(Debug, PartialEq, Eq)]
-enum Farewell {
+enum Ending {
     /// It has given the lease back, or lost it.
     Said,
     /// Without a word. It may still work.
@@ -269,7 +269,7 @@ impl Hold {
 
     /// Says until when the lease is good: when it is granted, when it is wanted back, and to whoever reads that four times in the length
     /// of a lease. Returns when the lease is over, or the connection.
-    async fn tell(&self, agent: &Agent, out: &Out) -> Farewell {
+    async fn tell(&self, agent: &Agent, out: &Out) -> Ending {
         let mut stage = self.stage.subscribe();
         let mut length = KEEP_MIN;
         loop {
@@ -280,14 +280,14 @@ impl Hold {
             let state = if recalled { HeldState::Recalled } else { HeldState::Held };
             let Some((good_for, until)) = self.promise() else {
                 out.send(self.word(HeldState::Lost, length, Duration::ZERO, Moment::now())).await;
-                return Farewell::Said;
+                return Ending::Said;
             };
             if !out.send(self.word(state, length, good_for, until)).await {
-                return Farewell::None;
+                return Ending::None;
             }
             tokio::select! {
                 () = sleep(length / 4), if self.holder.reads_renewals => {}
-                () = out.closed() => return Farewell::None,
+                () = out.closed() => return Ending::None,
                 _ = self.lease.expired() => {}
                 _ = stage.changed() => {}
             }

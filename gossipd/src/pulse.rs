@@ -1,4 +1,4 @@
-//! Whether the thread of the member still answers. Nobody asks it unless somebody wants to know.
+//! The liveness check: whether the thread of the member still answers. It runs only on request.
 
 use std::time::{Duration, Instant};
 
@@ -8,8 +8,8 @@ use tokio::time::timeout;
 
 /// For how long the member may be silent.
 const SILENCE_MAX: Duration = Duration::from_secs(5);
-/// How long one who asks waits for the answer. Kubernetes gives a probe one second.
-const ANSWER_WAIT: Duration = Duration::from_millis(500);
+/// How long a check waits for the answer. Kubernetes gives a probe one second.
+const ANSWER_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// The question that waits for an answer, if there is one.
 #[derive(Debug, Default)]
@@ -35,7 +35,8 @@ impl Pulse {
         }
         let mut asked = self.asked.subscribe();
         let since = asked.borrow().unwrap_or(now);
-        timeout(ANSWER_WAIT, asked.wait_for(Option::is_none)).await.is_ok() || since.elapsed() < SILENCE_MAX
+        timeout(ANSWER_TIMEOUT, asked.wait_for(Option::is_none)).await.is_ok()
+            || since.elapsed() < SILENCE_MAX
     }
 }
 
@@ -46,7 +47,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn whoever_has_not_answered_for_long_is_stuck_and_a_short_silence_is_forgiven() {
+    async fn only_a_long_silence_fails_the_check() {
         let pulse = Pulse::default();
         assert!(pulse.answers(ready(())).await);
         assert!(pulse.answers(pending()).await, "it may still answer");

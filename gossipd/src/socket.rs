@@ -1,4 +1,4 @@
-//! The agent's Unix socket: where it is, and whose.
+//! The agent's Unix socket: its path, its permissions and its removal.
 
 use std::env;
 use std::fs::{self, File, Permissions};
@@ -12,22 +12,22 @@ use rustix::process::umask;
 
 use crate::failure::Failure;
 
-const OF_THE_HOST: &str = "/run/gossipd/api.sock";
+const SYSTEM_SOCKET: &str = "/run/gossipd/api.sock";
 
-fn of_the_user() -> Option<PathBuf> {
+fn user_socket() -> Option<PathBuf> {
     env::var_os("XDG_RUNTIME_DIR").map(|dir| Path::new(&dir).join("gossipd/api.sock"))
 }
 
 /// The socket of the agent to ask.
 pub(crate) fn to_ask(given: Option<PathBuf>) -> PathBuf {
-    let of_the_host = PathBuf::from(OF_THE_HOST);
-    given.unwrap_or_else(|| match of_the_user() {
-        Some(own) if !of_the_host.exists() && own.exists() => own,
-        _ => of_the_host,
+    let system = PathBuf::from(SYSTEM_SOCKET);
+    given.unwrap_or_else(|| match user_socket() {
+        Some(own) if !system.exists() && own.exists() => own,
+        _ => system,
     })
 }
 
-/// Its number, which may be used again for a later file, and when it was made.
+/// The inode number, which a later file may reuse, and the change time.
 type FileId = (u64, i64, i64);
 
 fn file_at(path: &Path) -> io::Result<FileId> {
@@ -46,11 +46,11 @@ impl Socket {
     /// Listens on the given path, or on the usual one.
     pub(crate) fn listen(given: Option<PathBuf>) -> Result<(Self, UnixListener), Failure> {
         let Some(path) = given else {
-            return match (Self::at(Path::new(OF_THE_HOST)), of_the_user()) {
+            return match (Self::at(Path::new(SYSTEM_SOCKET)), user_socket()) {
                 (Err(error), Some(own)) if error.kind() == ErrorKind::PermissionDenied => {
                     Self::at(&own).map_err(|error| explain(&own, error))
                 }
-                (result, _) => result.map_err(|error| explain(Path::new(OF_THE_HOST), error)),
+                (result, _) => result.map_err(|error| explain(Path::new(SYSTEM_SOCKET), error)),
             };
         };
         Self::at(&path).map_err(|error| explain(&path, error))
@@ -60,8 +60,8 @@ impl Socket {
         let dir = path.parent().filter(|dir| !dir.as_os_str().is_empty()).unwrap_or(Path::new("."));
         fs::DirBuilder::new().recursive(true).mode(0o755).create(dir)?;
         // Of two agents that find the same dead socket, one removes it and the other finds a live one.
-        let turn = File::open(dir)?;
-        turn.lock()?;
+        let lock = File::open(dir)?;
+        lock.lock()?;
         if fs::symlink_metadata(path).is_ok_and(|found| !found.file_type().is_socket()) {
             return Err(ErrorKind::AlreadyExists.into());
         }
@@ -71,7 +71,7 @@ impl Socket {
             Err(error) if error.kind() == ErrorKind::ConnectionRefused => fs::remove_file(path)?,
             Err(_) => {}
         }
-        // At no moment may everybody connect.
+        // Other users must not be able to connect before the mode is set.
         let before = umask(Mode::RWXO);
         let listener = UnixListener::bind(path);
         umask(before);

@@ -7,7 +7,7 @@ use std::os::unix::ffi::OsStrExt as _;
 use std::os::unix::net::{SocketAddr, UnixDatagram};
 use std::time::Duration;
 
-/// Whoever has started this process and wants to know how it is. Without one, nothing is sent.
+/// The service manager that has started this process. Without one, nothing is sent.
 #[derive(Debug)]
 pub(crate) struct Systemd(Option<(UnixDatagram, SocketAddr)>);
 
@@ -30,7 +30,7 @@ impl Systemd {
         Self(connect())
     }
 
-    /// Whether there is anybody to tell.
+    /// Whether there is a service manager.
     pub(crate) fn listens(&self) -> bool {
         self.0.is_some()
     }
@@ -40,7 +40,7 @@ impl Systemd {
         self.send("READY=1");
     }
 
-    /// How the service is, in a few words that `systemctl status` shows.
+    /// A short status that `systemctl status` shows.
     pub(crate) fn status(&self, text: &str) {
         self.send(&format!("STATUS={}", text.replace('\n', " ")));
     }
@@ -57,7 +57,7 @@ impl Systemd {
 
     fn send(&self, state: &str) {
         if let Some((socket, addr)) = &self.0 {
-            // Whoever does not listen misses it.
+            // A notification that cannot be sent is dropped.
             _ = socket.send_to_addr(state.as_bytes(), addr);
         }
     }

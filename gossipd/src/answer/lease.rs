@@ -11,7 +11,7 @@ use crate::clock::{Moment, seconds};
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Leases {
     pub(crate) leases: Vec<Lease>,
-    /// How long a lease lasts without a word from the voters, in seconds. Null before there are any.
+    /// How long a lease lasts without renewal by the voters, in seconds. Null before there are any.
     pub(crate) length: Option<f64>,
 }
 
@@ -22,14 +22,14 @@ impl Leases {
     }
 }
 
-/// A lease that somebody owns.
+/// A lease that a node owns.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Lease {
     pub(crate) lease: LeaseName,
     pub(crate) owner: NodeId,
     pub(crate) token: Epoch,
     pub(crate) genesis: String,
-    /// Whether somebody holds it through this agent, and may act under it now.
+    /// Whether a client holds it through this agent, and may act under it now.
     pub(crate) held_here: bool,
     /// For how many seconds that is certain, counted from before the question was sent. Null if it is not held here.
     pub(crate) good_for: Option<f64>,
@@ -37,14 +37,14 @@ pub(crate) struct Lease {
     pub(crate) recalled: bool,
 }
 
-/// What the agent says to whoever holds a lease, a line at a time.
+/// One line of the stream that the agent sends to the holder of a lease.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Held {
     pub(crate) state: HeldState,
     pub(crate) lease: LeaseName,
     pub(crate) token: Epoch,
     pub(crate) genesis: String,
-    /// How long a lease lasts without a word from the voters, in seconds.
+    /// How long a lease lasts without renewal by the voters, in seconds.
     #[serde(with = "seconds")]
     pub(crate) length: Duration,
     /// For how many seconds the lease is certain, counted from when the line was written. It may have waited since.
@@ -57,9 +57,9 @@ pub(crate) struct Held {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum HeldState {
-    /// Go on.
+    /// The lease is valid.
     Held,
-    /// Somebody wants it back, or the agent leaves: finish, and give it back.
+    /// A client has recalled it, or the agent is leaving: finish, and release it.
     Recalled,
     /// It is over.
     Lost,

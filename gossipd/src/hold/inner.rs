@@ -7,12 +7,12 @@ use std::process::ExitCode;
 use rustix::process::{Signal, set_parent_process_death_signal};
 use tokio::task::yield_now;
 
-use super::log::Voice;
+use super::log::Log;
 use super::plan::{Plan, Step};
-use super::process_tree::{self, Family};
+use super::process_tree::{self, ProcessTree};
 use super::session::{self, Hold};
-use super::signals::{Heard, Signals};
-use super::{ENDED, KILLING, Outer, Task, comes_to_all, passed_on, start, status_of};
+use super::signals::{Received, Signals};
+use super::{EXIT_LOST, KILL_INTERVAL, Outer, Task, comes_to_all, passed_on, start, status_of};
 use crate::answer::{Held, HeldState};
 use crate::clock::{Alarm, Moment};
 use crate::failure::Failure;
@@ -29,19 +29,19 @@ pub(super) async fn guard(task: &Task, outer: &Outer) -> Result<ExitCode, Failur
     set_parent_process_death_signal(Some(Signal::CHILD)).map_err(unable())?;
     let mut signals = Signals::listen().map_err(unable())?;
     let alarm = Alarm::new().map_err(unable())?;
-    let mut voice = Voice::default();
-    let hold = match wait(task, outer, &mut signals, &mut voice).await? {
+    let mut log = Log::default();
+    let hold = match wait(task, outer, &mut signals, &mut log).await? {
         Ok(hold) => hold,
         Err(status) => return Ok(status),
     };
 
     let in_front = io::stdin().is_terminal();
-    let family = Family::start(start::command(task, &hold), !in_front).map_err(unable())?;
+    let tree = ProcessTree::start(start::command(task, &hold), !in_front).map_err(unable())?;
     let plan = Plan::new(hold.granted.until, hold.granted.length, task.grace);
     let mut guard = Guard {
         outer,
         hold,
-        family,
+        tree,
         plan,
         signals,
         alarm,
@@ -49,7 +49,7 @@ pub(super) async fn guard(task: &Task, outer: &Outer) -> Result<ExitCode, Failur
         has_ended: false,
         why: Why::Lost,
         kills: 0,
-        voice,
+        log,
     };
     guard.live().await.map_err(unable())?;
     if outer.is_gone() {
@@ -67,9 +67,9 @@ async fn wait(
     task: &Task,
     outer: &Outer,
     signals: &mut Signals,
-    voice: &mut Voice,
+    log: &mut Log,
 ) -> Result<Result<Hold, ExitCode>, Failure> {
-    let ask = Hold::ask(task, &outer.id, voice);
+    let ask = Hold::ask(task, &outer.id, log);
     tokio::pin!(ask);
     loop {
         // It may have died before it could be noticed.
@@ -78,7 +78,7 @@ async fn wait(
         }
         tokio::select! {
             hold = ask.as_mut() => return hold.map(Ok),
-            heard = signals.next() => if let Heard::Signal(signal) = heard {
+            heard = signals.next() => if let Received::Signal(signal) = heard {
                 return Ok(Err(status_of(signal.as_raw())));
             }
         }
@@ -96,7 +96,7 @@ enum Why {
 struct Guard<'a> {
     outer: &'a Outer,
     hold: Hold,
-    family: Family,
+    tree: ProcessTree,
     plan: Plan,
     signals: Signals,
     alarm: Alarm,
@@ -107,14 +107,14 @@ struct Guard<'a> {
     why: Why,
     /// How often all have been killed.
     kills: u32,
-    voice: Voice,
+    log: Log,
 }
 
 impl Guard<'_> {
     /// Returns once the command has ended, and all that it started.
     async fn live(&mut self) -> io::Result<()> {
-        while self.family.reap()? {
-            if self.plan.presses(Moment::now()) {
+        while self.tree.reap()? {
+            if self.plan.is_urgent(Moment::now()) {
                 self.catch_up().await;
             }
             if self.outer.is_gone() {
@@ -122,26 +122,26 @@ impl Guard<'_> {
                 self.plan.kill();
             }
             let now = Moment::now();
-            if self.family.end().is_some() {
-                self.plan.clear_up(now);
+            if self.tree.end().is_some() {
+                self.plan.command_ended(now);
             }
             let step = self.plan.step(now);
-            self.has_ended |= !matches!(step, Step::Wait(_)) && self.family.end().is_none();
+            self.has_ended |= !matches!(step, Step::Wait(_)) && self.tree.end().is_none();
             let wait = match step {
                 Step::Wait(wait) => wait,
-                Step::Ask => {
-                    self.family.ask_all();
+                Step::Terminate => {
+                    self.tree.terminate_all();
                     continue;
                 }
                 Step::Kill => {
                     self.kill();
-                    KILLING
+                    KILL_INTERVAL
                 }
             };
             tokio::select! {
-                rung = self.alarm.ring_in(wait) => rung?,
+                rung = self.alarm.sleep(wait) => rung?,
                 heard = self.signals.next() => match heard {
-                    Heard::Signal(signal) if !(self.in_front && comes_to_all(signal)) => self.family.pass_on(signal),
+                    Received::Signal(signal) if !(self.in_front && comes_to_all(signal)) => self.tree.pass_on(signal),
                     _ => {}
                 },
                 Some(word) = self.hold.next() => self.heed(&word),
@@ -175,17 +175,17 @@ impl Guard<'_> {
         self.plan.renew(word.until, word.length);
         if word.state == HeldState::Recalled {
             self.why = Why::Recalled;
-            self.plan.leave();
+            self.plan.recall();
         }
     }
 
     fn kill(&mut self) {
-        self.family.kill_all();
+        self.tree.kill_all();
         self.kills += 1;
         if self.kills == ROUNDS_MAX {
             let left: Vec<_> =
                 process_tree::descendants().iter().map(|pid| pid.as_raw_nonzero().to_string()).collect();
-            self.voice.say(&format!(
+            self.log.write(&format!(
                 "cannot kill {}: it hangs in the kernel, or has become another user. Only the token keeps it from writing now",
                 left.join(", ")
             ));
@@ -195,14 +195,14 @@ impl Guard<'_> {
     /// Says what has happened, and returns the exit status.
     fn report(&mut self, task: &Task) -> ExitCode {
         if !self.has_ended {
-            return passed_on(self.family.end());
+            return passed_on(self.tree.end());
         }
         let why = match self.why {
             Why::Lost => "was lost",
             Why::Recalled => "is wanted back",
             Why::Orphaned => "has no guard any more",
         };
-        self.voice.say(&format!("lease \"{}\" {why}, so the command was ended", task.lease));
-        ExitCode::from(ENDED)
+        self.log.write(&format!("lease \"{}\" {why}, so the command was ended", task.lease));
+        ExitCode::from(EXIT_LOST)
     }
 }

@@ -1,39 +1,39 @@
-//! What a guard has to say.
+//! The messages of a guard.
 
 use std::io::{self, Write as _};
 use std::sync::mpsc::{Receiver, channel};
 use std::thread;
 use std::time::Duration;
 
-/// How long a message may wait for somebody who reads it, when the guard has nothing else to do.
-const UNREAD: Duration = Duration::from_millis(200);
+/// How long a message may wait for a reader when the guard exits.
+const FLUSH_TIMEOUT: Duration = Duration::from_millis(200);
 
 /// Writes on standard error. That may be a pipe which the command has filled, and a guard must never wait for its reader. So each
 /// message has a thread of its own.
 #[derive(Debug, Default)]
-pub(super) struct Voice {
-    said: Vec<Receiver<()>>,
+pub(super) struct Log {
+    pending: Vec<Receiver<()>>,
 }
 
-impl Voice {
-    pub(super) fn say(&mut self, message: &str) {
+impl Log {
+    pub(super) fn write(&mut self, message: &str) {
         let line = format!("gossipd: {}\n", crate::print::plain(message));
         let (done, read) = channel::<()>();
         let write = move || {
-            // If nobody can read it, nobody can be told that.
+            // There is no other place to report this error.
             _ = io::stderr().write_all(line.as_bytes());
             drop(done);
         };
         if thread::Builder::new().spawn(write).is_ok() {
-            self.said.push(read);
+            self.pending.push(read);
         }
     }
 }
 
-impl Drop for Voice {
+impl Drop for Log {
     fn drop(&mut self) {
-        for read in &self.said {
-            _ = read.recv_timeout(UNREAD);
+        for read in &self.pending {
+            _ = read.recv_timeout(FLUSH_TIMEOUT);
         }
     }
 }

@@ -69,10 +69,10 @@ use crate::failure::Failure;
 const OUTER: &str = "GOSSIPD_OUTER_GUARD";
 
 /// The status if the guard has ended the command, as that of `timeout`.
-const ENDED: u8 = 124;
+const EXIT_LOST: u8 = 124;
 
 /// How often to look whether those who were killed are dead.
-const KILLING: Duration = Duration::from_millis(5);
+const KILL_INTERVAL: Duration = Duration::from_millis(5);
 
 /// What to run under which lease.
 #[derive(Debug)]

@@ -1,4 +1,4 @@
-//! When the command has to go. This decides, and does nothing.
+//! When the command gets SIGTERM and SIGKILL. This only decides: it reads no clock and sends no signal.
 
 use std::time::Duration;
 
@@ -12,67 +12,67 @@ const LINGER: Duration = Duration::from_secs(1);
 /// What has to be done now.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Step {
-    /// Nothing. Look again after that long, or when something has happened.
+    /// Nothing. Ask again after that long, or after the next event.
     Wait(Duration),
-    /// Ask everybody to end.
-    Ask,
-    /// Kill everybody. This step comes again and again until nobody is left.
+    /// Send SIGTERM to all processes.
+    Terminate,
+    /// Send SIGKILL to all processes. This step repeats until none is left.
     Kill,
 }
 
 #[derive(Debug)]
 pub(super) struct Plan {
-    /// Until when the lease is good if the agent says nothing more.
+    /// When the lease expires unless the agent renews it.
     until: Moment,
     /// The length of leases.
     length: Duration,
     grace: Option<Duration>,
-    /// Everybody has to be gone by then, however good the lease is.
+    /// All processes must have ended by then, even if the lease is still valid.
     latest: Option<Moment>,
-    /// Whether everybody is to be asked to end, whatever time is left.
-    leaving: bool,
-    asked: bool,
+    /// Whether SIGTERM is due however much time is left.
+    recalled: bool,
+    terminated: bool,
     killing: bool,
 }
 
 impl Plan {
     pub(super) fn new(until: Moment, length: Duration, grace: Option<Duration>) -> Self {
-        Self { until, length, grace, latest: None, leaving: false, asked: false, killing: false }
+        Self { until, length, grace, latest: None, recalled: false, terminated: false, killing: false }
     }
 
-    /// The agent has said until when the lease is good now.
+    /// Takes a renewal from the agent.
     pub(super) fn renew(&mut self, until: Moment, length: Duration) {
         (self.until, self.length) = (until, length);
     }
 
-    /// The lease is wanted back. There is no hurry while it is good.
-    pub(super) fn leave(&mut self) {
-        self.leaving = true;
+    /// The lease was recalled. SIGKILL is not due while it stays valid.
+    pub(super) fn recall(&mut self) {
+        self.recalled = true;
     }
 
     /// The command has ended, and what it has started has not.
-    pub(super) fn clear_up(&mut self, now: Moment) {
+    pub(super) fn command_ended(&mut self, now: Moment) {
         let latest = now.plus(LINGER + self.grace());
         self.latest.get_or_insert(latest);
     }
 
-    /// Nobody is to live on.
+    /// Makes SIGKILL due at once.
     pub(super) fn kill(&mut self) {
         self.killing = true;
     }
 
-    /// How long everybody has between being asked to end and being killed.
+    /// The time between SIGTERM and SIGKILL.
     fn grace(&self) -> Duration {
         self.grace.unwrap_or(self.length / 5).min(longest_grace(self.length))
     }
 
-    /// When everybody has to be dead for the sake of the lease.
+    /// When SIGKILL is due because the lease expires.
     fn end(&self) -> Moment {
         self.until.minus(MARGIN_MAX.min(self.length / 10))
     }
 
-    /// Whether the lease is about to end, as far as the agent has said.
-    pub(super) fn presses(&self, now: Moment) -> bool {
+    /// Whether SIGTERM is due unless a renewal has arrived.
+    pub(super) fn is_urgent(&self, now: Moment) -> bool {
         self.end().until_first(now) <= self.grace()
     }
 
@@ -83,12 +83,12 @@ impl Plan {
         if self.killing {
             return Step::Kill;
         }
-        if !self.asked && (self.leaving || left <= self.grace()) {
-            self.asked = true;
-            return Step::Ask;
+        if !self.terminated && (self.recalled || left <= self.grace()) {
+            self.terminated = true;
+            return Step::Terminate;
         }
-        let wait = if self.asked { left } else { left - self.grace() };
-        // The alarm goes by one clock, and the other may be a little faster. So the last look is a short one.
+        let wait = if self.terminated { left } else { left - self.grace() };
+        // The alarm goes by one clock, and the other may be a little faster. So wake up slightly early.
         Step::Wait(wait - wait / 1024)
     }
 }
@@ -121,9 +121,9 @@ mod tests {
     }
 
     #[test]
-    fn without_a_word_the_command_is_asked_and_then_killed_before_the_lease_ends() {
+    fn without_renewals_the_command_is_terminated_and_then_killed_before_the_lease_ends() {
         let mut plan = Plan::new(at(SECOND), SECOND, None);
-        assert_eq!(next(&mut plan, Duration::ZERO), (700 * MS, Step::Ask));
+        assert_eq!(next(&mut plan, Duration::ZERO), (700 * MS, Step::Terminate));
         assert_eq!(next(&mut plan, 700 * MS), (900 * MS, Step::Kill));
         plan.renew(at(9 * SECOND), SECOND);
         assert_eq!(plan.step(at(SECOND)), Step::Kill, "what has begun to be killed does not live on");
@@ -135,9 +135,9 @@ mod tests {
         for quarter in 1..40 {
             let now = at(quarter * SECOND / 4);
             plan.renew(now.plus(800 * MS), SECOND);
-            assert!(!plan.presses(now) && matches!(plan.step(now), Step::Wait(_)), "{quarter}");
+            assert!(!plan.is_urgent(now) && matches!(plan.step(now), Step::Wait(_)), "{quarter}");
         }
-        assert!(plan.presses(at(10 * SECOND + 250 * MS)));
+        assert!(plan.is_urgent(at(10 * SECOND + 250 * MS)));
     }
 
     #[test]
@@ -148,10 +148,10 @@ mod tests {
     }
 
     #[test]
-    fn whoever_is_asked_to_give_the_lease_back_has_all_the_time_that_the_lease_is_good() {
+    fn a_recalled_command_is_not_killed_while_the_lease_is_renewed() {
         let mut plan = Plan::new(at(SECOND), SECOND, Some(10 * MS));
-        plan.leave();
-        assert_eq!(plan.step(at(START)), Step::Ask);
+        plan.recall();
+        assert_eq!(plan.step(at(START)), Step::Terminate);
         for quarter in 1..40 {
             let now = at(quarter * SECOND / 4);
             plan.renew(now.plus(800 * MS), SECOND);
@@ -161,18 +161,18 @@ mod tests {
     }
 
     #[test]
-    fn what_a_command_leaves_behind_is_asked_after_a_moment_and_killed_after_the_time_of_grace() {
+    fn leftover_processes_are_terminated_and_killed_after_the_grace_period() {
         let mut plan = Plan::new(at(60 * SECOND), 60 * SECOND, Some(5 * SECOND));
-        plan.clear_up(at(SECOND));
-        assert_eq!(next(&mut plan, SECOND), (SECOND + LINGER, Step::Ask));
-        plan.clear_up(at(3 * SECOND));
+        plan.command_ended(at(SECOND));
+        assert_eq!(next(&mut plan, SECOND), (SECOND + LINGER, Step::Terminate));
+        plan.command_ended(at(3 * SECOND));
         assert_eq!(next(&mut plan, 3 * SECOND), (6 * SECOND + LINGER, Step::Kill));
         plan.kill();
         assert_eq!(plan.step(at(START)), Step::Kill);
     }
 
     #[test]
-    fn a_lease_that_gets_shorter_ends_nobody() {
+    fn a_lease_that_gets_shorter_does_not_end_the_command() {
         let mut plan = Plan::new(at(30 * SECOND), 30 * SECOND, Some(10 * SECOND));
         plan.renew(at(800 * MS), SECOND);
         assert!(matches!(plan.step(at(START)), Step::Wait(_)));

@@ -14,7 +14,7 @@ use rustix::process::{
 };
 
 #[derive(Debug)]
-pub(super) struct Family {
+pub(super) struct ProcessTree {
     /// The process that was started. All others come from it.
     first: Pid,
     /// Whether it leads a process group of its own.
@@ -25,7 +25,7 @@ pub(super) struct Family {
     stopped: bool,
 }
 
-impl Family {
+impl ProcessTree {
     /// Starts the first process. If it `leads`, signals of the terminal do not reach it, nor can it read from there.
     pub(super) fn start(mut command: Command, leads: bool) -> io::Result<Self> {
         set_child_subreaper(Some(getpid()))?;
@@ -76,7 +76,7 @@ impl Family {
     }
 
     /// Asks everybody to end.
-    pub(super) fn ask_all(&self) {
+    pub(super) fn terminate_all(&self) {
         for pid in descendants() {
             _ = kill_process(pid, Signal::TERM);
             // Who is stopped does not hear it.

@@ -8,7 +8,7 @@ use hyper::body::Incoming;
 use tokio::time::{Instant, sleep, timeout};
 
 use super::Task;
-use super::log::Voice;
+use super::log::Log;
 use super::plan::longest_grace;
 use crate::answer::{Held, Leases};
 use crate::client::{Client, Deadline, in_path};
@@ -29,14 +29,14 @@ const ROUNDED: Duration = Duration::from_millis(1);
 pub(super) struct Hold {
     /// What the agent said when it was granted.
     pub(super) granted: Held,
-    words: Words,
+    words: Renewals,
     /// Without it, the connection would end.
     _client: Client,
 }
 
 impl Hold {
     /// Asks the agent for the lease, and waits until it is granted. If the agent ends meanwhile, the next one is asked.
-    pub(super) async fn ask(task: &Task, id: &str, voice: &mut Voice) -> Result<Self, Failure> {
+    pub(super) async fn ask(task: &Task, id: &str, log: &mut Log) -> Result<Self, Failure> {
         check_grace(task).await?;
         let begun = Instant::now();
         let (mut was_there, mut told) = (false, false);
@@ -51,7 +51,7 @@ impl Hold {
                 Err(failure) => return Err(failure),
             }
             if !std::mem::replace(&mut told, true) {
-                voice.say("the agent has ended, or still starts: waiting for it");
+                log.write("the agent has ended, or still starts: waiting for it");
             }
             sleep(KNOCK_AGAIN).await;
         }
@@ -67,7 +67,7 @@ impl Hold {
             Err(Failure::Disconnected { .. }) => return Ok(None),
             answer => answer?,
         };
-        let mut words = Words { answer: Some(answer.into_body()), unread: Vec::new() };
+        let mut words = Renewals { answer: Some(answer.into_body()), unread: Vec::new() };
         let Some(granted) = words.next().await else { return Ok(None) };
         check_clocks(&granted, asked)?;
         // This process may have been stopped since.
@@ -123,13 +123,13 @@ fn check_clocks(granted: &Held, asked: Moment) -> Result<(), Failure> {
 
 /// What the agent says, a line at a time.
 #[derive(Debug)]
-struct Words {
+struct Renewals {
     /// `None` once there is nothing more.
     answer: Option<Incoming>,
     unread: Vec<u8>,
 }
 
-impl Words {
+impl Renewals {
     async fn next(&mut self) -> Option<Held> {
         loop {
             if let Some(end) = self.unread.iter().position(|&byte| byte == b'\n') {

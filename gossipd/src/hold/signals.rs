@@ -14,16 +14,16 @@ const PASSED_ON: [Signal; 6] =
 
 /// What has arrived.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Heard {
+pub(super) enum Received {
     /// A child has ended or was stopped, or the parent is gone.
-    Family,
+    Child,
     /// Something for the command.
     Signal(Signal),
 }
 
 #[derive(Debug)]
 pub(super) struct Signals {
-    family: unix::Signal,
+    child: unix::Signal,
     passed_on: Vec<(Signal, unix::Signal)>,
 }
 
@@ -34,18 +34,18 @@ impl Signals {
         let listen = |signal: Signal| unix::signal(SignalKind::from_raw(signal.as_raw()));
         let heeded = PASSED_ON.into_iter().filter(|signal| ignored & 1 << (signal.as_raw() - 1) == 0);
         let passed_on = heeded.map(|signal| Ok((signal, listen(signal)?))).collect::<io::Result<_>>()?;
-        Ok(Self { family: listen(Signal::CHILD)?, passed_on })
+        Ok(Self { child: listen(Signal::CHILD)?, passed_on })
     }
 
     /// Waits for the next one. Cancel safe.
-    pub(super) async fn next(&mut self) -> Heard {
+    pub(super) async fn next(&mut self) -> Received {
         poll_fn(|cx| {
-            if self.family.poll_recv(cx).is_ready() {
-                return Poll::Ready(Heard::Family);
+            if self.child.poll_recv(cx).is_ready() {
+                return Poll::Ready(Received::Child);
             }
             for (signal, arrivals) in &mut self.passed_on {
                 if arrivals.poll_recv(cx).is_ready() {
-                    return Poll::Ready(Heard::Signal(*signal));
+                    return Poll::Ready(Received::Signal(*signal));
                 }
             }
             Poll::Pending

@@ -11,52 +11,55 @@ use crate::writer;
 
 /// What happens.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Trouble {
+pub(crate) enum Failure {
     /// The agent hears nobody any more.
     Cut,
-    CutWhileTheOuterGuardStands,
-    CutWhileTheInnerGuardStands,
+    CutWhileTheOuterGuardIsStopped,
+    CutWhileTheInnerGuardIsStopped,
     AgentKilled,
-    AgentStands,
+    AgentStopped,
     OuterGuardKilled,
     InnerGuardKilled,
     BothGuardsKilled,
     AgentAndGuardKilled,
     /// Nobody is left who could end the command: the gate has to refuse it.
-    AllStand,
+    AllStopped,
 }
 
-impl Trouble {
+impl Failure {
     pub(crate) const ALL: [Self; 10] = [
         Self::Cut,
-        Self::CutWhileTheOuterGuardStands,
-        Self::CutWhileTheInnerGuardStands,
+        Self::CutWhileTheOuterGuardIsStopped,
+        Self::CutWhileTheInnerGuardIsStopped,
         Self::AgentKilled,
-        Self::AgentStands,
+        Self::AgentStopped,
         Self::OuterGuardKilled,
         Self::InnerGuardKilled,
         Self::BothGuardsKilled,
         Self::AgentAndGuardKilled,
-        Self::AllStand,
+        Self::AllStopped,
     ];
 
-    fn strike(self, cluster: &Cluster, outer: Pid, inner: Pid) {
+    fn inject(self, cluster: &Cluster, outer: Pid, inner: Pid) {
         let agent = cluster.agent.pid();
         let (stopped, killed): (&[Pid], &[Pid]) = match self {
             Self::Cut => (&[], &[]),
-            Self::CutWhileTheOuterGuardStands => (&[outer], &[]),
-            Self::CutWhileTheInnerGuardStands => (&[inner], &[]),
+            Self::CutWhileTheOuterGuardIsStopped => (&[outer], &[]),
+            Self::CutWhileTheInnerGuardIsStopped => (&[inner], &[]),
             Self::AgentKilled => (&[], &[agent]),
-            Self::AgentStands => (&[agent], &[]),
+            Self::AgentStopped => (&[agent], &[]),
             Self::OuterGuardKilled => (&[], &[outer]),
             Self::InnerGuardKilled => (&[], &[inner]),
             Self::BothGuardsKilled => (&[], &[outer, inner]),
             Self::AgentAndGuardKilled => (&[], &[agent, inner]),
-            Self::AllStand => (&[outer, inner, agent], &[]),
+            Self::AllStopped => (&[outer, inner, agent], &[]),
         };
         stopped.iter().for_each(|pid| signal(*pid, Signal::STOP));
         killed.iter().for_each(|pid| signal(*pid, Signal::KILL));
-        if matches!(self, Self::Cut | Self::CutWhileTheOuterGuardStands | Self::CutWhileTheInnerGuardStands) {
+        if matches!(
+            self,
+            Self::Cut | Self::CutWhileTheOuterGuardIsStopped | Self::CutWhileTheInnerGuardIsStopped
+        ) {
             cluster.cut();
         }
     }
@@ -65,14 +68,14 @@ impl Trouble {
 /// Plays a round, and returns how long the old holder had been silent when the next one was granted the lease. `None` if it was not
 /// silent, as nobody was left who could end it.
 #[tokio::main(flavor = "current_thread")]
-pub(crate) async fn play(trouble: Trouble) -> Option<Duration> {
+pub(crate) async fn play(failure: Failure) -> Option<Duration> {
     let cluster = Cluster::start().await;
     let next = &cluster.others[0];
     let genesis = next.genesis().await.expect("it runs").0;
     let storage = Storage::open(cluster.dir.path(), genesis);
 
     // If both guards are killed in the same moment, the kernel ends the command, and nobody what it has started.
-    let alone = trouble == Trouble::BothGuardsKilled;
+    let alone = failure == Failure::BothGuardsKilled;
     let hold = || {
         let mut guard = gossipd(&cluster.socket);
         guard.args(["lease", "hold", LEASE, "--"]);
@@ -92,13 +95,13 @@ pub(crate) async fn play(trouble: Trouble) -> Option<Duration> {
     .await;
 
     let inner = child_of(guard.pid()).expect("there are two guards");
-    trouble.strike(&cluster, guard.pid(), inner);
+    failure.inject(&cluster, guard.pid(), inner);
     let lease = soon("the next grant", async || next.acquire(LEASE).await.ok()).await;
     let granted = Instant::now();
     let last = storage.seen().last;
     storage.write(lease.genesis().0, lease.token().get());
 
-    if trouble == Trouble::AllStand {
+    if failure == Failure::AllStopped {
         soon("a refusal", async || (storage.seen().refused > 0).then_some(())).await;
     }
     for pid in [cluster.agent.pid(), guard.pid(), inner] {
@@ -109,9 +112,9 @@ pub(crate) async fn play(trouble: Trouble) -> Option<Duration> {
     let seen = storage.seen();
     assert_eq!(
         seen.refused > 0,
-        trouble == Trouble::AllStand,
+        failure == Failure::AllStopped,
         "writes after the next grant: {}",
         seen.refused
     );
-    (trouble != Trouble::AllStand).then(|| granted.saturating_duration_since(last))
+    (failure != Failure::AllStopped).then(|| granted.saturating_duration_since(last))
 }

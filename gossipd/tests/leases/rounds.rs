@@ -5,34 +5,34 @@ use std::env;
 use std::thread;
 use std::time::Duration;
 
-use crate::round::{self, Trouble};
+use crate::round::{self, Failure};
 
 /// So many rounds are played side by side.
-const AT_ONCE: usize = Trouble::ALL.len();
+const AT_ONCE: usize = Failure::ALL.len();
 
 /// `HOLD_ROUNDS` says how many rounds there are.
 #[test]
 fn nobody_writes_after_the_next_grant() {
     let rounds =
         env::var("HOLD_ROUNDS").map_or(AT_ONCE, |rounds| rounds.parse().expect("HOLD_ROUNDS is a number"));
-    let mut gaps: Vec<(Duration, Trouble)> = Vec::new();
-    let mut next = Trouble::ALL.into_iter().cycle().take(rounds).peekable();
+    let mut gaps: Vec<(Duration, Failure)> = Vec::new();
+    let mut next = Failure::ALL.into_iter().cycle().take(rounds).peekable();
     while next.peek().is_some() {
-        let play = |trouble| (trouble, thread::spawn(move || round::play(trouble)));
+        let play = |failure| (failure, thread::spawn(move || round::play(failure)));
         let playing: Vec<_> = next.by_ref().take(AT_ONCE).map(play).collect();
         // All come to their end before one that has failed ends the test. So no process is left behind.
-        let played: Vec<_> = playing.into_iter().map(|(trouble, round)| (trouble, round.join())).collect();
-        for (trouble, gap) in played {
-            gaps.extend(gap.unwrap_or_else(|_| panic!("{trouble:?}")).map(|gap| (gap, trouble)));
+        let played: Vec<_> = playing.into_iter().map(|(failure, round)| (failure, round.join())).collect();
+        for (failure, gap) in played {
+            gaps.extend(gap.unwrap_or_else(|_| panic!("{failure:?}")).map(|gap| (gap, failure)));
         }
     }
     println!("{rounds} rounds. From the last write until the next grant, in ms:");
-    for trouble in Trouble::ALL {
+    for failure in Failure::ALL {
         let mut of: Vec<_> =
-            gaps.iter().filter(|(_, of)| *of == trouble).map(|(gap, _)| gap.as_millis()).collect();
+            gaps.iter().filter(|(_, of)| *of == failure).map(|(gap, _)| gap.as_millis()).collect();
         of.sort_unstable();
         if let (Some(least), Some(most)) = (of.first(), of.last()) {
-            println!("{least:>6} to {most:>5}  {trouble:?}");
+            println!("{least:>6} to {most:>5}  {failure:?}");
         }
     }
 }
