@@ -1,16 +1,15 @@
-//! The two clocks of the host by which a lease ends, and an alarm.
+//! The two clocks of the host by which a lease expires.
 
-use std::io;
-use std::os::fd::OwnedFd;
 use std::time::Duration;
 
-use rustix::time::{
-    ClockId, Itimerspec, TimerfdClockId, TimerfdFlags, TimerfdTimerFlags, Timespec, clock_gettime,
-    timerfd_create, timerfd_settime,
-};
+use rustix::time::{ClockId, clock_gettime};
 use serde::{Deserialize, Serialize};
-use tokio::io::Interest;
-use tokio::io::unix::AsyncFd;
+
+#[cfg(target_os = "linux")]
+const CLOCKS: [ClockId; 2] = [ClockId::Boottime, ClockId::MonotonicRaw];
+/// Other systems have neither of these two.
+#[cfg(not(target_os = "linux"))]
+const CLOCKS: [ClockId; 2] = [ClockId::Monotonic; 2];
 
 /// A moment on both clocks, as all processes of this host read them.
 ///
@@ -27,19 +26,21 @@ pub(crate) struct Moment {
 
 impl Moment {
     pub(crate) fn now() -> Self {
-        let read = |clock| Duration::try_from(clock_gettime(clock)).unwrap_or_default();
-        Self { boot: read(ClockId::Boottime), raw: read(ClockId::MonotonicRaw) }
+        let [boot, raw] = CLOCKS.map(|clock| Duration::try_from(clock_gettime(clock)).unwrap_or_default());
+        Self { boot, raw }
     }
 
     pub(crate) fn plus(self, length: Duration) -> Self {
         Self { boot: self.boot.saturating_add(length), raw: self.raw.saturating_add(length) }
     }
 
+    #[cfg_attr(not(target_os = "linux"), allow(dead_code, reason = "only `lease hold` needs it"))]
     pub(crate) fn minus(self, length: Duration) -> Self {
         Self { boot: self.boot.saturating_sub(length), raw: self.raw.saturating_sub(length) }
     }
 
     /// The earlier of two moments, on each clock separately.
+    #[cfg_attr(not(target_os = "linux"), allow(dead_code, reason = "only `lease hold` needs it"))]
     pub(crate) fn earliest(self, other: Self) -> Self {
         Self { boot: self.boot.min(other.boot), raw: self.raw.min(other.raw) }
     }
@@ -75,36 +76,6 @@ pub(crate) mod seconds {
     }
 }
 
-/// An alarm clock. If the host sleeps too long, it rings as soon as the host wakes up, which ordinary timers do not.
-#[derive(Debug)]
-pub(crate) struct Alarm(AsyncFd<OwnedFd>);
-
-impl Alarm {
-    pub(crate) fn new() -> io::Result<Self> {
-        let timer = timerfd_create(TimerfdClockId::Boottime, TimerfdFlags::NONBLOCK | TimerfdFlags::CLOEXEC)?;
-        #[allow(
-            deprecated,
-            reason = "its successor is unsafe, for types that may change their descriptor: this one does not"
-        )]
-        AsyncFd::with_interest(timer, Interest::READABLE).map(Self)
-    }
-
-    /// Waits that long. A new call takes the place of the one before.
-    pub(crate) async fn sleep(&self, wait: Duration) -> io::Result<()> {
-        // Zero would switch the timer off.
-        let it_value = Timespec::try_from(wait.max(Duration::from_nanos(1))).map_err(io::Error::other)?;
-        let once = Itimerspec { it_interval: Timespec::default(), it_value };
-        timerfd_settime(&self.0, TimerfdTimerFlags::empty(), &once)?;
-        loop {
-            let mut ready = self.0.readable().await?;
-            let rung = ready.try_io(|timer| Ok(rustix::io::read(timer.get_ref(), &mut [0; 8])?));
-            if let Ok(rung) = rung {
-                return rung.map(drop);
-            }
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -133,21 +104,5 @@ mod tests {
             let text = format!(r#"{{"boot":{bad},"raw":0}}"#);
             assert!(serde_json::from_str::<Moment>(&text).is_err(), "{bad}");
         }
-    }
-
-    #[tokio::test]
-    async fn the_alarm_rings_each_time_and_not_early() {
-        let alarm = Alarm::new().expect("a timer");
-        for wait in [Duration::ZERO, Duration::from_millis(5), Duration::from_millis(1)] {
-            let before = Moment::now();
-            alarm.sleep(wait).await.expect("rings");
-            assert!(Moment::now().boot - before.boot >= wait);
-        }
-        // One that is given up does not disturb the next.
-        let given_up = tokio::time::timeout(Duration::from_millis(1), alarm.sleep(Duration::from_secs(60)));
-        assert!(given_up.await.is_err());
-        let before = Moment::now();
-        alarm.sleep(Duration::from_millis(10)).await.expect("rings");
-        assert!(Moment::now().boot - before.boot >= Duration::from_millis(10));
     }
 }

@@ -8,42 +8,73 @@
 //! | who may do what | `access` |
 //! | leases: their commands, and what the agent does for them | `hold`, `holds` |
 //! | how the process starts and ends | `run`, `socket`, `systemd`, `signals` |
+//!
+//! `lease hold` and `handover` need Linux. The rest also compiles for macOS. On Windows the program only says so.
 
-#[cfg(not(target_os = "linux"))]
-compile_error!("gossipd is for Linux: build the rest with `cargo build --workspace --exclude gossipd`");
-
+#[cfg(unix)]
 mod access;
+#[cfg(unix)]
 mod agent;
+#[cfg(unix)]
 mod answer;
+#[cfg(unix)]
 mod args;
+#[cfg(unix)]
 mod cli;
+#[cfg(unix)]
 mod client;
+#[cfg(unix)]
 mod clock;
+#[cfg(unix)]
 mod command;
+#[cfg(unix)]
 mod escape;
+#[cfg(unix)]
 mod event_log;
+#[cfg(unix)]
 mod failure;
+#[cfg(target_os = "linux")]
 mod hold;
+#[cfg(unix)]
 mod holds;
+#[cfg(unix)]
 mod http;
+#[cfg(unix)]
 mod metadata;
+#[cfg(unix)]
 mod print;
+#[cfg(unix)]
 mod pulse;
+#[cfg(unix)]
 mod run;
+#[cfg(unix)]
 mod settings;
+#[cfg(unix)]
 mod signals;
+#[cfg(unix)]
 mod socket;
+#[cfg(unix)]
 mod stream;
+#[cfg(unix)]
 mod systemd;
 
 use std::process::ExitCode;
 
-use clap::FromArgMatches as _;
-
-use crate::cli::Args;
-use crate::settings::Settings;
-
+#[cfg(not(unix))]
 fn main() -> ExitCode {
+    eprintln!(
+        "error: gossipd needs Unix sockets and signals: run it on Linux (WSL will do) or macOS, or use the gossip library"
+    );
+    ExitCode::FAILURE
+}
+
+#[cfg(unix)]
+fn main() -> ExitCode {
+    use clap::FromArgMatches as _;
+
+    use crate::cli::Args;
+    use crate::settings::Settings;
+
     let matches = cli::command().get_matches();
     let args = match Args::from_arg_matches(&matches) {
         Ok(args) => args,

@@ -1,4 +1,5 @@
 //! The agent's page in a real browser.
+#![cfg(unix)]
 
 use std::net::{TcpListener, UdpSocket};
 use std::process::{Child, Command};

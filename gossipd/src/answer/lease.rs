@@ -54,6 +54,11 @@ pub(crate) struct Held {
     pub(crate) until: Moment,
 }
 
+impl Held {
+    /// The variable in which a command of `lease hold` finds the lease length. It has no `GOSSIP_` prefix, which would make it a setting.
+    pub(crate) const LENGTH_VARIABLE: &str = "GOSSIPD_LEASE_LENGTH";
+}
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum HeldState {

@@ -54,7 +54,6 @@ impl Deadline {
 
     /// Repeats `attempt` until the deadline for as long as it fails [temporarily](Failure::is_temporary), and returns its last
     /// result. Without a limit there is one attempt: a wrong `--socket` must not make a command wait for ever.
-    #[cfg_attr(not(test), expect(dead_code, reason = "for the lease commands"))]
     pub(crate) async fn retry<T>(
         self,
         mut attempt: impl AsyncFnMut() -> Result<T, Failure>,

@@ -3,7 +3,6 @@
 use base64ct::{Base64, Encoding as _};
 use clap::Subcommand;
 use gossip::report::Report;
-use rustix::rand::{GetRandomFlags, getrandom};
 
 use super::Shell;
 use crate::failure::Failure;
@@ -49,11 +48,7 @@ impl Keys {
 
 fn new() -> Result<String, Failure> {
     let mut key = [0; 32];
-    // So few bytes come at once or not at all.
-    let drawn = getrandom(&mut key, GetRandomFlags::empty()).map_err(Failure::system("no random numbers"))?;
-    if drawn < key.len() {
-        return Err(Failure::Failed("the system has given too few random numbers: try again".to_owned()));
-    }
+    getrandom::fill(&mut key).map_err(Failure::system("no random numbers"))?;
     Ok(Base64::encode_string(&key))
 }
 

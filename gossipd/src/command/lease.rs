@@ -12,12 +12,11 @@ use clap::Subcommand;
 use gossip::LeaseName;
 
 use super::Shell;
-use crate::answer::{self, Leases, Released};
+use crate::answer::{self, Held, Leases, Released};
 use crate::args::value::duration;
 use crate::client::{Deadline, in_path};
 use crate::clock::Moment;
 use crate::failure::Failure;
-use crate::hold::{self, Task};
 use crate::print::Table;
 
 #[derive(Debug, Subcommand)]
@@ -26,15 +25,16 @@ pub(crate) enum Lease {
     Hold(Hold),
     /// List the leases, and who holds them
     List,
-    /// Ask, at the moment of use, whether this host holds a lease: status 0 if it does, and 1 if not
+    /// Ask, at the moment of use, whether this host holds a lease: status 0 if it does, 1 if not, 69 if the agent cannot be asked
     ///
-    /// In a command that runs under the lease, only its own grant counts, and not that of a later command.
+    /// In a command that runs under the lease, only its own grant counts, and not that of a later command. There it also waits for
+    /// an agent that is being restarted.
     Check {
         /// Name of the lease
         #[arg(value_parser = lease)]
         name: LeaseName,
     },
-    /// Have a lease given back that is held on this host. Its command gets SIGTERM, and the lease is free once it has ended
+    /// Release a lease that is held on this host. Its command gets SIGTERM, and the lease is free once it has ended
     Release {
         /// Name of the lease
         #[arg(value_parser = lease)]
@@ -43,11 +43,11 @@ pub(crate) enum Lease {
         #[arg(long, value_name = "DURATION", value_parser = duration)]
         wait: Option<Duration>,
     },
-    /// Show how long a lease lasts without a word from the voters, or change that
+    /// Show how long a lease lasts without renewal by the voters, or change that
     Length(length::Length),
 }
 
-/// The command and all that it starts are dead before the lease can be granted to anybody else: if the voters can no longer be
+/// The command and all that it starts are dead before the lease can be granted to another holder: if the voters can no longer be
 /// reached, they get SIGTERM, and before the lease ends SIGKILL. What the command leaves behind when it ends is ended too.
 ///
 /// GOSSIP_TOKEN and GOSSIP_GENESIS have to reach whatever the lease protects, with every read and write, and be checked there. Only that
@@ -55,21 +55,18 @@ pub(crate) enum Lease {
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Exit status: that of the command, or 128 and the signal that ended it; 124 if it was ended because the lease was \
-                        lost or wanted back; 126 or 127 if it cannot be started; 69 no agent at the socket, 75 out of time."
+                        lost or wanted back; 126 or 127 if it cannot be started; 69 the agent could not be asked, 75 out of time."
 )]
 pub(crate) struct Hold {
     /// Name of the lease
     #[arg(value_parser = lease)]
     name: LeaseName,
-    /// How long to wait while others hold the lease. 0 does not wait for them [default: as long as it takes]
+    /// How long to wait for the agent, the voters and other holders. With 0, only a free lease is taken [default: as long as it takes]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     wait: Option<Duration>,
     /// How long the command has between SIGTERM and SIGKILL, at most a third of a lease [default: a fifth of a lease]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     grace: Option<Duration>,
-    /// Begins the command of this guard, as which it has been started
-    #[arg(long, hide = true, value_name = "GUARD")]
-    begin: Option<i32>,
     /// The command and its arguments. It gets GOSSIP_LEASE, GOSSIP_TOKEN, GOSSIP_GENESIS and GOSSIP_SOCKET
     #[arg(last = true, required = true, value_name = "COMMAND")]
     command: Vec<OsString>,
@@ -82,12 +79,18 @@ fn lease(name: &str) -> Result<LeaseName, String> {
 impl Lease {
     pub(crate) async fn run(self, shell: &Shell) -> Result<ExitCode, Failure> {
         match self {
-            Self::Hold(Hold { begin: Some(guard), command, .. }) => {
-                return hold::start::become_command(guard, &command);
-            }
-            Self::Hold(Hold { name, wait, grace, command, .. }) => {
+            #[cfg(target_os = "linux")]
+            Self::Hold(Hold { name, wait, grace, command }) => {
                 let socket = shell.socket.clone();
-                return hold::hold(&Task { socket, lease: name, wait, grace, command }).await;
+                return crate::hold::hold(&crate::hold::Task { socket, lease: name, wait, grace, command })
+                    .await;
+            }
+            #[cfg(not(target_os = "linux"))]
+            Self::Hold(Hold { name, .. }) => {
+                return Err(Failure::Failed(format!(
+                    "`lease hold` needs Linux, whose kernel lets it find and end all processes of a command in time: hold the lease in \
+                     your program, with POST /v1/leases/{name}"
+                )));
             }
             Self::List => {
                 let answer = shell.agent().await?.get("/v1/leases").await?;
@@ -110,13 +113,15 @@ fn table(Leases { leases, .. }: &Leases) -> Table {
 }
 
 async fn check(shell: &Shell, name: &LeaseName) -> Result<ExitCode, Failure> {
-    let mut agent = shell.agent().await?;
-    let asked = Moment::now();
-    let Leases { leases, .. } = agent.get("/v1/leases").await?.parse()?;
-    let lease = leases.into_iter().find(|lease| lease.lease == *name);
-    // Whoever runs under the lease has the token of its own grant.
+    // A command that runs under the lease has the token of its own grant.
     let own = env::var("GOSSIP_LEASE").is_ok_and(|lease| lease == name.as_str());
-    let token = env::var("GOSSIP_TOKEN").ok().filter(|_| own);
+    let variable = |name| env::var(name).ok().filter(|_| own);
+    let token = variable("GOSSIP_TOKEN");
+    // If the agent is not back within a lease length, the guard has ended the command.
+    let deadline = Deadline::after(variable(Held::LENGTH_VARIABLE).and_then(|length| duration(&length).ok()));
+    let ask = async || Ok((Moment::now(), shell.agent().await?.get("/v1/leases").await?));
+    let (asked, answer) = deadline.retry(ask).await?;
+    let lease = answer.parse::<Leases>()?.leases.into_iter().find(|lease| lease.lease == *name);
     let held = |lease: &answer::Lease| {
         let good_for = Duration::try_from_secs_f64(lease.good_for.unwrap_or_default()).unwrap_or_default();
         let until = asked.plus(good_for);
@@ -132,8 +137,11 @@ async fn check(shell: &Shell, name: &LeaseName) -> Result<ExitCode, Failure> {
 }
 
 async fn release(shell: &Shell, name: &LeaseName, wait: Option<Duration>) -> Result<(), Failure> {
-    let mut agent = shell.agent().await?.until(Deadline::after(wait));
-    let wait = wait.map(|wait| format!("?wait={}ms", wait.as_millis())).unwrap_or_default();
+    let deadline = Deadline::after(wait);
+    // Only this is repeated: a second release could recall the next holder.
+    length::ask_leases(shell, deadline).await?;
+    let mut agent = shell.agent().await?.until(deadline);
+    let wait = deadline.left().map(|wait| format!("?wait={}ms", wait.as_millis())).unwrap_or_default();
     let path = format!("/v1/leases/{}{wait}", in_path(name.as_str()));
     let answer = agent.call(Method::DELETE, &path, None::<&()>).await?;
     let Released { released } = answer.parse()?;

@@ -1,136 +1,207 @@
-//! The inner guard: asks for the lease, starts the command, and ends it in time.
+//! The inner guard: acquires the lease, starts the command, and ends it in time.
 
-use std::error::Error;
-use std::io::{self, IsTerminal as _};
+use std::io;
+use std::os::fd::RawFd;
 use std::process::ExitCode;
 
-use rustix::process::{Signal, set_parent_process_death_signal};
+use rustix::process::{Pid, Signal, getpid, kill_process, kill_process_group, setsid};
 use tokio::task::yield_now;
 
+use super::alarm::Alarm;
 use super::log::Log;
+use super::pipe::Receiver;
 use super::plan::{Plan, Step};
-use super::process_tree::{self, ProcessTree};
-use super::session::{self, Hold};
-use super::signals::{Received, Signals};
-use super::{EXIT_LOST, KILL_INTERVAL, Outer, Task, comes_to_all, passed_on, start, status_of};
+use super::process_tree::{self, KILL_INTERVAL, ProcessTree};
+use super::session::{self, Session};
+use super::signals::{self, Action, Received, Signals};
+use super::start::{self, Context, cannot_guard};
+use super::task::Task;
 use crate::answer::{Held, HeldState};
-use crate::clock::{Alarm, Moment};
+use crate::client::Deadline;
+use crate::clock::Moment;
 use crate::failure::Failure;
 
-/// Whoever lives for so many rounds of killing cannot be killed.
-const ROUNDS_MAX: u32 = 200;
-/// How often other tasks of this process have to get their turn until whatever waits in the connection is here.
-const TURNS: u32 = 8;
+/// The exit status if the guard has ended the command, as that of `timeout`.
+const EXIT_LOST: u8 = 124;
+/// A process that survives so many rounds of SIGKILL is reported.
+const KILL_ROUNDS_MAX: u32 = 200;
+/// How often this task yields until a renewal that waits in the socket has reached it.
+const YIELDS: u32 = 8;
 
-pub(super) async fn guard(task: &Task, outer: &Outer) -> Result<ExitCode, Failure> {
-    // `pkill gossipd` is not to find both guards.
-    rustix::thread::set_name(c"lease-guard").map_err(unable())?;
-    // This wakes the guard, which then sees that it has another parent.
-    set_parent_process_death_signal(Some(Signal::CHILD)).map_err(unable())?;
-    let mut signals = Signals::listen().map_err(unable())?;
-    let alarm = Alarm::new().map_err(unable())?;
+pub(super) async fn run(task: &Task, context: &Context, pipe: RawFd) -> Result<ExitCode, Failure> {
+    start::become_guard().map_err(cannot_guard())?;
+    let mut job = Job::new(context, pipe).map_err(cannot_guard())?;
+    let alarm = Alarm::new().map_err(cannot_guard())?;
     let mut log = Log::default();
-    let hold = match wait(task, outer, &mut signals, &mut log).await? {
-        Ok(hold) => hold,
-        Err(status) => return Ok(status),
+    let session = match acquire(task, &context.id, &mut job, &mut log).await? {
+        Ok(session) => session,
+        Err(status) => return Ok(status.into()),
     };
 
-    let in_front = io::stdin().is_terminal();
-    let tree = ProcessTree::start(start::command(task, &hold), !in_front).map_err(unable())?;
-    let plan = Plan::new(hold.granted.until, hold.granted.length, task.grace);
-    let mut guard = Guard {
-        outer,
-        hold,
-        tree,
-        plan,
-        signals,
-        alarm,
-        in_front,
-        has_ended: false,
-        why: Why::Lost,
-        kills: 0,
-        log,
-    };
-    guard.live().await.map_err(unable())?;
-    if outer.is_gone() {
-        session::give_back(task, &outer.id).await;
+    let tree =
+        ProcessTree::start(&mut start::command(task, context, &session.granted)).map_err(cannot_guard())?;
+    // A process group of its own would not do: as the command's parent, it would keep an orphaned group from counting as one.
+    setsid().map_err(cannot_guard())?;
+    let plan = Plan::new(session.granted.until, session.granted.length, task.grace);
+    let mut guard =
+        Guard { job, session, tree, plan, alarm, has_ended: false, why: "was lost", kills: 0, log };
+    guard.run().await.map_err(cannot_guard())?;
+    session::release(task, &context.id).await;
+    if guard.has_ended {
+        guard.log.write(&format!("lease \"{}\" {}, so the command was ended", task.lease, guard.why));
+        return Ok(EXIT_LOST.into());
     }
-    Ok(guard.report(task))
+    Ok(guard.tree.status().map_or(1, process_tree::exit_status).into())
 }
 
-fn unable<E: Into<Box<dyn Error + Send + Sync>>>() -> impl FnOnce(E) -> Failure {
-    Failure::system("cannot guard a command")
-}
-
-/// Waits for the lease. After a signal, the command is never started: then this returns the exit status.
-async fn wait(
+/// Waits for the lease. After a signal that would have ended the command, it is never started, and this returns the exit status.
+async fn acquire(
     task: &Task,
-    outer: &Outer,
-    signals: &mut Signals,
+    id: &str,
+    job: &mut Job,
     log: &mut Log,
-) -> Result<Result<Hold, ExitCode>, Failure> {
-    let ask = Hold::ask(task, &outer.id, log);
-    tokio::pin!(ask);
+) -> Result<Result<Session, u8>, Failure> {
+    let deadline = Deadline::after(task.wait);
+    let ignored = signals::ignored().map_err(cannot_guard())?;
     loop {
-        // It may have died before it could be noticed.
-        if outer.is_gone() {
-            return Ok(Err(ExitCode::FAILURE));
+        let is_stopped = job.is_stopped;
+        let interruption = async {
+            loop {
+                // This guard is still in the job's process group. Only the relay reports stops in their order.
+                let (received, is_reported) = tokio::select! {
+                    reported = job.pipe.next() => (reported?, true),
+                    own = job.signals.next() => match own.ok()? {
+                        Some(own) => (own, false),
+                        None => continue,
+                    },
+                };
+                match Action::of(received.signal, ignored) {
+                    Action::None => {}
+                    Action::Stop | Action::Continue if !is_reported => {}
+                    Action::Continue if !is_stopped => {}
+                    action => return Some((action, received.signal)),
+                }
+            }
+        };
+        let interruption = tokio::select! {
+            biased;
+            interruption = interruption => interruption,
+            // A stopped job must not take the lease, and start the command in the background.
+            session = Session::acquire(task, id, deadline, log), if !is_stopped => return session.map(Ok),
+        };
+        // The grant may have been on its way.
+        session::release(task, id).await;
+        match interruption {
+            None => {
+                job.is_orphaned = true;
+                return Ok(Err(1));
+            }
+            Some((Action::Terminate, signal)) => return Ok(Err(signals::exit_status(signal))),
+            Some((action, _)) => job.set_stopped(action == Action::Stop),
         }
+    }
+}
+
+/// The job as the shell sees it: the relay, and the signals that it reports.
+struct Job {
+    relay: Option<Pid>,
+    /// The relay's process group.
+    group: Option<i32>,
+    signals: Signals,
+    pipe: Receiver,
+    /// Whether this guard has stopped the relay.
+    is_stopped: bool,
+    /// Whether the relay or the outer guard has died.
+    is_orphaned: bool,
+}
+
+impl Job {
+    fn new(context: &Context, pipe: RawFd) -> io::Result<Self> {
+        let (relay, group) = (Pid::from_raw(context.relay), process_tree::group_of(getpid()));
+        let (signals, pipe) = (Signals::listen()?, Receiver::inherit(pipe)?);
+        Ok(Self { relay, group, signals, pipe, is_stopped: false, is_orphaned: false })
+    }
+
+    /// Waits for a signal to the relay or to this guard. `None` if only the state of a process has changed. Cancel safe.
+    async fn next(&mut self) -> io::Result<Option<Received>> {
         tokio::select! {
-            hold = ask.as_mut() => return hold.map(Ok),
-            heard = signals.next() => if let Received::Signal(signal) = heard {
-                return Ok(Err(status_of(signal.as_raw())));
+            // SIGCONT only wakes this guard.
+            own = self.signals.next() => Ok(own?.filter(|own| own.signal != Signal::CONT)),
+            reported = self.pipe.next(), if !self.is_orphaned => {
+                self.is_orphaned = reported.is_none();
+                // What `set_stopped` sends is for the relay alone.
+                Ok(reported.filter(|reported| reported.sender != std::process::id()))
             }
         }
     }
+
+    /// Sends the command a signal that it has not received by itself.
+    fn forward(&self, Received { signal, to_group, .. }: Received, tree: &ProcessTree) {
+        let Some(command) = tree.root() else { return };
+        if !to_group {
+            _ = kill_process(command, signal);
+        } else if process_tree::group_of(command) != self.group {
+            // Programs such as `timeout` start a group. As the leader of the job they would have stayed in the job's.
+            _ = kill_process_group(command, signal).or_else(|_| kill_process(command, signal));
+        }
+    }
+
+    /// Stops or continues the relay, so that its parent sees what it would see of the command.
+    fn set_stopped(&mut self, stopped: bool) {
+        // The shell may have continued the job since the last stop, so every stop is sent.
+        if (std::mem::replace(&mut self.is_stopped, stopped) || stopped)
+            && let Some(relay) = self.relay.filter(|_| !self.is_orphaned)
+        {
+            _ = kill_process(relay, if stopped { Signal::STOP } else { Signal::CONT });
+        }
+    }
 }
 
-/// Why the command did not end by itself.
-#[derive(Debug, Clone, Copy)]
-enum Why {
-    Lost,
-    Recalled,
-    Orphaned,
+impl Drop for Job {
+    fn drop(&mut self) {
+        self.set_stopped(false);
+    }
 }
 
-struct Guard<'a> {
-    outer: &'a Outer,
-    hold: Hold,
+struct Guard {
+    job: Job,
+    session: Session,
     tree: ProcessTree,
     plan: Plan,
-    signals: Signals,
     alarm: Alarm,
-    in_front: bool,
     /// Whether this guard has ended the command.
     has_ended: bool,
-    /// Why it does so, if it does.
-    why: Why,
-    /// How often all have been killed.
+    /// What has happened to the lease in that case.
+    why: &'static str,
+    /// How many rounds of SIGKILL there have been.
     kills: u32,
     log: Log,
 }
 
-impl Guard<'_> {
-    /// Returns once the command has ended, and all that it started.
-    async fn live(&mut self) -> io::Result<()> {
+impl Guard {
+    /// Returns once the command and all its descendants have ended.
+    async fn run(&mut self) -> io::Result<()> {
         while self.tree.reap()? {
+            if let Some(stopped) = self.tree.take_stop_change() {
+                self.job.set_stopped(stopped);
+            }
             if self.plan.is_urgent(Moment::now()) {
                 self.catch_up().await;
             }
-            if self.outer.is_gone() {
-                self.why = Why::Orphaned;
+            if self.job.is_orphaned {
+                self.why = "has no guard any more";
                 self.plan.kill();
             }
             let now = Moment::now();
-            if self.tree.end().is_some() {
+            if self.tree.status().is_some() {
                 self.plan.command_ended(now);
             }
             let step = self.plan.step(now);
-            self.has_ended |= !matches!(step, Step::Wait(_)) && self.tree.end().is_none();
+            self.has_ended |= !matches!(step, Step::Wait(_)) && self.tree.status().is_none();
             let wait = match step {
                 Step::Wait(wait) => wait,
                 Step::Terminate => {
-                    self.tree.terminate_all();
+                    process_tree::terminate_all();
                     continue;
                 }
                 Step::Kill => {
@@ -140,49 +211,47 @@ impl Guard<'_> {
             };
             tokio::select! {
                 rung = self.alarm.sleep(wait) => rung?,
-                heard = self.signals.next() => match heard {
-                    Received::Signal(signal) if !(self.in_front && comes_to_all(signal)) => self.tree.pass_on(signal),
-                    _ => {}
+                received = self.job.next() => if let Some(received) = received? {
+                    self.job.forward(received, &self.tree);
                 },
-                Some(word) = self.hold.next() => self.heed(&word),
+                Some(renewal) = self.session.next() => self.apply(&renewal),
             }
         }
         Ok(())
     }
 
-    /// Reads what the agent has already said. If this process was held up, that may be a lot.
+    /// Reads the renewals that have arrived already. If this process was held up, there may be many.
     async fn catch_up(&mut self) {
-        let turns = async {
-            for _ in 0..TURNS {
-                yield_now().await;
-            }
-        };
-        tokio::pin!(turns);
         loop {
+            let yields = async {
+                for _ in 0..YIELDS {
+                    yield_now().await;
+                }
+            };
             tokio::select! {
                 biased;
-                Some(word) = self.hold.next() => self.heed(&word),
-                () = turns.as_mut() => return,
+                Some(renewal) = self.session.next() => self.apply(&renewal),
+                () = yields => return,
             }
         }
     }
 
-    fn heed(&mut self, word: &Held) {
-        if word.state == HeldState::Lost {
-            // Whatever was promised before: somebody else may be granted it now.
+    fn apply(&mut self, renewal: &Held) {
+        if renewal.state == HeldState::Lost {
+            // Whatever was promised before, another node may be granted the lease now.
             return self.plan.kill();
         }
-        self.plan.renew(word.until, word.length);
-        if word.state == HeldState::Recalled {
-            self.why = Why::Recalled;
+        self.plan.renew(renewal.until, renewal.length);
+        if renewal.state == HeldState::Recalled {
+            self.why = "is wanted back";
             self.plan.recall();
         }
     }
 
     fn kill(&mut self) {
         self.tree.kill_all();
-        self.kills += 1;
-        if self.kills == ROUNDS_MAX {
+        self.kills = self.kills.saturating_add(1);
+        if self.kills == KILL_ROUNDS_MAX {
             let left: Vec<_> =
                 process_tree::descendants().iter().map(|pid| pid.as_raw_nonzero().to_string()).collect();
             self.log.write(&format!(
@@ -190,19 +259,5 @@ impl Guard<'_> {
                 left.join(", ")
             ));
         }
-    }
-
-    /// Says what has happened, and returns the exit status.
-    fn report(&mut self, task: &Task) -> ExitCode {
-        if !self.has_ended {
-            return passed_on(self.tree.end());
-        }
-        let why = match self.why {
-            Why::Lost => "was lost",
-            Why::Recalled => "is wanted back",
-            Why::Orphaned => "has no guard any more",
-        };
-        self.log.write(&format!("lease \"{}\" {why}, so the command was ended", task.lease));
-        ExitCode::from(EXIT_LOST)
     }
 }

@@ -13,9 +13,18 @@ const FLUSH_TIMEOUT: Duration = Duration::from_millis(200);
 #[derive(Debug, Default)]
 pub(super) struct Log {
     pending: Vec<Receiver<()>>,
+    written_once: Vec<&'static str>,
 }
 
 impl Log {
+    /// Writes a message unless this log has written it before.
+    pub(super) fn write_once(&mut self, message: &'static str) {
+        if !self.written_once.contains(&message) {
+            self.written_once.push(message);
+            self.write(message);
+        }
+    }
+
     pub(super) fn write(&mut self, message: &str) {
         let line = format!("gossipd: {}\n", crate::print::plain(message));
         let (done, read) = channel::<()>();

@@ -1,49 +1,62 @@
-//! The outer guard: the process that the user has started. If the inner one dies, it ends all that is left.
+//! The outer guard: kills what is left if the inner guard dies, and marks the signals that went to the whole process group.
 
-use std::env;
-use std::io::{self, IsTerminal as _};
+use std::collections::BTreeMap;
+use std::io;
+use std::os::fd::RawFd;
 use std::process::ExitCode;
 
 use rustix::process::WaitStatus;
 use tokio::time::sleep;
 
 use super::log::Log;
-use super::process_tree::ProcessTree;
+use super::pipe::Receiver;
+use super::process_tree::{self, KILL_INTERVAL, ProcessTree};
+use super::session;
 use super::signals::{Received, Signals};
-use super::{KILL_INTERVAL, OUTER, Outer, Task, comes_to_all, passed_on, session, start};
+use super::start::{self, Context, Role, cannot_guard};
+use super::task::Task;
 use crate::failure::Failure;
 
-pub(super) async fn guard(task: &Task) -> Result<ExitCode, Failure> {
-    let outer = Outer::new();
-    let tree = live(&outer).await.map_err(Failure::system("cannot guard a command"))?;
-    // Nobody is left. If the agent does not hear of it, it waits until its promise has ended.
-    session::give_back(task, &outer.id).await;
-    if tree.end().is_some_and(WaitStatus::signaled) {
-        Log::default().write("the guard of the command was killed, so the command was killed too");
+pub(super) async fn run(task: &Task, context: &Context, pipe: RawFd) -> Result<ExitCode, Failure> {
+    let status = guard(context, pipe).await.map_err(cannot_guard())?;
+    if status.is_some_and(WaitStatus::signaled) {
+        // No process is left. If the agent does not learn that, it waits until the lease has expired.
+        session::release(task, &context.id).await;
+        Log::default().write("a guard of the command was killed, so the command was killed too");
     }
-    Ok(passed_on(tree.end()))
+    Ok(status.map_or(1, process_tree::exit_status).into())
 }
 
-/// Starts the inner guard, and returns once it has ended and nobody is left.
-async fn live(outer: &Outer) -> io::Result<ProcessTree> {
-    let mut signals = Signals::listen()?;
-    let in_front = io::stdin().is_terminal();
-    let mut inner = start::own(env::args_os().skip(1));
-    inner.env(OUTER, outer.to_string());
-    let mut tree = ProcessTree::start(inner, !in_front)?;
+/// Starts the inner guard, and returns how it has ended once no process is left.
+async fn guard(context: &Context, pipe: RawFd) -> io::Result<Option<WaitStatus>> {
+    start::become_guard()?;
+    let (mut signals, mut from_relay) = (Signals::listen()?, Receiver::inherit(pipe)?);
+    let (mut tree, to_inner) = ProcessTree::start_guard(|pipe| context.with(Role::Inner { pipe }).command())?;
+    let mut to_inner = Some(to_inner);
+    // The last sender of each signal that this process has received, and the relay has not reported yet.
+    let mut senders = BTreeMap::new();
     while tree.reap()? {
         tree.wake();
-        let ended = tree.end().is_some();
+        let ended = tree.status().is_some();
         if ended {
             tree.kill_all();
         }
         tokio::select! {
-            heard = signals.next() => match heard {
-                Received::Signal(signal) if !(in_front && comes_to_all(signal)) => tree.pass_on(signal),
-                _ => {}
+            own = signals.next() => senders.extend(own?.map(|own| (own.signal.as_raw(), own.sender))),
+            reported = from_relay.next(), if to_inner.is_some() => match (reported, &to_inner) {
+                (Some(reported), Some(to_inner)) => {
+                    // Linux signals the youngest member of a group first, so this process has its copy by now.
+                    while let Some(own) = signals.try_next()? {
+                        senders.insert(own.signal.as_raw(), own.sender);
+                    }
+                    let to_group = senders.remove(&reported.signal.as_raw()) == Some(reported.sender);
+                    to_inner.send(Received { to_group, ..reported });
+                }
+                // The relay has died. The inner guard kills the command when its pipe closes.
+                _ => to_inner = None,
             },
             () = sleep(KILL_INTERVAL), if ended => {}
         }
     }
-    Ok(tree)
+    Ok(tree.status())
 }

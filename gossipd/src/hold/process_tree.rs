@@ -1,48 +1,54 @@
-//! All processes that have come from this one: how they are found, signalled, and buried.
+//! The descendants of this process: how they are found, signalled and reaped.
 //!
-//! This process is a *child subreaper*: whoever has lost his parent becomes its child. So nobody can hide, and as long as there is
-//! anybody there is a child to wait for.
+//! A guard is a child subreaper: a descendant whose parent has ended becomes its child. The kernel lists a process's own children even
+//! where `/proc` hides them (`hidepid`). So repeated rounds of SIGKILL reach every descendant, one generation per round at worst.
 
-use std::collections::HashMap;
+use std::collections::BTreeSet;
 use std::fs;
 use std::io;
+use std::os::fd::{AsRawFd as _, RawFd};
+use std::path::Path;
 use std::process::Command;
+use std::time::Duration;
 
 use rustix::io::Errno;
-use rustix::process::{
-    Pid, Signal, WaitOptions, WaitStatus, getpid, kill_process, kill_process_group, set_child_subreaper, wait,
-};
+use rustix::process::{Pid, Signal, WaitOptions, WaitStatus, getpid, kill_process, wait};
+
+use super::pipe::{self, Sender};
+
+/// The time between two rounds of SIGKILL.
+pub(super) const KILL_INTERVAL: Duration = Duration::from_millis(5);
 
 #[derive(Debug)]
 pub(super) struct ProcessTree {
-    /// The process that was started. All others come from it.
-    first: Pid,
-    /// Whether it leads a process group of its own.
-    leads: bool,
-    /// How the first one ended.
-    end: Option<WaitStatus>,
-    /// Whether the first one has been stopped since somebody asked.
-    stopped: bool,
+    /// The child that this process has started.
+    root: Pid,
+    /// How it has ended.
+    status: Option<WaitStatus>,
+    /// Whether it has stopped, or else continued, since that was last asked.
+    stop_change: Option<bool>,
 }
 
 impl ProcessTree {
-    /// Starts the first process. If it `leads`, signals of the terminal do not reach it, nor can it read from there.
-    pub(super) fn start(mut command: Command, leads: bool) -> io::Result<Self> {
-        set_child_subreaper(Some(getpid()))?;
-        if leads {
-            std::os::unix::process::CommandExt::process_group(&mut command, 0);
-        }
-        // It is waited for together with all others.
-        let first = Pid::from_child(&command.spawn()?);
-        Ok(Self { first, leads, end: None, stopped: false })
+    pub(super) fn start(command: &mut Command) -> io::Result<Self> {
+        // It is waited for together with all other children.
+        Ok(Self { root: Pid::from_child(&command.spawn()?), status: None, stop_change: None })
     }
 
-    /// Buries those who have ended. False once nobody is left.
+    /// Starts a guard that inherits the reading end of a pipe.
+    pub(super) fn start_guard(command: impl FnOnce(RawFd) -> Command) -> io::Result<(Self, Sender)> {
+        let (sender, reader) = pipe::open()?;
+        Ok((Self::start(&mut command(reader.as_raw_fd()))?, sender))
+    }
+
+    /// Reaps the children that have ended. False once there is no child left.
     pub(super) fn reap(&mut self) -> io::Result<bool> {
         loop {
-            match wait(WaitOptions::NOHANG | WaitOptions::UNTRACED) {
-                Ok(Some((pid, status))) if status.stopped() => self.stopped |= pid == self.first,
-                Ok(Some((pid, status))) if pid == self.first => self.end = Some(status),
+            match wait(WaitOptions::NOHANG | WaitOptions::UNTRACED | WaitOptions::CONTINUED) {
+                Ok(Some((pid, status))) if Some(pid) == self.root() => {
+                    self.stop_change = Some(status.stopped());
+                    self.status = (status.exited() || status.signaled()).then_some(status);
+                }
                 Ok(Some(_)) | Err(Errno::INTR) => {}
                 Ok(None) => return Ok(true),
                 Err(Errno::CHILD) => return Ok(false),
@@ -51,67 +57,119 @@ impl ProcessTree {
         }
     }
 
-    /// How the first process has ended, if it has.
-    pub(super) fn end(&self) -> Option<WaitStatus> {
-        self.end
+    /// The root, until it has been reaped.
+    pub(super) fn root(&self) -> Option<Pid> {
+        self.status.is_none().then_some(self.root)
     }
 
-    /// Has the first process go on if somebody has stopped it.
+    /// How the root has ended, if it has.
+    pub(super) fn status(&self) -> Option<WaitStatus> {
+        self.status
+    }
+
+    /// True if the root has stopped since the last call, and false if it has continued or ended.
+    pub(super) fn take_stop_change(&mut self) -> Option<bool> {
+        self.stop_change.take()
+    }
+
+    /// Continues the root if it was stopped.
     pub(super) fn wake(&mut self) {
-        if std::mem::take(&mut self.stopped) {
-            self.pass_on(Signal::CONT);
+        if self.take_stop_change() == Some(true) {
+            _ = kill_process(self.root, Signal::CONT);
         }
     }
 
-    /// Passes a signal on to the first process, and to its group if it leads one.
-    pub(super) fn pass_on(&self, signal: Signal) {
-        if self.end.is_none() {
-            // Whoever has ended in this moment needs no signal, and who has become somebody else does not take any.
-            _ = if self.leads {
-                kill_process_group(self.first, signal)
-            } else {
-                kill_process(self.first, signal)
-            };
-        }
-    }
-
-    /// Asks everybody to end.
-    pub(super) fn terminate_all(&self) {
-        for pid in descendants() {
-            _ = kill_process(pid, Signal::TERM);
-            // Who is stopped does not hear it.
-            _ = kill_process(pid, Signal::CONT);
-        }
-    }
-
-    /// Kills everybody. Somebody may just have been born, so this has to be repeated until nobody is left.
+    /// Sends SIGKILL to all descendants. Some may be new or hidden, so repeat this until none is left.
     pub(super) fn kill_all(&self) {
-        // At once, before anybody is looked for. No child escapes from a group that is being killed.
-        self.pass_on(Signal::KILL);
-        for pid in descendants() {
+        // The root does not have to wait for the search.
+        for pid in self.root().into_iter().chain(std::iter::once_with(descendants).flatten()) {
+            // It may have ended, or belong to another user.
             _ = kill_process(pid, Signal::KILL);
         }
     }
 }
 
-/// All processes that have come from this one.
-pub(super) fn descendants() -> Vec<Pid> {
-    let mut children: HashMap<i32, Vec<i32>> = HashMap::new();
-    for entry in fs::read_dir("/proc").into_iter().flatten().flatten() {
-        let Some(pid) = entry.file_name().to_str().and_then(|name| name.parse().ok()) else { continue };
-        // It may have ended meanwhile.
-        let Some(parent) = fs::read(entry.path().join("stat")).ok().and_then(|stat| parent(&stat)) else {
-            continue;
-        };
-        children.entry(parent).or_default().push(pid);
+/// Sends SIGTERM to all descendants that can be seen.
+pub(super) fn terminate_all() {
+    for pid in descendants() {
+        _ = kill_process(pid, Signal::TERM);
+        // A stopped process does not handle it.
+        _ = kill_process(pid, Signal::CONT);
     }
-    let mut found = children.remove(&getpid().as_raw_nonzero().get()).unwrap_or_default();
-    let mut seen = 0;
-    while let Some(pid) = found.get(seen) {
-        found.extend(children.remove(pid).unwrap_or_default());
-        seen += 1;
+}
+
+/// The exit status that shells report for a process that has ended in this way.
+pub(super) fn exit_status(status: WaitStatus) -> u8 {
+    let status = status.terminating_signal().map(|signal| 128 + signal).or(status.exit_status());
+    status.and_then(|status| u8::try_from(status).ok()).unwrap_or(1)
+}
+
+/// The process group of a process. It is 0 if the group's leader is outside this PID namespace.
+pub(super) fn group_of(pid: Pid) -> Option<i32> {
+    let pid = nix::unistd::Pid::from_raw(pid.as_raw_nonzero().get());
+    nix::unistd::getpgid(Some(pid)).ok().map(nix::unistd::Pid::as_raw)
+}
+
+/// Says why `/proc` could not lead to all descendants, if that is so.
+pub(super) fn check_proc() -> Result<(), &'static str> {
+    if !fs::read_link("/proc/self").is_ok_and(|own| own == Path::new(&std::process::id().to_string())) {
+        return Err(
+            "/proc is missing or belongs to another PID namespace, so the processes of the command could not be found: \
+                    mount it (unshare --mount-proc)",
+        );
+    }
+    if !lists_children() && hides_processes(&fs::read_to_string("/proc/self/mounts").unwrap_or_default()) {
+        return Err(
+            "/proc hides processes, and this kernel does not list children (CONFIG_PROC_CHILDREN), so a daemon of the command \
+                    could outlive the lease: mount /proc without hidepid (systemd: ProtectProc=default)",
+        );
+    }
+    Ok(())
+}
+
+fn lists_children() -> bool {
+    Path::new(&format!("/proc/self/task/{}/children", std::process::id())).exists()
+}
+
+fn hides_processes(mounts: &str) -> bool {
+    // The last mount covers the earlier ones. The option is shown only if it hides something.
+    let proc = mounts.lines().rfind(|mount| mount.split(' ').nth(1) == Some("/proc"));
+    proc.is_some_and(|mount| mount.contains("hidepid="))
+}
+
+/// The descendants of this process, parents first, except those below a hidden one.
+pub(super) fn descendants() -> Vec<Pid> {
+    if lists_children() { walk(listed_children) } else { walk(scanned_children()) }
+}
+
+fn walk(children: impl Fn(i32) -> Vec<i32>) -> Vec<Pid> {
+    let mut found = children(getpid().as_raw_nonzero().get());
+    let mut seen: BTreeSet<_> = found.iter().copied().collect();
+    let mut next = 0;
+    while let Some(&pid) = found.get(next) {
+        found.extend(children(pid).into_iter().filter(|&child| seen.insert(child)));
+        next += 1;
     }
     found.into_iter().filter_map(Pid::from_raw).collect()
+}
+
+/// The children of all threads of a process. It may end at any moment.
+fn listed_children(pid: i32) -> Vec<i32> {
+    let threads = fs::read_dir(format!("/proc/{pid}/task")).into_iter().flatten().flatten();
+    let lists: Vec<_> =
+        threads.filter_map(|thread| fs::read_to_string(thread.path().join("children")).ok()).collect();
+    lists.iter().flat_map(|list| list.split_ascii_whitespace()).filter_map(|pid| pid.parse().ok()).collect()
+}
+
+/// The same for kernels that do not list children, from the parents of all processes.
+fn scanned_children() -> impl Fn(i32) -> Vec<i32> {
+    let read = |entry: fs::DirEntry| {
+        let pid = entry.file_name().to_str()?.parse().ok()?;
+        Some((parent(&fs::read(entry.path().join("stat")).ok()?)?, pid))
+    };
+    let pairs: BTreeSet<(i32, i32)> =
+        fs::read_dir("/proc").into_iter().flatten().flatten().filter_map(read).collect();
+    move |parent| pairs.range((parent, 0)..=(parent, i32::MAX)).map(|&(_, child)| child).collect()
 }
 
 /// The parent in a line of `/proc/PID/stat`. The name before it may hold anything.
@@ -134,16 +192,24 @@ mod tests {
     }
 
     #[test]
-    fn children_and_their_children_are_found() {
+    fn the_last_mount_says_whether_processes_are_hidden() {
+        let (open, hiding) = ("proc /proc proc rw 0 0\n", "proc /proc proc rw,hidepid=invisible 0 0\n");
+        assert!(hides_processes(&[open, hiding].concat()));
+        assert!(!hides_processes(&[hiding, open, "proc /mnt proc rw,hidepid=2 0 0\n"].concat()));
+    }
+
+    #[test]
+    fn children_and_their_children_are_found_with_and_without_the_kernels_list() {
         let mut shell = Command::new("sh");
         shell.args(["-c", "sleep 60 & echo $!; wait"]).stdout(std::process::Stdio::piped());
         let mut shell = shell.spawn().expect("there is a shell");
         let mut line = String::new();
         let output = shell.stdout.take().expect("piped");
-        io::BufRead::read_line(&mut io::BufReader::new(output), &mut line).expect("it says who");
-        let found = descendants();
+        io::BufRead::read_line(&mut io::BufReader::new(output), &mut line).expect("it prints the id");
         let sleeper = line.trim().parse().ok().and_then(Pid::from_raw).expect("a process");
-        assert!(found.contains(&sleeper) && found.contains(&Pid::from_child(&shell)), "{found:?}");
+        for found in [descendants(), walk(scanned_children())] {
+            assert!(found.contains(&sleeper) && found.contains(&Pid::from_child(&shell)), "{found:?}");
+        }
         kill_process(sleeper, Signal::KILL).expect("it still sleeps");
         shell.wait().expect("it ends");
     }

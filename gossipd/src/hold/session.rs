@@ -1,119 +1,148 @@
-//! What a guard and the agent say to each other.
+//! A guard's requests to the agent: acquiring the lease, reading its renewals, and releasing it.
 
+use std::path::PathBuf;
 use std::time::Duration;
 
 use axum::http::Method;
 use http_body_util::BodyExt as _;
 use hyper::body::Incoming;
-use tokio::time::{Instant, sleep, timeout};
+use tokio::sync::watch;
+use tokio::time::{sleep, timeout};
 
-use super::Task;
 use super::log::Log;
 use super::plan::longest_grace;
-use crate::answer::{Held, Leases};
+use super::task::Task;
+use crate::answer::{Held, HeldState, Leases, Problem};
 use crate::client::{Client, Deadline, in_path};
 use crate::clock::Moment;
 use crate::failure::Failure;
 
-/// What the agent says is much shorter.
+/// The lines of the agent are much shorter.
 const LINE_MAX: usize = 16 << 10;
-/// How long the agent may take to note that a lease is given back.
-const GIVE_BACK_WAIT: Duration = Duration::from_secs(1);
-/// How often to ask an agent that still starts.
-const KNOCK_AGAIN: Duration = Duration::from_millis(100);
+/// How long the agent may take to confirm a release.
+const RELEASE_TIMEOUT: Duration = Duration::from_secs(1);
+/// The time between two attempts to reach the next agent. The lease is running out meanwhile.
+const RECONNECT_INTERVAL: Duration = Duration::from_millis(20);
 /// Two readings of one clock may seem to be in the wrong order by that much, as JSON has rounded them.
-const ROUNDED: Duration = Duration::from_millis(1);
+const ROUNDING: Duration = Duration::from_millis(1);
 
-/// A lease, and the connection over which it is held.
+/// A lease that this guard holds.
 #[derive(Debug)]
-pub(super) struct Hold {
-    /// What the agent said when it was granted.
+pub(super) struct Session {
+    /// The agent's first line.
     pub(super) granted: Held,
-    words: Renewals,
-    /// Without it, the connection would end.
-    _client: Client,
+    latest: watch::Receiver<Held>,
 }
 
-impl Hold {
-    /// Asks the agent for the lease, and waits until it is granted. If the agent ends meanwhile, the next one is asked.
-    pub(super) async fn ask(task: &Task, id: &str, log: &mut Log) -> Result<Self, Failure> {
-        check_grace(task).await?;
-        let begun = Instant::now();
-        let (mut was_there, mut told) = (false, false);
+impl Session {
+    /// Waits for the lease until the deadline. If the agent restarts meanwhile, the next one is asked.
+    pub(super) async fn acquire(
+        task: &Task,
+        id: &str,
+        deadline: Deadline,
+        log: &mut Log,
+    ) -> Result<Self, Failure> {
+        // Without a time limit, a wrong --socket must not make the command wait for ever.
+        let mut expects_agent = task.wait.is_some();
         loop {
-            let left = task.wait.map(|wait| wait.saturating_sub(begun.elapsed()));
-            match Self::ask_once(task, id, left).await {
-                Ok(Some(hold)) => return Ok(hold),
-                Err(failure) if left == Some(Duration::ZERO) => return Err(failure),
-                Ok(None) => was_there = true,
-                Err(Failure::Refused(problem)) if problem.is_temporary() => was_there = true,
-                Err(Failure::NoAgent { .. }) if was_there => {}
-                Err(failure) => return Err(failure),
+            let failure = match Self::try_acquire(task, id, deadline, log).await {
+                Ok(session) => return Ok(session),
+                Err(failure) => failure,
+            };
+            expects_agent |= !matches!(failure, Failure::NoAgent { .. });
+            if !failure.is_temporary() || !expects_agent || deadline.has_passed() {
+                return Err(failure);
             }
-            if !std::mem::replace(&mut told, true) {
-                log.write("the agent has ended, or still starts: waiting for it");
-            }
-            sleep(KNOCK_AGAIN).await;
+            log.write_once("the agent is starting, restarting or busy: waiting for it");
+            deadline.pause_before_retry().await;
         }
     }
 
-    /// Returns `None` if the agent has gone before it could grant the lease, or if the lease is over already.
-    async fn ask_once(task: &Task, id: &str, wait: Option<Duration>) -> Result<Option<Self>, Failure> {
-        let wait = wait.map(|wait| format!("&wait={}ms", wait.as_millis())).unwrap_or_default();
-        let path = format!("{}?id={id}&renewals{wait}", path(task));
-        let mut client = Client::connect(&task.socket).await?.until(Deadline::after(None));
+    async fn try_acquire(task: &Task, id: &str, deadline: Deadline, log: &mut Log) -> Result<Self, Failure> {
+        let mut client = Client::connect(&task.socket).await?.until(deadline);
+        match client.get("/v1/leases").await?.parse::<Leases>()?.length() {
+            Some(length) => check_grace(task.grace, length)?,
+            None => log.write_once(
+                "this cluster has no voters yet, so no lease can be granted: start 3 or 5 members with --voters and --data",
+            ),
+        }
+        let wait = deadline.left().map(|wait| format!("&wait={}ms", wait.as_micros().div_ceil(1000)));
+        let path = format!("{}&renewals", path(task, id));
         let asked = Moment::now();
-        let answer = match client.open(Method::POST, &path, "application/x-ndjson", None::<&()>).await {
-            Err(Failure::Disconnected { .. }) => return Ok(None),
-            answer => answer?,
-        };
-        let mut words = Renewals { answer: Some(answer.into_body()), unread: Vec::new() };
-        let Some(granted) = words.next().await else { return Ok(None) };
+        let mut renewals =
+            Renewals::open(client, Method::POST, &(path.clone() + &wait.unwrap_or_default())).await?;
+        let granted = deadline.run(renewals.next()).await;
+        let granted = granted.ok_or_else(|| Failure::NoAnswer { socket: task.socket.clone() })?;
+        let granted = granted.ok_or_else(|| Failure::Refused(Problem::leaving()))?;
         check_clocks(&granted, asked)?;
         // This process may have been stopped since.
         if granted.until.until_first(Moment::now()).is_zero() {
-            give_back(task, id).await;
-            return Ok(None);
+            release(task, id).await;
+            return Err(Failure::NoAnswer { socket: task.socket.clone() });
         }
-        Ok(Some(Self { granted, words, _client: client }))
+        let (sender, latest) = watch::channel(granted.clone());
+        tokio::spawn(follow(renewals, task.socket.clone(), path, sender));
+        Ok(Self { granted, latest })
     }
 
-    /// Waits for the next word of the agent. `None` once it says nothing more. Cancel safe.
+    /// Waits for a newer line of the agent. `None` once there will be none. Cancel safe.
     pub(super) async fn next(&mut self) -> Option<Held> {
-        self.words.next().await
+        self.latest.changed().await.ok()?;
+        Some(self.latest.borrow_and_update().clone())
     }
 }
 
-/// Tells the agent that nobody works under the lease any more. If it does not hear that, the lease ends a little later.
-pub(super) async fn give_back(task: &Task, id: &str) {
-    let path = format!("{}?id={id}", path(task));
-    let ask = async { Client::connect(&task.socket).await?.call(Method::DELETE, &path, None::<&()>).await };
-    _ = timeout(GIVE_BACK_WAIT, ask).await;
+/// Reads renewals, and resumes the lease whenever the connection ends. Returns when the lease is over, or unknown to the agent.
+async fn follow(mut renewals: Renewals, socket: PathBuf, path: String, latest: watch::Sender<Held>) {
+    loop {
+        while let Some(renewal) = renewals.next().await {
+            let is_lost = renewal.state == HeldState::Lost;
+            if renewal.token != latest.borrow().token || latest.send(renewal).is_err() || is_lost {
+                return;
+            }
+        }
+        renewals = loop {
+            sleep(RECONNECT_INTERVAL).await;
+            match async { Renewals::open(Client::connect(&socket).await?, Method::PUT, &path).await }.await {
+                Ok(renewals) => break renewals,
+                // A new socket gets its permissions a moment after it appears.
+                Err(Failure::NoAccess { .. }) => {}
+                Err(failure) if failure.is_temporary() => {}
+                Err(_) => return,
+            }
+        };
+    }
 }
 
-fn path(task: &Task) -> String {
-    format!("/v1/leases/{}", in_path(task.lease.as_str()))
+/// Tells the agent that no process works under the lease any more. If it does not learn that, the lease ends a little later.
+pub(super) async fn release(task: &Task, id: &str) {
+    let call = async {
+        Client::connect(&task.socket).await?.call(Method::DELETE, &path(task, id), None::<&()>).await
+    };
+    _ = timeout(RELEASE_TIMEOUT, call).await;
 }
 
-/// Refuses a time of grace that would end the command while all is well. This asks before the lease is waited for, perhaps for days.
-async fn check_grace(task: &Task) -> Result<(), Failure> {
-    let Some(grace) = task.grace else { return Ok(()) };
-    let leases: Leases = Client::connect(&task.socket).await?.get("/v1/leases").await?.parse()?;
-    match leases.length() {
-        Some(length) if grace > longest_grace(length) => Err(Failure::Arguments(format!(
+fn path(task: &Task, id: &str) -> String {
+    format!("/v1/leases/{}?id={id}", in_path(task.lease.as_str()))
+}
+
+/// Refuses a grace period that would end the command while all is well. This happens before the wait, which may take days.
+fn check_grace(grace: Option<Duration>, length: Duration) -> Result<(), Failure> {
+    match grace {
+        Some(grace) if grace > longest_grace(length) => Err(Failure::Arguments(format!(
             "--grace {grace:?} is more than a third of a lease, which lasts {length:?}: make leases longer first, with `gossipd lease \
              length {:?}`",
-            grace * 3
+            grace.saturating_mul(3)
         ))),
         _ => Ok(()),
     }
 }
 
-/// The promise of the agent counts on its clocks. A forwarded socket leads to another host, which has others.
+/// The agent states the expiry on its own clocks. A forwarded socket leads to another host, which has others.
 fn check_clocks(granted: &Held, asked: Moment) -> Result<(), Failure> {
-    let said = granted.until.minus(granted.good_for);
-    let (asked, now) = (asked.minus(ROUNDED), Moment::now().plus(ROUNDED));
-    if said.earliest(asked) == asked && said.latest(now) == now {
+    let written = granted.until.minus(granted.good_for);
+    let (asked, now) = (asked.minus(ROUNDING), Moment::now().plus(ROUNDING));
+    if written.earliest(asked) == asked && written.latest(now) == now {
         return Ok(());
     }
     let message = "the agent has other clocks than this process: run `gossipd lease hold` on the agent's own host, and in no time \
@@ -121,31 +150,34 @@ fn check_clocks(granted: &Held, asked: Moment) -> Result<(), Failure> {
     Err(Failure::Failed(message.to_owned()))
 }
 
-/// What the agent says, a line at a time.
+/// The stream that the agent sends to a holder.
 #[derive(Debug)]
 struct Renewals {
-    /// `None` once there is nothing more.
-    answer: Option<Incoming>,
+    body: Incoming,
     unread: Vec<u8>,
+    /// Without it, the connection would end.
+    _client: Client,
 }
 
 impl Renewals {
+    async fn open(mut client: Client, method: Method, path: &str) -> Result<Self, Failure> {
+        let body = client.open(method, path, "application/x-ndjson", None::<&()>).await?.into_body();
+        Ok(Self { body, unread: Vec::new(), _client: client })
+    }
+
+    /// The next line. `None` at the end of the stream.
     async fn next(&mut self) -> Option<Held> {
         loop {
             if let Some(end) = self.unread.iter().position(|&byte| byte == b'\n') {
                 let line: Vec<u8> = self.unread.drain(..=end).collect();
-                // A later release may say more than this one understands.
-                if let Ok(word) = serde_json::from_slice(&line) {
-                    return Some(word);
+                // A later release may send lines that this one does not understand.
+                if let Ok(renewal) = serde_json::from_slice(&line) {
+                    return Some(renewal);
                 }
                 continue;
             }
-            match self.answer.as_mut()?.frame().await {
-                Some(Ok(frame)) if self.unread.len() < LINE_MAX => {
-                    self.unread.extend_from_slice(frame.data_ref().map_or(&[], |data| data));
-                }
-                _ => self.answer = None,
-            }
+            let frame = self.body.frame().await?.ok().filter(|_| self.unread.len() < LINE_MAX)?;
+            self.unread.extend_from_slice(frame.data_ref().map_or(&[], |data| data));
         }
     }
 }

@@ -1,74 +1,135 @@
-//! The signals that concern a guard.
+//! The signals of the relay and the guards. They are blocked and read from a `signalfd`, which names their sender and leaves their
+//! dispositions as they are: the command inherits what `nohup` has ignored.
 
 use std::fs;
-use std::future::poll_fn;
 use std::io;
-use std::task::Poll;
 
+use nix::sys::signal::{SigSet, Signal as Named, raise};
+use nix::sys::signalfd::{SfdFlags, SignalFd};
 use rustix::process::Signal;
+use serde::{Deserialize, Serialize};
+use tokio::io::Interest;
+use tokio::io::unix::AsyncFd;
 use tokio::signal::unix::{self, SignalKind};
 
-/// What the command would get without a guard.
-const PASSED_ON: [Signal; 6] =
-    [Signal::HUP, Signal::INT, Signal::QUIT, Signal::TERM, Signal::USR1, Signal::USR2];
+/// The sender of signals from the terminal, and from outside the PID namespace.
+pub(super) const KERNEL: u32 = 0;
 
-/// What has arrived.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Received {
-    /// A child has ended or was stopped, or the parent is gone.
-    Child,
-    /// Something for the command.
-    Signal(Signal),
+/// A signal that is meant for the command.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Received {
+    pub(super) signal: Signal,
+    /// The process id of the sender.
+    pub(super) sender: u32,
+    /// Whether it is known to have gone to the whole process group.
+    pub(super) to_group: bool,
 }
 
 #[derive(Debug)]
 pub(super) struct Signals {
     child: unix::Signal,
-    passed_on: Vec<(Signal, unix::Signal)>,
+    forwarded: AsyncFd<SignalFd>,
 }
 
 impl Signals {
-    /// From now on, these signals end this process no more. What was ignored when it started stays so, as `nohup` wants it.
+    /// From now on, these signals neither end nor stop this process. Call it before any thread is started.
     pub(super) fn listen() -> io::Result<Self> {
-        let ignored = ignored(&fs::read_to_string("/proc/self/status")?);
-        let listen = |signal: Signal| unix::signal(SignalKind::from_raw(signal.as_raw()));
-        let heeded = PASSED_ON.into_iter().filter(|signal| ignored & 1 << (signal.as_raw() - 1) == 0);
-        let passed_on = heeded.map(|signal| Ok((signal, listen(signal)?))).collect::<io::Result<_>>()?;
-        Ok(Self { child: listen(Signal::CHILD)?, passed_on })
+        use Named::*;
+        // These concern the process itself. SIGKILL and SIGSTOP cannot be blocked.
+        let own = [SIGCHLD, SIGPIPE, SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGSYS, SIGXCPU, SIGXFSZ];
+        let forwarded: SigSet = Named::iterator().filter(|signal| !own.contains(signal)).collect();
+        forwarded.thread_set_mask()?;
+        let forwarded = SignalFd::with_flags(&forwarded, SfdFlags::SFD_NONBLOCK | SfdFlags::SFD_CLOEXEC)?;
+        #[allow(
+            deprecated,
+            reason = "its successor is unsafe, for types that may change their descriptor: this one does not"
+        )]
+        let forwarded = AsyncFd::with_interest(forwarded, Interest::READABLE)?;
+        Ok(Self { child: unix::signal(SignalKind::child())?, forwarded })
     }
 
-    /// Waits for the next one. Cancel safe.
-    pub(super) async fn next(&mut self) -> Received {
-        poll_fn(|cx| {
-            if self.child.poll_recv(cx).is_ready() {
-                return Poll::Ready(Received::Child);
+    /// Waits for the next signal. `None` if a child has ended, stopped or continued. Cancel safe.
+    pub(super) async fn next(&mut self) -> io::Result<Option<Received>> {
+        loop {
+            let mut ready = tokio::select! {
+                _ = self.child.recv() => return Ok(None),
+                ready = self.forwarded.readable() => ready?,
+            };
+            match read(ready.get_inner())? {
+                Some(received) => return Ok(Some(received)),
+                None => ready.clear_ready(),
             }
-            for (signal, arrivals) in &mut self.passed_on {
-                if arrivals.poll_recv(cx).is_ready() {
-                    return Poll::Ready(Received::Signal(*signal));
-                }
-            }
-            Poll::Pending
-        })
-        .await
+        }
+    }
+
+    /// A signal that is pending now.
+    pub(super) fn try_next(&self) -> io::Result<Option<Received>> {
+        read(self.forwarded.get_ref())
     }
 }
 
-/// The set of ignored signals in `/proc/PID/status`.
-fn ignored(status: &str) -> u64 {
+fn read(signals: &SignalFd) -> io::Result<Option<Received>> {
+    Ok(signals.read_signal()?.and_then(|info| {
+        let signal = Signal::from_named_raw(info.ssi_signo.try_into().ok()?)?;
+        Some(Received { signal, sender: info.ssi_pid, to_group: false })
+    }))
+}
+
+/// A set of signals, with bit `n - 1` for signal `n`.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub(super) struct Mask(u64);
+
+impl Mask {
+    /// The signals that are blocked now.
+    pub(super) fn current() -> io::Result<Self> {
+        Ok(Self(SigSet::thread_get_mask()?.iter().map(|signal| 1 << (signal as i32 - 1)).sum()))
+    }
+
+    /// Blocks these signals, and no others.
+    pub(super) fn restore(self) -> io::Result<()> {
+        let blocked: SigSet = Named::iterator().filter(|&signal| self.contains(signal as i32)).collect();
+        Ok(blocked.thread_set_mask()?)
+    }
+
+    fn contains(self, signal: i32) -> bool {
+        self.0 & 1 << (signal - 1) != 0
+    }
+}
+
+/// The signals that this process ignores, and that the command would ignore.
+pub(super) fn ignored() -> io::Result<Mask> {
+    let status = fs::read_to_string("/proc/self/status")?;
     let set = status.lines().find_map(|line| line.strip_prefix("SigIgn:"));
-    set.and_then(|set| u64::from_str_radix(set.trim(), 16).ok()).unwrap_or_default()
+    Ok(Mask(set.and_then(|set| u64::from_str_radix(set.trim(), 16).ok()).unwrap_or_default()))
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
+/// What a signal does to a process that has no handler for it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Action {
+    None,
+    Stop,
+    Continue,
+    Terminate,
+}
 
-    #[test]
-    fn what_nohup_ignores_is_found() {
-        let status = "Name:\tgossipd\nSigBlk:\t0000000000000000\nSigIgn:\t0000000000001001\nSigCgt:\t0\n";
-        let ignored = ignored(status);
-        assert!(ignored & 1 << (Signal::HUP.as_raw() - 1) != 0);
-        assert!(ignored & 1 << (Signal::TERM.as_raw() - 1) == 0);
+impl Action {
+    pub(super) fn of(signal: Signal, ignored: Mask) -> Self {
+        match signal {
+            Signal::CONT => Self::Continue,
+            _ if ignored.contains(signal.as_raw()) => Self::None,
+            Signal::WINCH | Signal::URG => Self::None,
+            Signal::TSTP | Signal::TTIN | Signal::TTOU => Self::Stop,
+            _ => Self::Terminate,
+        }
     }
+}
+
+/// The exit status that shells report for a process that this signal has ended.
+pub(super) fn exit_status(signal: Signal) -> u8 {
+    128 + signal.as_raw() as u8
+}
+
+/// Ends this process by SIGINT, unless that is ignored.
+pub(super) fn raise_interrupt() {
+    _ = SigSet::from(Named::SIGINT).thread_unblock().and_then(|()| raise(Named::SIGINT));
 }

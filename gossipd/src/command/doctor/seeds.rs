@@ -12,7 +12,6 @@ use gossip::wire::{
     Tag,
 };
 use gossip::{Config, DATAGRAM_MAX, Identity, Incarnation, NodeId, StorageId};
-use rustix::rand::{GetRandomFlags, getrandom};
 use tokio::net::{UdpSocket, lookup_host};
 use tokio::task::JoinSet;
 use tokio::time::timeout;
@@ -226,7 +225,7 @@ impl Prober {
 /// An identity that no member knows.
 fn random_identity() -> Result<Identity, String> {
     let mut random = [0; 11];
-    getrandom(&mut random, GetRandomFlags::empty()).map_err(|error| error.to_string())?;
+    getrandom::fill(&mut random).map_err(|error| error.to_string())?;
     Ok(Identity {
         id: NodeId::new("doctor").map_err(|error| error.to_string())?,
         storage: StorageId::default(),

@@ -4,11 +4,10 @@ use std::time::Duration;
 
 use axum::http::Method;
 use gossip::report::{DenialReason, Report};
-use tokio::time::timeout;
 
-use crate::answer::{self, Leases};
+use crate::answer::{self, Leases, Problem};
 use crate::args::value::duration;
-use crate::client::Lines;
+use crate::client::{Answer, Deadline};
 use crate::command::Shell;
 use crate::failure::Failure;
 
@@ -17,19 +16,18 @@ pub(crate) struct Length {
     /// How long leases shall last from now on, on all hosts: 5 heartbeat intervals to 10m
     #[arg(value_name = "DURATION", value_parser = duration)]
     length: Option<Duration>,
-    /// How long to wait for the voters [default: as long as it takes]
+    /// How long to wait for the agent and the voters [default: as long as it takes]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     wait: Option<Duration>,
 }
 
 impl Length {
     pub(super) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
+        let deadline = Deadline::after(self.wait);
+        let answer = ask_leases(shell, deadline).await?;
         if let Some(length) = self.length {
-            let change = timeout(self.wait.unwrap_or(Duration::MAX), change(shell, length));
-            let late = "no voter has made leases that long yet: they do so if it suits their own heartbeat intervals";
-            return change.await.unwrap_or_else(|_| Err(Failure::Late(late.to_owned())));
+            return change(shell, length, deadline).await;
         }
-        let answer = shell.agent().await?.get("/v1/leases").await?;
         shell.print(&answer, |leases: Leases| match leases.length() {
             Some(length) => format!("{length:?}"),
             None => "there are no voters yet, so there are no leases".to_owned(),
@@ -37,17 +35,32 @@ impl Length {
     }
 }
 
+/// Asks for the leases. With a time limit, this waits for an agent that is starting.
+pub(super) async fn ask_leases(shell: &Shell, deadline: Deadline) -> Result<Answer, Failure> {
+    let ask = async || {
+        let agent = shell.agent().await?;
+        let mut agent = if deadline.left().is_some() { agent.until(deadline) } else { agent };
+        agent.get("/v1/leases").await
+    };
+    deadline.retry(ask).await
+}
+
 /// Asks for another length, and waits until the voters have decided it.
-async fn change(shell: &Shell, length: Duration) -> Result<(), Failure> {
-    let mut events: Lines = shell.agent().await?.lines("/v1/events", "application/x-ndjson").await?;
+async fn change(shell: &Shell, length: Duration, deadline: Deadline) -> Result<(), Failure> {
+    let mut events = shell.agent().await?.until(deadline).outcomes().await?;
     let wanted = answer::Length { length: format!("{}ms", length.as_secs_f64() * 1e3) };
-    shell.agent().await?.call(Method::PUT, "/v1/lease-length", Some(&wanted)).await?;
-    while let Some(event) = events.event().await? {
+    shell.agent().await?.until(deadline).call(Method::PUT, "/v1/lease-length", Some(&wanted)).await?;
+    let late = || {
+        let why =
+            "no voter has made leases that long yet: they do so if it suits their own heartbeat intervals";
+        Failure::Late(why.to_owned())
+    };
+    while let Some(event) = deadline.run(events.event()).await.ok_or_else(late)?? {
         match event.line.report {
             Report::View(view) if (view.lease - length.as_secs_f64()).abs() < 1e-6 => return Ok(()),
             Report::RequestDenied { reason: DenialReason::Unchanged, .. } => return Ok(()),
             _ => {}
         }
     }
-    Err(Failure::Failed("the agent has ended before the voters have decided".to_owned()))
+    Err(Failure::Refused(Problem::leaving()))
 }
