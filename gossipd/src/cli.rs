@@ -89,6 +89,8 @@ pub(crate) enum Command {
     Resume,
     /// Leave the cluster, and end the agent. Commands that hold leases here are ended first
     Leave,
+    /// End the agent for an upgrade, like SIGUSR2. Commands keep their leases if `run` follows within a third of a lease
+    Handover,
     /// Show the cluster version, and the members that keep it from rising
     Level {
         #[command(subcommand)]
@@ -143,6 +145,7 @@ pub(crate) fn dispatch(args: Args, settings: Settings) -> Result<ExitCode, Failu
             Command::Pause(pause) => pause.run(&shell).await?,
             Command::Resume => own::resume(&shell).await?,
             Command::Leave => own::leave(&shell).await?,
+            Command::Handover => command::handover::run(&shell).await?,
             Command::Level { raise } => voters::level(raise, &shell).await?,
         }
         Ok(ExitCode::SUCCESS)

@@ -1,43 +1,63 @@
-//! The leases that programs on this host hold through the agent.
+//! The leases that clients on this host hold through the agent.
 //!
-//! A program holds a lease for as long as its connection is open. If that ends without a word, the program may go on for as long as it
-//! was promised, so the agent keeps the lease that long. Only who says that it has finished gives it back at once.
-//!
-//! A node can hold a lease once. So programs on one host take turns here, before the first of them asks the voters.
+//! A node can hold a lease once. So clients on one host queue here, and only the first of them asks the voters. [`hold`] serves one
+//! client that has been granted a lease, and [`handover`] passes all of them to the next agent.
+
+pub(crate) mod handover;
+mod hold;
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use std::time::Duration;
 
 use axum::http::StatusCode;
-use gossip::{LeaseName, View};
-use tokio::sync::{OwnedMutexGuard, watch};
-use tokio::time::{Instant, sleep};
+use gossip::{Handover, LeaseName, Node, Stopped};
+use tokio::sync::{Notify, OwnedMutexGuard, watch};
+use tokio::time::{sleep, timeout};
 
-use crate::agent::Agent;
-use crate::answer::{Held, HeldState, Problem};
-use crate::clock::Moment;
-use crate::stream::Out;
+use self::handover::Holder;
+use self::hold::Phase;
+pub(crate) use self::hold::{Hold, Stream};
+use crate::answer::Problem;
 
-/// The least time that the agent keeps a lease whose holder has gone without a word: what it started may die a little later.
-const KEEP_MIN: Duration = Duration::from_secs(2);
-/// How often to look whether somebody else was faster, once the time to wait for others is over.
+/// How long after the time limit the voters may still grant a free lease, so that a limit of zero can succeed. The command line waits
+/// for one second.
+const DECISION_TIME: Duration = Duration::from_millis(750);
+/// How often the agent checks during that time whether another node has been granted the lease.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
-/// A slot for each lease that somebody here holds or waits for.
+/// A slot for each lease that a client holds or waits for.
 #[derive(Debug, Default)]
-pub(crate) struct Holds(Mutex<BTreeMap<LeaseName, Weak<Slot>>>);
+pub(crate) struct Holds {
+    slots: Mutex<BTreeMap<LeaseName, Weak<Slot>>>,
+    phase: watch::Sender<Phase>,
+    handover_request: Notify,
+}
 
 #[derive(Debug, Default)]
 struct Slot {
-    /// Whoever has it may ask the voters.
+    /// The client that has this lock may ask the voters. Clients get it in the order of their requests.
     turn: Arc<tokio::sync::Mutex<()>>,
     hold: Mutex<Option<Arc<Hold>>>,
 }
 
+impl Slot {
+    fn hold(&self) -> MutexGuard<'_, Option<Arc<Hold>>> {
+        self.hold.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// A lease that was granted a moment ago. Dropping it releases the lease.
+#[derive(Debug)]
+pub(crate) struct Granted {
+    lease: gossip::Lease,
+    turn: OwnedMutexGuard<()>,
+    slot: Arc<Slot>,
+}
+
 impl Holds {
     fn slots(&self) -> MutexGuard<'_, BTreeMap<LeaseName, Weak<Slot>>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.slots.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn slot(&self, lease: &LeaseName) -> Arc<Slot> {
@@ -51,7 +71,7 @@ impl Holds {
         slot
     }
 
-    /// Who holds this lease here.
+    /// The client that holds this lease here.
     pub(crate) fn get(&self, lease: &LeaseName) -> Option<Arc<Hold>> {
         let slot = self.slots().get(lease).and_then(Weak::upgrade)?;
         slot.hold().clone()
@@ -62,7 +82,53 @@ impl Holds {
         slots.iter().filter_map(|slot| slot.hold().clone()).collect()
     }
 
-    /// Wants all leases back, and waits until nobody works under one any more. Nobody may ask for new ones by then.
+    /// Waits for a lease, for at most `wait` and [`DECISION_TIME`].
+    pub(crate) async fn acquire(
+        &self,
+        node: &Node,
+        lease: &LeaseName,
+        wait: Option<Duration>,
+    ) -> Result<Granted, Problem> {
+        let slot = self.slot(lease);
+        let limit = sleep(wait.unwrap_or(Duration::MAX));
+        tokio::pin!(limit);
+        let turn = tokio::select! {
+            biased;
+            turn = slot.turn.clone().lock_owned() => turn,
+            () = limit.as_mut() => return Err(late("another program on this host holds it, or was the first to ask")),
+        };
+        let late = async {
+            limit.await;
+            let why = timeout(DECISION_TIME, why_late(node, lease)).await;
+            why.unwrap_or_else(|_| late("no majority of the voters has decided"))
+        };
+        tokio::select! {
+            biased;
+            granted = node.acquire(lease.as_str()) => Ok(Granted { lease: granted?, turn, slot }),
+            problem = late => Err(problem),
+        }
+    }
+
+    /// Registers the holder of a lease, and returns the task that serves it until the lease is over. Without a stream, the lease was
+    /// inherited, and its holder has yet to resume it.
+    pub(crate) fn serve(
+        &self,
+        node: &Node,
+        Granted { lease, turn, slot }: Granted,
+        id: Option<String>,
+        stream: Option<Stream>,
+    ) -> impl Future<Output = ()> + use<> {
+        let (hold, serve) = Hold::new(node.clone(), lease, id, stream, self.phase.subscribe());
+        *slot.hold() = Some(hold.clone());
+        async move {
+            serve.await;
+            *slot.hold() = None;
+            hold.mark_over();
+            drop(turn);
+        }
+    }
+
+    /// Recalls all leases, and waits until their holders have finished. New requests must be refused by then.
     pub(crate) async fn end(&self) {
         loop {
             let holds = self.all();
@@ -70,7 +136,7 @@ impl Holds {
                 return;
             }
             for hold in &holds {
-                tracing::info!(lease = %hold.lease.name(), "this agent leaves once the holder of the lease has finished");
+                tracing::info!(lease = %hold.name(), "this agent leaves once the holder of the lease has finished");
                 hold.recall();
             }
             for hold in &holds {
@@ -78,57 +144,74 @@ impl Holds {
             }
         }
     }
+}
 
-    /// Waits for a lease, at most that long while somebody else holds it.
-    pub(crate) async fn ask(
-        &self,
-        agent: &Agent,
-        lease: LeaseName,
-        wait: Option<Duration>,
-    ) -> Result<Granted, Problem> {
-        let slot = self.slot(&lease);
-        let time = sleep(wait.unwrap_or(Duration::MAX));
-        tokio::pin!(time);
-        let turn = tokio::select! {
-            biased;
-            () = agent.left() => return Err(Problem::leaving()),
-            turn = slot.turn.clone().lock_owned() => turn,
-            () = time.as_mut() => return Err(late("another program on this host holds it, or was the first to ask")),
+/// Passing the leases to the next agent.
+impl Holds {
+    pub(crate) fn request_handover(&self) {
+        self.handover_request.notify_one();
+    }
+
+    /// Waits for [`request_handover`](Self::request_handover). Cancel safe.
+    pub(crate) async fn handover_requested(&self) {
+        self.handover_request.notified().await;
+    }
+
+    /// During a handover the handles here are dead although the leases are not, so this agent must not answer for them.
+    pub(crate) fn refuse_if_handing_over(&self) -> Result<(), Problem> {
+        if matches!(*self.phase.borrow(), Phase::Serving) { Ok(()) } else { Err(Problem::leaving()) }
+    }
+
+    /// Stops the node without releasing its leases, and ends the holders' streams. `None` if it holds none, and keeps running.
+    pub(crate) async fn hand_over(&self, node: &Node) -> Result<Option<(Handover, Vec<Holder>)>, Stopped> {
+        let Some(length) = node.view().await?.map(|view| view.vouch_for.get()) else { return Ok(None) };
+        // A last renewal gives each holder all the time that the voters have promised.
+        let renewals =
+            self.all().iter().filter_map(|hold| Some((hold.name().clone(), hold.renewal(length)?))).collect();
+        self.phase.send_replace(Phase::HandingOver);
+        let handover = node.hand_over(length / 3).await;
+        let Ok(Some(handover)) = handover else {
+            self.phase.send_replace(Phase::Serving);
+            return handover.map(|_| None);
         };
-        let patience = async {
-            time.await;
-            why_late(agent, &lease).await
+        let holder = |hold: &Arc<Hold>| Holder {
+            lease: hold.name().clone(),
+            id: hold.id().map(str::to_owned),
+            recalled: hold.is_recalled(),
         };
-        let lease = tokio::select! {
-            biased;
-            () = agent.left() => return Err(Problem::leaving()),
-            granted = agent.node().acquire(lease.as_str()) => granted?,
-            problem = patience => return Err(problem),
-        };
-        Ok(Granted { slot, turn, lease })
+        let holders = self.all().iter().map(holder).collect();
+        self.phase.send_replace(Phase::HandedOver(renewals));
+        Ok(Some((handover, holders)))
+    }
+
+    /// Keeps the leases that the node has taken over for their holders, who have until the present expiry to resume them.
+    pub(crate) async fn inherit(&self, node: &Node, holders: &[Holder]) {
+        // If the node has stopped, there are no leases.
+        for lease in node.inherited_leases().await.unwrap_or_default() {
+            let (name, slot) = (lease.name().clone(), self.slot(lease.name()));
+            tracing::info!(lease = %name, token = %lease.token(), "this agent has taken over the lease");
+            let holder = holders.iter().find(|holder| holder.lease == name);
+            let granted = Granted { lease, turn: slot.turn.clone().lock_owned().await, slot };
+            tokio::spawn(self.serve(node, granted, holder.and_then(|holder| holder.id.clone()), None));
+            if let Some(hold) = self.get(&name).filter(|_| holder.is_some_and(|holder| holder.recalled)) {
+                hold.recall();
+            }
+        }
     }
 }
 
-impl Slot {
-    fn hold(&self) -> MutexGuard<'_, Option<Arc<Hold>>> {
-        self.hold.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
-
-/// Returns when somebody else has the lease, or when the voters have had their time to decide. They need some even if it is free.
-async fn why_late(agent: &Agent, lease: &LeaseName) -> Problem {
-    let begun = Instant::now();
+/// Returns once it is known that the lease is not about to be granted.
+async fn why_late(node: &Node, lease: &LeaseName) -> Problem {
     loop {
-        let view = match agent.node().view().await {
+        let view = match node.view().await {
             Ok(Some(view)) => view,
             Ok(None) => return late("there are no voters yet: start all nodes of --voters"),
             Err(stopped) => return stopped.into(),
         };
         match view.leases.get(lease) {
-            Some(grant) if grant.owner.id != *agent.node().id() => {
+            Some(grant) if grant.owner.id != *node.id() => {
                 return late(&format!("{} holds it", grant.owner.id));
             }
-            _ if begun.elapsed() > length(&view) => return late("no majority of the voters has decided"),
             _ => sleep(POLL_INTERVAL).await,
         }
     }
@@ -136,192 +219,4 @@ async fn why_late(agent: &Agent, lease: &LeaseName) -> Problem {
 
 fn late(why: &str) -> Problem {
     Problem::new(StatusCode::CONFLICT, Problem::LATE, format!("the lease was not granted in time: {why}"))
-}
-
-/// How long leases last.
-pub(crate) fn length(view: &View) -> Duration {
-    view.vouch_for.get()
-}
-
-/// A lease that was granted a moment ago. Dropping it gives the lease back.
-#[derive(Debug)]
-pub(crate) struct Granted {
-    lease: gossip::Lease,
-    turn: OwnedMutexGuard<()>,
-    slot: Arc<Slot>,
-}
-
-impl Granted {
-    /// Lets the program at the other end hold the lease, until it has gone, and what it was promised has ended.
-    pub(crate) async fn serve(self, agent: Agent, holder: Holder, out: Out) {
-        let Self { slot, turn, lease } = self;
-        let hold = Arc::new(Hold { lease, holder, stage: watch::Sender::new(Stage::Held) });
-        *slot.hold() = Some(hold.clone());
-        let ending = tokio::select! {
-            ending = hold.tell(&agent, &out) => ending,
-            () = hold.reached(Stage::Finished) => Ending::Said,
-        };
-        if ending == Ending::None {
-            hold.outlast().await;
-        }
-        // This fails if the node has stopped. Then all leases are over.
-        _ = agent.node().release(hold.lease.name().as_str()).await;
-        *slot.hold() = None;
-        hold.enter(Stage::Over);
-        drop(turn);
-    }
-}
-
-/// What a program has said when it asked for a lease.
-#[derive(Debug)]
-pub(crate) struct Holder {
-    /// What it calls itself. Whoever says the same can give the lease back.
-    pub(crate) id: Option<String>,
-    /// Whether it reads how its lease is renewed. Otherwise it is told only what it has to do something about.
-    pub(crate) reads_renewals: bool,
-}
-
-/// A program that holds a lease.
-#[derive(Debug)]
-pub(crate) struct Hold {
-    lease: gossip::Lease,
-    holder: Holder,
-    stage: watch::Sender<Stage>,
-}
-
-/// How the connection of a program has ended.
-#[derive(Debug, PartialEq, Eq)]
-enum Ending {
-    /// It has given the lease back, or lost it.
-    Said,
-    /// Without a word. It may still work.
-    None,
-}
-
-/// These follow one another, and some are left out.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Stage {
-    Held,
-    Recalled,
-    /// The program has gone without a word. It is promised nothing more.
-    Gone,
-    /// The program has said that it has finished.
-    Finished,
-    /// The lease was given back, or lost.
-    Over,
-}
-
-impl Hold {
-    fn enter(&self, stage: Stage) {
-        self.stage.send_if_modified(|now| {
-            let follows = *now < stage;
-            *now = stage.max(*now);
-            follows
-        });
-    }
-
-    /// Asks the program to finish.
-    pub(crate) fn recall(&self) {
-        self.enter(Stage::Recalled);
-    }
-
-    /// Whether the program was asked to finish.
-    pub(crate) fn is_recalled(&self) -> bool {
-        *self.stage.borrow() == Stage::Recalled
-    }
-
-    /// Notes that nobody works under the lease any more, if that comes from whoever holds it. False if it does not.
-    pub(crate) fn finish(&self, id: &str) -> bool {
-        let known = self.holder.id.as_deref() == Some(id);
-        if known {
-            self.enter(Stage::Finished);
-        }
-        known
-    }
-
-    /// Waits until the lease was given back, or lost.
-    pub(crate) async fn over(&self) {
-        self.reached(Stage::Over).await;
-    }
-
-    async fn reached(&self, stage: Stage) {
-        // The sender lives as long as this.
-        _ = self.stage.subscribe().wait_for(|now| *now >= stage).await;
-    }
-
-    /// For how long the program can rely on the lease from now on, and until when. `None` if it cannot any more.
-    pub(crate) fn promise(&self) -> Option<(Duration, Moment)> {
-        let listens = *self.stage.borrow() < Stage::Gone;
-        listens.then(|| self.good_for()).flatten()
-    }
-
-    fn good_for(&self) -> Option<(Duration, Moment)> {
-        // Before the check, so that the promise ends no later than the lease.
-        let now = Moment::now();
-        let good_for = self.lease.check().ok()?.good_for();
-        Some((good_for, now.plus(good_for)))
-    }
-
-    /// The token of the lease.
-    pub(crate) fn token(&self) -> gossip::Epoch {
-        self.lease.token()
-    }
-
-    /// Says until when the lease is good: when it is granted, when it is wanted back, and to whoever reads that four times in the length
-    /// of a lease. Returns when the lease is over, or the connection.
-    async fn tell(&self, agent: &Agent, out: &Out) -> Ending {
-        let mut stage = self.stage.subscribe();
-        let mut length = KEEP_MIN;
-        loop {
-            if let Ok(Some(view)) = agent.node().view().await {
-                length = self::length(&view);
-            }
-            let recalled = *stage.borrow_and_update() >= Stage::Recalled;
-            let state = if recalled { HeldState::Recalled } else { HeldState::Held };
-            let Some((good_for, until)) = self.promise() else {
-                out.send(self.word(HeldState::Lost, length, Duration::ZERO, Moment::now())).await;
-                return Ending::Said;
-            };
-            if !out.send(self.word(state, length, good_for, until)).await {
-                return Ending::None;
-            }
-            tokio::select! {
-                () = sleep(length / 4), if self.holder.reads_renewals => {}
-                () = out.closed() => return Ending::None,
-                _ = self.lease.expired() => {}
-                _ = stage.changed() => {}
-            }
-        }
-    }
-
-    fn word(&self, state: HeldState, length: Duration, good_for: Duration, until: Moment) -> Vec<u8> {
-        let (lease, token, genesis) =
-            (self.lease.name().clone(), self.token(), self.lease.genesis().to_string());
-        let word = Held { state, lease, token, genesis, length, good_for, until };
-        let mut line = serde_json::to_vec(&word).unwrap_or_default();
-        line.push(b'\n');
-        line
-    }
-
-    /// Keeps the lease for as long as the program may still work under it.
-    async fn outlast(&self) {
-        self.enter(Stage::Gone);
-        // Nothing that it was told promises more than this.
-        let Some((_, promised)) = self.good_for() else { return };
-        let until = promised.latest(Moment::now().plus(KEEP_MIN));
-        let keep = async {
-            loop {
-                let left = until.until_last(Moment::now());
-                if left.is_zero() {
-                    return;
-                }
-                sleep(left).await;
-            }
-        };
-        tokio::select! {
-            () = keep => {}
-            () = self.reached(Stage::Finished) => {}
-            _ = self.lease.expired() => {}
-        }
-    }
 }

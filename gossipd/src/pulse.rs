@@ -9,7 +9,7 @@ use tokio::time::timeout;
 /// For how long the member may be silent.
 const SILENCE_MAX: Duration = Duration::from_secs(5);
 /// How long a check waits for the answer. Kubernetes gives a probe one second.
-const ANSWER_TIMEOUT: Duration = Duration::from_millis(500);
+const ANSWER_WAIT: Duration = Duration::from_millis(500);
 
 /// The question that waits for an answer, if there is one.
 #[derive(Debug, Default)]
@@ -35,8 +35,7 @@ impl Pulse {
         }
         let mut asked = self.asked.subscribe();
         let since = asked.borrow().unwrap_or(now);
-        timeout(ANSWER_TIMEOUT, asked.wait_for(Option::is_none)).await.is_ok()
-            || since.elapsed() < SILENCE_MAX
+        timeout(ANSWER_WAIT, asked.wait_for(Option::is_none)).await.is_ok() || since.elapsed() < SILENCE_MAX
     }
 }
 

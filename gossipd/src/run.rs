@@ -1,17 +1,17 @@
 //! `gossipd run`: from the first signal handler to the last answer.
 
-use std::future::pending;
+use std::future::ready;
 use std::io;
 use std::net::SocketAddr;
 use std::os::unix::net::UnixListener;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
 use gossip::report::Report;
-use gossip::{Builder, Node, StartError, StopReason, Stopped};
+use gossip::{Builder, Handover, Node, StartError, StopReason, Stopped};
 use tokio::net::TcpListener;
-use tokio::time::{Interval, interval, timeout};
+use tokio::time::{sleep, timeout};
 use tracing_subscriber::filter::Targets;
 use tracing_subscriber::layer::SubscriberExt as _;
 use tracing_subscriber::util::SubscriberInitExt as _;
@@ -21,16 +21,19 @@ use crate::agent::Agent;
 use crate::args::Run;
 use crate::event_log::Read;
 use crate::failure::Failure;
+use crate::holds::handover::{self, Holder};
+use crate::http::router;
 use crate::http::serve::{Listener, Server};
-use crate::http::{leases, router};
 use crate::metadata::OwnMetadata;
 use crate::settings::{self, Settings};
-use crate::signals::{self, Signals};
+use crate::signals::{self, Request, Signals};
 use crate::socket::Socket;
-use crate::systemd::{Systemd, watchdog_interval};
+use crate::systemd::Systemd;
 
 /// A member that waits for DNS is a service that has started: it may have to wait for others that are started after it.
 const START_WAIT: Duration = Duration::from_secs(5);
+/// How long the last answers may take after a handover. The leases are running out until the next agent has started.
+const HANDOVER_FLUSH_TIMEOUT: Duration = Duration::from_millis(100);
 
 /// Runs a member until it has left the cluster, or has to stop.
 pub(crate) async fn run(args: &Run, socket: Option<PathBuf>, mut settings: Settings) -> Result<(), Failure> {
@@ -48,18 +51,32 @@ pub(crate) async fn run(args: &Run, socket: Option<PathBuf>, mut settings: Setti
     tracing::info!(target: "gossipd", "this agent answers at {}", socket.path().display());
 
     let metadata = OwnMetadata::load(args.metadata()?, args.data.as_deref())?;
-    let start = start(args.builder(metadata.initial()), &systemd);
+    let handover_path = handover::path(socket.path());
+    let (handover, holders) = take_handover(&handover_path);
+    let start = start(args.builder(metadata.initial()), handover, &systemd);
     let node = tokio::select! {
         node = start => node.map_err(Failure::system("this member cannot start"))?,
-        () = signals.next() => return Ok(()),
+        _ = signals.next() => return Ok(()),
     };
     settings.complete(&config, socket.path());
     let agent = Agent::new(node, settings, metadata);
+    agent.holds().inherit(agent.node(), &holders).await;
     state.open(agent.clone());
-    tokio::spawn(tell(agent.clone(), systemd.clone()));
-    let reason = live(&agent, &systemd, &mut signals).await;
+    systemd.ready();
+    tokio::spawn(notify(agent.clone(), systemd.clone()));
+
+    let request = wait_for_request(&agent, &mut signals).await;
+    let flush = if matches!(request, Ok(Request::HandOver)) { HANDOVER_FLUSH_TIMEOUT } else { Duration::MAX };
+    systemd.stopping();
+    let reason = match request {
+        Ok(request) => tokio::select! {
+            reason = end(&agent, request, &handover_path) => reason?,
+            reason = abort(agent.node(), &mut signals) => reason,
+        },
+        Err(reason) => reason,
+    };
     // By now the event log ends, and with it all streams.
-    server.end().await;
+    _ = timeout(flush, server.end()).await;
     match reason {
         StopReason::Left { .. } | StopReason::Shutdown => Ok(()),
         other => Err(Failure::Failed(Stopped(other).to_string())),
@@ -93,73 +110,91 @@ async fn listeners(
     Ok(listeners)
 }
 
-/// Starts the member, which may take as long as no seed can be resolved.
-async fn start(builder: Builder, systemd: &Systemd) -> Result<Node, StartError> {
-    let start = builder.start_apart();
-    tokio::pin!(start);
-    let node = match timeout(START_WAIT, start.as_mut()).await {
-        Ok(node) => node?,
-        Err(_) => {
-            systemd.status("waits until a seed can be resolved");
-            systemd.ready();
-            start.await?
-        }
-    };
-    systemd.ready();
-    Ok(node)
+/// Reads what the previous agent has handed over, if anything.
+fn take_handover(path: &Path) -> (Option<Handover>, Vec<Holder>) {
+    let taken = handover::take(path).inspect_err(|error| {
+        tracing::warn!(target: "gossipd", "{} cannot be used, so the leases of the previous agent are lost: {error}", path.display());
+    });
+    taken.ok().flatten().map(|(node, holders)| (Some(node), holders)).unwrap_or_default()
 }
 
-/// Lives until the node has stopped, for whatever reason. A first signal makes it leave, a second one ends it at once.
-async fn live(agent: &Agent, systemd: &Systemd, signals: &mut Signals) -> StopReason {
-    let node = agent.node();
-    tokio::select! {
-        reason = node.stopped() => return reason,
-        () = signals.next() => agent.leave(),
-        () = agent.left() => {}
-    }
-    systemd.stopping();
-    let leave = async {
-        leases::ended(agent).await;
-        match node.leave().await {
-            Ok(farewell) => StopReason::Left { acknowledged: farewell.acknowledged, told: farewell.told },
-            Err(Stopped(reason)) => reason,
+/// Starts the member, which may take as long as no seed can be resolved. That is no reason for the watchdog to end the agent.
+async fn start(builder: Builder, handover: Option<Handover>, systemd: &Systemd) -> Result<Node, StartError> {
+    let start = async {
+        match handover {
+            Some(handover) => builder.start_from(handover).await,
+            None => builder.start_apart().await,
         }
     };
+    let wait = async {
+        sleep(START_WAIT).await;
+        systemd.status("waits until a seed can be resolved");
+        systemd.ready();
+        systemd.feed_watchdog(|| ready(true)).await
+    };
     tokio::select! {
-        reason = leave => return reason,
-        () = signals.next() => {}
+        node = start => node,
+        never = wait => match never {},
     }
+}
+
+/// Waits until the agent is asked to end, or its node stops by itself.
+async fn wait_for_request(agent: &Agent, signals: &mut Signals) -> Result<Request, StopReason> {
+    tokio::select! {
+        reason = agent.node().stopped() => Err(reason),
+        request = signals.next() => Ok(request),
+        () = agent.left() => Ok(Request::Leave),
+        () = agent.holds().handover_requested() => Ok(Request::HandOver),
+    }
+}
+
+/// Hands the leases over if that is requested and there are any. Otherwise leaves the cluster once their holders have finished.
+async fn end(agent: &Agent, request: Request, handover_path: &Path) -> Result<StopReason, Failure> {
+    let node = agent.node();
+    if request == Request::HandOver
+        && let Ok(Some((state, holders))) = agent.holds().hand_over(node).await
+    {
+        let doing = format!("the leases are lost, because {} cannot be written", handover_path.display());
+        handover::write(handover_path, state, holders).map_err(Failure::system(doing))?;
+        tracing::info!(target: "gossipd", "this agent has handed over its leases: start the next one now");
+        return Ok(StopReason::Shutdown);
+    }
+    agent.leave();
+    agent.holds().end().await;
+    Ok(match node.leave().await {
+        Ok(leave) => StopReason::Left { acknowledged: leave.acknowledged, told: leave.told },
+        Err(Stopped(reason)) => reason,
+    })
+}
+
+/// Stops the node at once when the agent, which is ending already, is told again to leave.
+async fn abort(node: &Node, signals: &mut Signals) -> StopReason {
+    while signals.next().await != Request::Leave {}
     tokio::select! {
         reason = node.shutdown() => reason,
         // It waits for the disk, which may hang. A write under way reaches the disk whole or not at all.
-        () = signals.next() => StopReason::Shutdown,
+        _ = signals.next() => StopReason::Shutdown,
     }
 }
 
-/// Tells systemd how the member is, for as long as it answers.
-async fn tell(agent: Agent, systemd: Arc<Systemd>) {
+/// Reports the member's status to systemd, and feeds the watchdog for as long as the member answers.
+async fn notify(agent: Agent, systemd: Arc<Systemd>) {
     if !systemd.listens() {
         return;
     }
     let mut reader = agent.event_log().read_all();
-    let mut turns = watchdog_interval().map(interval);
-    let turn = async |turns: &mut Option<Interval>| match turns {
-        Some(turns) => turns.tick().await,
-        None => pending().await,
-    };
-    loop {
-        tokio::select! {
-            read = reader.next() => match read {
-                Some(Read::Event(entry)) if is_status(&entry.record.line.report) => systemd.status(&entry.text),
-                Some(_) => {}
-                None => return,
-            },
-            _ = turn(&mut turns) => {
-                if agent.node().counters().await.is_ok() {
-                    systemd.alive();
-                }
+    let report = async {
+        while let Some(read) = reader.next().await {
+            if let Read::Event(entry) = read
+                && is_status(&entry.record.line.report)
+            {
+                systemd.status(&entry.text);
             }
         }
+    };
+    tokio::select! {
+        () = report => {}
+        never = systemd.feed_watchdog(|| async { agent.node().counters().await.is_ok() }) => match never {},
     }
 }
 

@@ -5,32 +5,47 @@ use tokio::signal::unix::{Signal, SignalKind, signal};
 
 use crate::failure::Failure;
 
-/// SIGTERM and SIGINT. SIGHUP means nothing.
+/// How the agent is asked to end.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Request {
+    /// SIGTERM or SIGINT.
+    Leave,
+    /// SIGUSR2.
+    HandOver,
+}
+
+/// The signals that end the agent. SIGHUP is ignored.
 #[derive(Debug)]
 pub(crate) struct Signals {
     terminate: Signal,
     interrupt: Signal,
+    handover: Signal,
 }
 
 impl Signals {
     /// From now on, these signals no longer end the process by themselves.
     pub(crate) fn new() -> Result<Self, Failure> {
         let listen = |kind| signal(kind).map_err(Failure::system("cannot listen for signals"));
-        // Keys are read again by themselves, and nothing else can be reloaded. Whoever asks for it must not end the member.
+        // Keys are read again by themselves, and nothing else can be reloaded. A request to reload must not end the member.
         drop(listen(SignalKind::hangup())?);
-        Ok(Self { terminate: listen(SignalKind::terminate())?, interrupt: listen(SignalKind::interrupt())? })
+        Ok(Self {
+            terminate: listen(SignalKind::terminate())?,
+            interrupt: listen(SignalKind::interrupt())?,
+            handover: listen(SignalKind::user_defined2())?,
+        })
     }
 
     /// Waits for the next one. Cancel safe.
-    pub(crate) async fn next(&mut self) {
+    pub(crate) async fn next(&mut self) -> Request {
         tokio::select! {
-            _ = self.terminate.recv() => {}
-            _ = self.interrupt.recv() => {}
+            _ = self.terminate.recv() => Request::Leave,
+            _ = self.interrupt.recv() => Request::Leave,
+            _ = self.handover.recv() => Request::HandOver,
         }
     }
 }
 
-/// Takes note of processes that have ended and that nobody else waits for. In a container, the first process has to.
+/// Reaps orphans if this process is PID 1, as in a container.
 pub(crate) fn reap_orphans() -> Result<(), Failure> {
     if !getpid().is_init() {
         return Ok(());

@@ -1,11 +1,16 @@
 //! What systemd wants to know of a service (`sd_notify(3)`): datagrams to the socket in `$NOTIFY_SOCKET`.
 
+use std::convert::Infallible;
 use std::env;
+use std::future::pending;
 use std::io;
+#[cfg(target_os = "linux")]
 use std::os::linux::net::SocketAddrExt as _;
 use std::os::unix::ffi::OsStrExt as _;
 use std::os::unix::net::{SocketAddr, UnixDatagram};
 use std::time::Duration;
+
+use tokio::time::interval;
 
 /// The service manager that has started this process. Without one, nothing is sent.
 #[derive(Debug)]
@@ -17,6 +22,7 @@ impl Systemd {
             let path = env::var_os("NOTIFY_SOCKET")?;
             let addr = match path.as_bytes() {
                 [] => return None,
+                #[cfg(target_os = "linux")]
                 [b'@', name @ ..] => SocketAddr::from_abstract_name(name),
                 _ => SocketAddr::from_pathname(&path),
             };
@@ -50,9 +56,18 @@ impl Systemd {
         self.send("STOPPING=1");
     }
 
-    /// The service is alive.
-    pub(crate) fn alive(&self) {
-        self.send("WATCHDOG=1");
+    /// Feeds the watchdog, if there is one, whenever `is_alive` says so. Never returns.
+    pub(crate) async fn feed_watchdog<F: Future<Output = bool>>(
+        &self,
+        is_alive: impl Fn() -> F,
+    ) -> Infallible {
+        let Some(mut ticks) = watchdog_interval().map(interval) else { return pending().await };
+        loop {
+            ticks.tick().await;
+            if is_alive().await {
+                self.send("WATCHDOG=1");
+            }
+        }
     }
 
     fn send(&self, state: &str) {
@@ -64,7 +79,7 @@ impl Systemd {
 }
 
 /// How often systemd wants to hear that this process is alive (`WatchdogSec=`): half the time after which it would end it.
-pub(crate) fn watchdog_interval() -> Option<Duration> {
+fn watchdog_interval() -> Option<Duration> {
     let number = |name| env::var(name).ok()?.parse::<u64>().ok();
     // The variables may be those of a parent.
     if number("WATCHDOG_PID").is_some_and(|pid| pid != u64::from(std::process::id())) {

@@ -10,28 +10,31 @@ use serde::Deserialize;
 use tokio::time::timeout;
 
 use super::request::{Flag, Named, Params};
-use crate::access::{ToRead, ToUse};
+use crate::access::{ToManage, ToRead, ToUse};
 use crate::agent::Agent;
-use crate::answer::{Lease, Leases, Problem, Released};
+use crate::answer::{Changed, Lease, Leases, Problem, Released};
 use crate::args::value::duration;
-use crate::holds::{self, Holder};
+use crate::holds::Stream;
 use crate::stream;
 
-/// The longest word by which a program can call itself.
+/// The longest id of a holder.
 const ID_MAX: usize = 64;
+const LINES: &str = "application/x-ndjson";
 
 pub(super) async fn leases(ToRead(agent): ToRead) -> Result<Json<Leases>, Problem> {
     let Some(view) = agent.node().view().await? else {
         return Ok(Json(Leases { leases: Vec::new(), length: None }));
     };
     let leases = view.leases.keys().filter_map(|name| describe(&agent, &view, name)).collect();
-    Ok(Json(Leases { leases, length: Some(holds::length(&view).as_secs_f64()) }))
+    agent.holds().refuse_if_handing_over()?;
+    Ok(Json(Leases { leases, length: Some(view.vouch_for.get().as_secs_f64()) }))
 }
 
 pub(super) async fn lease(ToRead(agent): ToRead, Named(name): Named) -> Result<Json<Lease>, Problem> {
     let name = parse(&name)?;
     let view = agent.node().view().await?;
-    view.and_then(|view| describe(&agent, &view, &name)).map(Json).ok_or_else(|| nobody(&name))
+    agent.holds().refuse_if_handing_over()?;
+    view.and_then(|view| describe(&agent, &view, &name)).map(Json).ok_or_else(|| not_held(&name))
 }
 
 fn describe(agent: &Agent, view: &View, name: &LeaseName) -> Option<Lease> {
@@ -51,15 +54,15 @@ fn describe(agent: &Agent, view: &View, name: &LeaseName) -> Option<Lease> {
     })
 }
 
-/// How a lease is asked for, or given back.
+/// The parameters for acquiring, resuming and releasing a lease.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Ask {
-    /// What the program calls itself.
+    /// A secret that identifies the holder.
     id: Option<String>,
     /// How long to wait for others.
     wait: Option<String>,
-    /// Whether the program reads how the lease is renewed.
+    /// Whether the client reads renewals.
     #[serde(default)]
     renewals: Flag,
 }
@@ -84,10 +87,44 @@ pub(super) async fn hold(
             "id: choose a word of 1 to {ID_MAX} bytes that nobody else knows"
         )));
     }
-    let granted = agent.holds().ask(&agent, name, wait).await?;
-    let holder = Holder { id: ask.id, reads_renewals: ask.renewals.0 };
-    let serving = agent.clone();
-    Ok(stream::open("application/x-ndjson", |out| granted.serve(serving, holder, out)))
+    let granted = tokio::select! {
+        biased;
+        () = agent.left() => return Err(Problem::leaving()),
+        granted = agent.holds().acquire(agent.node(), &name, wait) => granted?,
+    };
+    let renewals = ask.renewals.0;
+    Ok(stream::open(LINES, |out| {
+        agent.holds().serve(agent.node(), granted, ask.id, Some(Stream { out, renewals }))
+    }))
+}
+
+/// Continues a lease on this connection, after the holder's previous one has ended. It never acquires one.
+pub(super) async fn resume(
+    ToUse(agent): ToUse,
+    Named(name): Named,
+    Params(ask): Params<Ask>,
+) -> Result<Response, Problem> {
+    let name = parse(&name)?;
+    let id = ask
+        .id
+        .ok_or_else(|| Problem::invalid("id is missing: give the one with which the lease was acquired"))?;
+    agent.holds().refuse_if_handing_over()?;
+    let hold = agent.holds().get(&name).filter(|hold| hold.id() == Some(&id));
+    let hold =
+        hold.ok_or_else(|| Problem::not_found(format!("lease \"{name}\" is not held here with this id")))?;
+    let renewals = ask.renewals.0;
+    Ok(stream::open(LINES, async move |out| hold.resume(Stream { out, renewals }).await))
+}
+
+/// Asks the agent to end, and to leave its leases for the next one.
+pub(super) async fn hand_over(ToManage(agent): ToManage) -> Result<(StatusCode, Json<Changed>), Problem> {
+    if !cfg!(target_os = "linux") {
+        let message = "a handover needs the clocks of Linux: use `gossipd leave`, and start the agent again";
+        return Err(Problem::new(StatusCode::NOT_IMPLEMENTED, "unsupported", message));
+    }
+    agent.refuse_if_leaving()?;
+    agent.holds().request_handover();
+    Ok((StatusCode::ACCEPTED, Json(Changed { changed: true })))
 }
 
 /// With the id of the holder, gives the lease back. Without one, asks the holder to do so, and waits until it has.
@@ -101,9 +138,11 @@ pub(super) async fn give_back(
         let status = if released { StatusCode::OK } else { StatusCode::ACCEPTED };
         Ok((status, Json(Released { released })))
     };
+    agent.holds().refuse_if_handing_over()?;
     let hold = agent.holds().get(&name);
     if let Some(id) = &ask.id {
-        if let Some(hold) = hold.filter(|hold| hold.finish(id)) {
+        if let Some(hold) = hold.filter(|hold| hold.id() == Some(id)) {
+            hold.finish();
             hold.over().await;
         }
         // If it is another's by now, the one with this id is over.
@@ -111,24 +150,21 @@ pub(super) async fn give_back(
     }
     let Some(hold) = hold else {
         let view = agent.node().view().await?;
-        let grant = view.as_ref().and_then(|view| view.leases.get(&name)).ok_or_else(|| nobody(&name))?;
+        let grant = view.as_ref().and_then(|view| view.leases.get(&name)).ok_or_else(|| not_held(&name))?;
         let message = format!("lease \"{name}\" is held on {}: ask the agent there", grant.owner.id);
         return Err(Problem::new(StatusCode::CONFLICT, "elsewhere", message));
     };
     hold.recall();
-    answer(timeout(wait.unwrap_or(Duration::MAX), hold.over()).await.is_ok())
+    let released = timeout(wait.unwrap_or(Duration::MAX), hold.over()).await.is_ok();
+    // After a handover the hold is over here, but its command may still run.
+    agent.holds().refuse_if_handing_over()?;
+    answer(released)
 }
 
 fn parse(name: &str) -> Result<LeaseName, Problem> {
     LeaseName::new(name).map_err(|error| Problem::invalid(format!("the name of the lease: {error}")))
 }
 
-fn nobody(name: &LeaseName) -> Problem {
+fn not_held(name: &LeaseName) -> Problem {
     Problem::not_found(format!("nobody holds lease \"{name}\""))
-}
-
-/// Waits until nobody here works under a lease any more. The agent calls this before it leaves the cluster, once
-/// [`Agent::left`] has told everybody that it is going to.
-pub(crate) async fn ended(agent: &Agent) {
-    agent.holds().end().await;
 }

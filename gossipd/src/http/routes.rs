@@ -33,7 +33,10 @@ fn table() -> Vec<(String, MethodRouter<AppState>)> {
         ("v1/events", get(events::events)),
         ("v1/leases", get(leases::leases)),
         // Names of leases may contain slashes.
-        ("v1/leases/{*name}", get(leases::lease).post(leases::hold).delete(leases::give_back)),
+        (
+            "v1/leases/{*name}",
+            get(leases::lease).post(leases::hold).put(leases::resume).delete(leases::give_back),
+        ),
         ("v1/metadata/{key}", put(changes::set_metadata).delete(changes::remove_metadata)),
         ("v1/ready", put(changes::set_ready).delete(changes::set_ready)),
         ("v1/drain", put(changes::set_draining).delete(changes::set_draining)),
@@ -42,6 +45,7 @@ fn table() -> Vec<(String, MethodRouter<AppState>)> {
         ("v1/level", get(changes::level).put(changes::raise_level)),
         ("v1/pause", post(changes::pause).delete(changes::resume)),
         ("v1/leave", post(changes::leave)),
+        ("v1/handover", post(leases::hand_over)),
         ("metrics", get(health::metrics)),
         ("livez", get(health::live)),
         ("readyz", get(health::ready)),

@@ -1,9 +1,10 @@
 //! Clusters, each with one agent.
 
-use std::net::{Ipv4Addr, SocketAddr, UdpSocket};
+use std::net::{Ipv4Addr, SocketAddr};
 use std::os::unix::net::UnixStream;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::atomic::{AtomicU16, Ordering};
 use std::time::Duration;
 
 use gossip::Node;
@@ -47,25 +48,31 @@ async fn founded(agent: &Path) {
     soon("the founding", length).await;
 }
 
-/// An agent that is the only voter of its cluster, with leases of a second.
+/// An agent that is the only voter of its cluster.
 pub(crate) struct Agent {
     pub(crate) dir: TempDir,
     pub(crate) process: Process,
     pub(crate) socket: PathBuf,
+    lease_length: &'static str,
 }
 
 impl Agent {
+    /// With leases of a second.
     pub(crate) async fn start() -> Self {
-        let dir = tempfile::tempdir().expect("a directory");
-        let socket = dir.path().join("api.sock");
-        let process = Self::launch(&dir, &socket).await;
-        Self { dir, process, socket }
+        Self::with_leases_of("1s").await
     }
 
-    async fn launch(dir: &TempDir, socket: &Path) -> Process {
+    pub(crate) async fn with_leases_of(lease_length: &'static str) -> Self {
+        let dir = tempfile::tempdir().expect("a directory");
+        let socket = dir.path().join("api.sock");
+        let process = Self::launch(&dir, &socket, lease_length).await;
+        Self { dir, process, socket, lease_length }
+    }
+
+    async fn launch(dir: &TempDir, socket: &Path, lease_length: &str) -> Process {
         let mut run = gossipd(socket);
         run.args(["run", "--cluster", "alone", "--name", "n1", "--voters", "n1", "--bind", "127.0.0.1:0"]);
-        run.args(["--lease-length", "1s", "--log", "error", "--data"]).arg(dir.path().join("n1"));
+        run.args(["--lease-length", lease_length, "--log", "error", "--data"]).arg(dir.path().join("n1"));
         let process = Process::start(&mut run);
         founded(socket).await;
         process
@@ -74,8 +81,13 @@ impl Agent {
     /// Kills the agent, and starts it anew.
     pub(crate) async fn restart(&mut self) {
         signal(self.process.pid(), Signal::KILL);
+        self.start_again().await;
+    }
+
+    /// Starts the next agent once this one has ended.
+    pub(crate) async fn start_again(&mut self) {
         self.process.end().await;
-        self.process = Self::launch(&self.dir, &self.socket).await;
+        self.process = Self::launch(&self.dir, &self.socket, self.lease_length).await;
     }
 
     /// `gossipd lease …`
@@ -86,27 +98,33 @@ impl Agent {
     }
 }
 
+/// Addresses that no other test uses, even while an agent restarts: a loopback address made of the process id, and ports below those
+/// that the system assigns.
+fn own_addrs() -> [SocketAddr; 3] {
+    static NEXT_PORT: AtomicU16 = AtomicU16::new(10_000);
+    let ip = Ipv4Addr::from(0x7f80_0000 | std::process::id());
+    NAMES.map(|_| SocketAddr::from((ip, NEXT_PORT.fetch_add(1, Ordering::Relaxed))))
+}
+
 /// Three voters: an agent, whose host holds the lease, and two nodes in this process, which can be cut off from it.
 pub(crate) struct Cluster {
     pub(crate) dir: TempDir,
     pub(crate) agent: Process,
     pub(crate) others: Vec<Node>,
     pub(crate) socket: PathBuf,
+    run: Command,
     agent_addr: SocketAddr,
     faults: LinkFaults,
 }
 
 impl Cluster {
-    pub(crate) async fn start() -> Self {
+    pub(crate) async fn start(lease_seconds: u64) -> Self {
         let dir = tempfile::tempdir().expect("a directory");
-        // All are open at the same time, so that they differ.
-        let sockets = NAMES.map(|_| UdpSocket::bind((Ipv4Addr::LOCALHOST, 0)).expect("a free port"));
-        let addrs = sockets.each_ref().map(|socket| socket.local_addr().expect("bound"));
-        drop(sockets);
+        let addrs = own_addrs();
         let socket = dir.path().join("api.sock");
         let seeds = addrs.map(|addr| addr.to_string());
-        let mut agent = gossipd(&socket);
-        agent.args([
+        let mut run = gossipd(&socket);
+        run.args([
             "run",
             "--cluster",
             "hold",
@@ -117,9 +135,16 @@ impl Cluster {
             "--seeds",
             &seeds.join(","),
         ]);
-        agent.args(["--voters", &NAMES.join(","), "--lease-length", "1s", "--log", "error"]);
-        agent.arg("--data").arg(dir.path().join(NAMES[0]));
-        let agent = Process::start(&mut agent);
+        run.args([
+            "--voters",
+            &NAMES.join(","),
+            "--lease-length",
+            &format!("{lease_seconds}s"),
+            "--log",
+            "error",
+        ]);
+        run.arg("--data").arg(dir.path().join(NAMES[0]));
+        let agent = Process::start(&mut run);
         let faults = LinkFaults::new(1);
         let mut others = Vec::new();
         for (name, addr) in NAMES.iter().zip(addrs).skip(1) {
@@ -127,12 +152,18 @@ impl Cluster {
                 .bind(addr)
                 .seeds(&seeds)
                 .voters(NAMES)
-                .lease(Duration::from_secs(1));
+                .lease(Duration::from_secs(lease_seconds));
             let node = node.data_dir(dir.path().join(name)).faults(faults.clone()).start_apart().await;
             others.push(node.expect("it starts"));
         }
         founded(&socket).await;
-        Self { dir, agent, others, socket, agent_addr: addrs[0], faults }
+        Self { dir, agent, others, socket, run, agent_addr: addrs[0], faults }
+    }
+
+    /// Starts the next agent, with further options, once this one has ended.
+    pub(crate) async fn start_again(&mut self, options: &[&str]) {
+        self.agent.end().await;
+        self.agent = Process::start(self.run.args(options));
     }
 
     /// From now on, nothing passes between the agent and the others.

@@ -9,16 +9,16 @@ use rustix::process::{Pid, Signal, test_kill_process};
 use crate::cluster::{Agent, soon};
 use crate::process::{Process, run, signal};
 
-fn status(output: &Output) -> i32 {
+pub(crate) fn status(output: &Output) -> i32 {
     output.status.code().expect("it was not killed")
 }
 
-fn text(bytes: &[u8]) -> String {
+pub(crate) fn text(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).trim_end().to_owned()
 }
 
 /// Waits until there is a file with at least a line, and returns what it says.
-async fn said(path: &Path) -> String {
+pub(crate) async fn said(path: &Path) -> String {
     let whole = async || fs::read_to_string(path).ok().filter(|text| text.ends_with('\n'));
     soon(&format!("{}", path.display()), whole).await.trim_end().to_owned()
 }
@@ -106,8 +106,7 @@ async fn who_waits_for_a_lease_survives_a_new_start_of_the_agent() {
     let mut agent = Agent::start().await;
     let holder = Process::start(&mut agent.lease(&["hold", "a", "--", "sleep", "60"]));
     soon("the grant", async || (status(&run(&mut agent.lease(&["check", "a"]))) == 0).then_some(())).await;
-    let mut waits = Process::start(&mut agent.lease(&["hold", "a", "--", "true"]));
-    // One socket listens, and each of the two guards has a connection.
+    // One socket listens, and each `lease hold` has a connection.
     let socket = agent.socket.to_str().expect("text");
     let sockets = || {
         fs::read_to_string("/proc/net/unix")
@@ -116,6 +115,8 @@ async fn who_waits_for_a_lease_survives_a_new_start_of_the_agent() {
             .filter(|line| line.ends_with(socket))
             .count()
     };
+    soon("the end of the checks", async || (sockets() == 2).then_some(())).await;
+    let mut waits = Process::start(&mut agent.lease(&["hold", "a", "--", "true"]));
     soon("its question", async || (sockets() >= 3).then_some(())).await;
     agent.restart().await;
     assert_eq!(waits.end().await, Some(0));

@@ -32,7 +32,7 @@ pub(crate) fn read(socket: &Path, request: &str) -> (u16, Value) {
 }
 
 /// The next line that the agent says to a holder. Each is a chunk of its own.
-fn line(answer: &mut BufReader<UnixStream>) -> Value {
+pub(crate) fn line(answer: &mut BufReader<UnixStream>) -> Value {
     let mut read = || {
         let mut line = String::new();
         answer.read_line(&mut line).expect("there is more");

@@ -1,6 +1,7 @@
 //! Processes, and what can be done to them.
 
 use std::fs;
+use std::io::Write as _;
 use std::process::{Child, Command, Output, Stdio};
 use std::sync::mpsc::channel;
 use std::thread;
@@ -60,6 +61,30 @@ pub(crate) fn run(command: &mut Command) -> Output {
 /// Sends a signal to a process, which may have ended.
 pub(crate) fn signal(pid: Pid, signal: Signal) {
     _ = kill_process(pid, signal);
+}
+
+/// Whether a process is stopped.
+pub(crate) fn is_stopped(pid: Pid) -> bool {
+    fs::read_to_string(format!("/proc/{}/stat", pid.as_raw_nonzero())).is_ok_and(|stat| stat.contains(") T "))
+}
+
+/// `unshare` as root of a new user namespace. `None`, with a note, if this system does not allow that.
+pub(crate) fn unshare(options: &[&str]) -> Option<Command> {
+    let command = || {
+        let mut command = Command::new("unshare");
+        command.arg("--map-root-user").args(options);
+        command
+    };
+    if command().arg("true").output().is_ok_and(|output| output.status.success()) {
+        return Some(command());
+    }
+    // The test harness would hide `eprintln!`.
+    _ = writeln!(
+        std::io::stderr(),
+        "\nSKIPPED: `unshare --map-root-user {}` does not work here.",
+        options.join(" ")
+    );
+    None
 }
 
 /// The only child of a process, if it has one.

@@ -1,38 +1,47 @@
-//! A round: a command writes under a lease, something happens to whoever watches over it, and another node is granted the lease.
+//! A round: a command writes under a lease, a guard or the agent fails, and another node is granted the lease.
 
+use std::os::unix::process::CommandExt as _;
 use std::time::{Duration, Instant};
 
-use rustix::process::{Pid, Signal};
+use rustix::process::{Pid, Signal, kill_process_group};
 
 use crate::cluster::{Cluster, gossipd, soon};
 use crate::gate::{LEASE, Storage};
-use crate::process::{Process, child_of, signal};
+use crate::process::{Process, child_of, is_stopped, signal};
 use crate::writer;
 
 /// What happens.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Failure {
-    /// The agent hears nobody any more.
+    /// The agent is cut off from the other voters.
     Cut,
-    CutWhileTheOuterGuardIsStopped,
+    CutWhileTheJobIsStopped,
     CutWhileTheInnerGuardIsStopped,
     AgentKilled,
     AgentStopped,
+    HandoverWithoutSuccessor,
+    HandoverToAnAgentThatIsCutOff,
+    RelayKilled,
+    JobKilled,
     OuterGuardKilled,
     InnerGuardKilled,
     BothGuardsKilled,
     AgentAndGuardKilled,
-    /// Nobody is left who could end the command: the gate has to refuse it.
+    /// No process is left that could end the command: the gate has to refuse it.
     AllStopped,
 }
 
 impl Failure {
-    pub(crate) const ALL: [Self; 10] = [
+    pub(crate) const ALL: [Self; 14] = [
         Self::Cut,
-        Self::CutWhileTheOuterGuardIsStopped,
+        Self::CutWhileTheJobIsStopped,
         Self::CutWhileTheInnerGuardIsStopped,
         Self::AgentKilled,
         Self::AgentStopped,
+        Self::HandoverWithoutSuccessor,
+        Self::HandoverToAnAgentThatIsCutOff,
+        Self::RelayKilled,
+        Self::JobKilled,
         Self::OuterGuardKilled,
         Self::InnerGuardKilled,
         Self::BothGuardsKilled,
@@ -40,27 +49,40 @@ impl Failure {
         Self::AllStopped,
     ];
 
-    fn inject(self, cluster: &Cluster, outer: Pid, inner: Pid) {
+    async fn inject(self, cluster: &mut Cluster, [relay, outer, inner]: [Pid; 3]) {
         let agent = cluster.agent.pid();
-        let (stopped, killed): (&[Pid], &[Pid]) = match self {
-            Self::Cut => (&[], &[]),
-            Self::CutWhileTheOuterGuardIsStopped => (&[outer], &[]),
-            Self::CutWhileTheInnerGuardIsStopped => (&[inner], &[]),
-            Self::AgentKilled => (&[], &[agent]),
-            Self::AgentStopped => (&[agent], &[]),
-            Self::OuterGuardKilled => (&[], &[outer]),
-            Self::InnerGuardKilled => (&[], &[inner]),
-            Self::BothGuardsKilled => (&[], &[outer, inner]),
-            Self::AgentAndGuardKilled => (&[], &[agent, inner]),
-            Self::AllStopped => (&[outer, inner, agent], &[]),
-        };
-        stopped.iter().for_each(|pid| signal(*pid, Signal::STOP));
-        killed.iter().for_each(|pid| signal(*pid, Signal::KILL));
-        if matches!(
-            self,
-            Self::Cut | Self::CutWhileTheOuterGuardIsStopped | Self::CutWhileTheInnerGuardIsStopped
-        ) {
-            cluster.cut();
+        let send = |what, pids: &[Pid]| pids.iter().for_each(|pid| signal(*pid, what));
+        match self {
+            Self::Cut => cluster.cut(),
+            Self::CutWhileTheJobIsStopped => {
+                _ = kill_process_group(relay, Signal::STOP);
+                cluster.cut();
+            }
+            Self::CutWhileTheInnerGuardIsStopped => {
+                send(Signal::STOP, &[inner]);
+                cluster.cut();
+            }
+            Self::AgentKilled => send(Signal::KILL, &[agent]),
+            Self::AgentStopped => send(Signal::STOP, &[agent]),
+            Self::HandoverWithoutSuccessor => send(Signal::USR2, &[agent]),
+            Self::HandoverToAnAgentThatIsCutOff => {
+                send(Signal::USR2, &[agent]);
+                cluster.cut();
+                cluster.start_again(&[]).await;
+            }
+            Self::RelayKilled => send(Signal::KILL, &[relay]),
+            Self::JobKilled => _ = kill_process_group(relay, Signal::KILL),
+            Self::OuterGuardKilled => send(Signal::KILL, &[outer]),
+            Self::InnerGuardKilled => send(Signal::KILL, &[inner]),
+            Self::BothGuardsKilled => send(Signal::KILL, &[outer, inner]),
+            Self::AgentAndGuardKilled => send(Signal::KILL, &[agent, inner]),
+            Self::AllStopped => {
+                // A process that still runs would continue its child.
+                for pid in [relay, outer, inner, agent] {
+                    signal(pid, Signal::STOP);
+                    soon("a stop", async || is_stopped(pid).then_some(())).await;
+                }
+            }
         }
     }
 }
@@ -69,16 +91,16 @@ impl Failure {
 /// silent, as nobody was left who could end it.
 #[tokio::main(flavor = "current_thread")]
 pub(crate) async fn play(failure: Failure) -> Option<Duration> {
-    let cluster = Cluster::start().await;
-    let next = &cluster.others[0];
+    let mut cluster = Cluster::start(1).await;
+    let (next, socket) = (cluster.others[0].clone(), cluster.socket.clone());
     let genesis = next.genesis().await.expect("it runs").0;
     let storage = Storage::open(cluster.dir.path(), genesis);
 
     // If both guards are killed in the same moment, the kernel ends the command, and nobody what it has started.
     let alone = failure == Failure::BothGuardsKilled;
     let hold = || {
-        let mut guard = gossipd(&cluster.socket);
-        guard.args(["lease", "hold", LEASE, "--"]);
+        let mut guard = gossipd(&socket);
+        guard.args(["lease", "hold", LEASE, "--"]).process_group(0);
         writer::append(&mut guard, &storage.path, alone);
         Process::start(&mut guard)
     };
@@ -94,8 +116,9 @@ pub(crate) async fn play(failure: Failure) -> Option<Duration> {
     })
     .await;
 
-    let inner = child_of(guard.pid()).expect("there are two guards");
-    failure.inject(&cluster, guard.pid(), inner);
+    let outer = child_of(guard.pid()).expect("there is an outer guard");
+    let inner = child_of(outer).expect("there is an inner guard");
+    failure.inject(&mut cluster, [guard.pid(), outer, inner]).await;
     let lease = soon("the next grant", async || next.acquire(LEASE).await.ok()).await;
     let granted = Instant::now();
     let last = storage.seen().last;
@@ -104,7 +127,7 @@ pub(crate) async fn play(failure: Failure) -> Option<Duration> {
     if failure == Failure::AllStopped {
         soon("a refusal", async || (storage.seen().refused > 0).then_some(())).await;
     }
-    for pid in [cluster.agent.pid(), guard.pid(), inner] {
+    for pid in [cluster.agent.pid(), guard.pid(), outer, inner] {
         signal(pid, Signal::CONT);
     }
     guard.end().await;

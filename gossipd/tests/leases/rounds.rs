@@ -8,13 +8,13 @@ use std::time::Duration;
 use crate::round::{self, Failure};
 
 /// So many rounds are played side by side.
-const AT_ONCE: usize = Failure::ALL.len();
+const AT_ONCE: usize = 7;
 
 /// `HOLD_ROUNDS` says how many rounds there are.
 #[test]
 fn nobody_writes_after_the_next_grant() {
-    let rounds =
-        env::var("HOLD_ROUNDS").map_or(AT_ONCE, |rounds| rounds.parse().expect("HOLD_ROUNDS is a number"));
+    let rounds = env::var("HOLD_ROUNDS")
+        .map_or(Failure::ALL.len(), |rounds| rounds.parse().expect("HOLD_ROUNDS is a number"));
     let mut gaps: Vec<(Duration, Failure)> = Vec::new();
     let mut next = Failure::ALL.into_iter().cycle().take(rounds).peekable();
     while next.peek().is_some() {

@@ -1,0 +1,65 @@
+//! The file in which an agent leaves its leases for the next one: the path of the socket with `.handover` appended.
+//!
+//! Only the agent that listens on the socket touches the file, and it deletes the file before it uses it. So no handover is used twice.
+
+use std::fs::{self, OpenOptions};
+use std::io::{self, ErrorKind, Read as _, Write as _};
+use std::os::unix::fs::{MetadataExt as _, OpenOptionsExt as _};
+use std::path::{Path, PathBuf};
+
+use base64ct::{Base64, Encoding as _};
+use gossip::{Handover, LeaseName};
+use rustix::fs::{Mode, OFlags};
+use serde::{Deserialize, Serialize};
+
+/// A handover is much shorter.
+const LEN_MAX: u64 = 1 << 20;
+
+/// A client that holds a lease.
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) struct Holder {
+    pub(super) lease: LeaseName,
+    pub(super) id: Option<String>,
+    pub(super) recalled: bool,
+}
+
+/// The reader is usually a later release than the writer, so new fields must be optional.
+#[derive(Serialize, Deserialize)]
+struct Contents {
+    /// The node's [`Handover`], in Base64.
+    node: String,
+    holders: Vec<Holder>,
+}
+
+pub(crate) fn path(socket: &Path) -> PathBuf {
+    socket.with_added_extension("handover")
+}
+
+/// Writes the file. It is not synced, because it is of no use after a reboot.
+pub(crate) fn write(path: &Path, node: Handover, holders: Vec<Holder>) -> io::Result<()> {
+    let contents =
+        serde_json::to_vec(&Contents { node: Base64::encode_string(&node.into_bytes()), holders })?;
+    OpenOptions::new().write(true).create_new(true).mode(0o600).open(path)?.write_all(&contents)
+}
+
+/// Reads and deletes the file. `None` if there is none.
+pub(crate) fn take(path: &Path) -> io::Result<Option<(Handover, Vec<Holder>)>> {
+    let flags = OFlags::RDONLY | OFlags::NOFOLLOW | OFlags::NONBLOCK | OFlags::CLOEXEC;
+    let file = rustix::fs::open(path, flags, Mode::empty()).map(fs::File::from);
+    match fs::remove_file(path) {
+        Err(error) if error.kind() == ErrorKind::NotFound => return Ok(None),
+        removed => removed?,
+    }
+    let file = file?;
+    // Other users may be able to write to the socket's directory.
+    let metadata = file.metadata()?;
+    if metadata.uid() != rustix::process::geteuid().as_raw()
+        || metadata.mode() & 0o077 != 0
+        || metadata.nlink() != 0
+    {
+        return Err(io::Error::other("it is not private to the agent's user"));
+    }
+    let Contents { node, holders } = serde_json::from_reader(io::BufReader::new(file.take(LEN_MAX)))?;
+    let node = Base64::decode_vec(&node).map_err(|error| io::Error::other(error.to_string()))?;
+    Ok(Some((Handover::from_bytes(&node).map_err(io::Error::other)?, holders)))
+}

@@ -1,0 +1,250 @@
+//! One client that holds a lease.
+//!
+//! It holds the lease for as long as its connection is open. If that just ends, the client may go on working for as long as it was
+//! promised, so the agent keeps the lease that long, and the client may resume it on another connection. The agent releases the lease at
+//! once only if the client says that it has finished.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use gossip::{Epoch, LeaseName, Node};
+use tokio::sync::{mpsc, watch};
+use tokio::time::sleep;
+
+use crate::answer::{Held, HeldState};
+use crate::clock::Moment;
+use crate::stream::Out;
+
+/// The least time that the agent keeps a lease whose holder has disconnected: what it started may die a little later.
+const KEEP_MIN: Duration = Duration::from_secs(2);
+
+/// Whether the agent is handing its leases over.
+#[derive(Debug, Default)]
+pub(super) enum Phase {
+    #[default]
+    Serving,
+    HandingOver,
+    /// With the last renewal for each lease.
+    HandedOver(BTreeMap<LeaseName, Vec<u8>>),
+}
+
+/// The answer to a holder's request.
+#[derive(Debug)]
+pub(crate) struct Stream {
+    pub(crate) out: Out,
+    /// Whether the client reads renewals. Otherwise it gets only the lines that it has to act on.
+    pub(crate) renewals: bool,
+}
+
+#[derive(Debug)]
+pub(crate) struct Hold {
+    lease: gossip::Lease,
+    /// The secret with which the client releases or resumes the lease.
+    id: Option<String>,
+    stage: watch::Sender<Stage>,
+    /// While the client is not connected, nothing is promised beyond this moment.
+    limit: Mutex<Option<Moment>>,
+    resumed: mpsc::Sender<Stream>,
+}
+
+/// These follow one another, and some may be skipped.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Stage {
+    Held,
+    Recalled,
+    /// The client has said that it has finished.
+    Finished,
+    /// The lease was released or lost.
+    Over,
+}
+
+impl Hold {
+    /// Returns the hold, and the task that serves it until the lease is released, lost or handed over.
+    pub(super) fn new(
+        node: Node,
+        lease: gossip::Lease,
+        id: Option<String>,
+        stream: Option<Stream>,
+        phase: watch::Receiver<Phase>,
+    ) -> (Arc<Self>, impl Future<Output = ()>) {
+        let (resumed, streams) = mpsc::channel(1);
+        let hold = Arc::new(Self {
+            lease,
+            id,
+            stage: watch::Sender::new(Stage::Held),
+            limit: Mutex::default(),
+            resumed,
+        });
+        if stream.is_none() {
+            // The previous agent has promised no more than this.
+            *hold.limit() = Some(hold.expiry(Moment::now()).unwrap_or_default());
+        }
+        (hold.clone(), async move { hold.serve(&node, stream, streams, phase).await })
+    }
+
+    pub(super) fn name(&self) -> &LeaseName {
+        self.lease.name()
+    }
+
+    pub(crate) fn token(&self) -> Epoch {
+        self.lease.token()
+    }
+
+    pub(crate) fn id(&self) -> Option<&str> {
+        self.id.as_deref()
+    }
+
+    /// Asks the client to finish.
+    pub(crate) fn recall(&self) {
+        self.enter(Stage::Recalled);
+    }
+
+    pub(crate) fn is_recalled(&self) -> bool {
+        *self.stage.borrow() == Stage::Recalled
+    }
+
+    /// Notes that no process works under the lease any more.
+    pub(crate) fn finish(&self) {
+        self.enter(Stage::Finished);
+    }
+
+    pub(super) fn mark_over(&self) {
+        self.enter(Stage::Over);
+    }
+
+    /// Waits until the lease was released or lost.
+    pub(crate) async fn over(&self) {
+        self.reached(Stage::Over).await;
+    }
+
+    /// Continues on another stream. If the lease is over by then, that stream just ends.
+    pub(crate) async fn resume(&self, stream: Stream) {
+        _ = self.resumed.send(stream).await;
+    }
+
+    /// For how long the client can rely on the lease from now on, and until when. `None` if it cannot.
+    pub(crate) fn promise(&self) -> Option<(Duration, Moment)> {
+        let now = Moment::now();
+        let expiry = self.expiry(now).filter(|_| *self.stage.borrow() < Stage::Finished)?;
+        let good_for = self.limit().unwrap_or(expiry).until_first(now).min(expiry.until_first(now));
+        (!good_for.is_zero()).then(|| (good_for, now.plus(good_for)))
+    }
+
+    /// The line that renews the lease. `None` if nothing can be promised.
+    pub(super) fn renewal(&self, length: Duration) -> Option<Vec<u8>> {
+        let state = if self.is_recalled() { HeldState::Recalled } else { HeldState::Held };
+        self.promise().map(|(good_for, until)| self.line(state, length, good_for, until))
+    }
+
+    /// `now` is read before the check, so that the result is no later than the true expiry.
+    fn expiry(&self, now: Moment) -> Option<Moment> {
+        self.lease.check().ok().map(|permit| now.plus(permit.good_for()))
+    }
+
+    fn limit(&self) -> MutexGuard<'_, Option<Moment>> {
+        self.limit.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn enter(&self, stage: Stage) {
+        self.stage.send_if_modified(|now| std::mem::replace(now, stage.max(*now)) < stage);
+    }
+
+    async fn reached(&self, stage: Stage) {
+        // The sender lives as long as this.
+        _ = self.stage.subscribe().wait_for(|now| *now >= stage).await;
+    }
+
+    fn line(&self, state: HeldState, length: Duration, good_for: Duration, until: Moment) -> Vec<u8> {
+        let (lease, token, genesis) = (self.name().clone(), self.token(), self.lease.genesis().to_string());
+        let held = Held { state, lease, token, genesis, length, good_for, until };
+        let mut line = serde_json::to_vec(&held).unwrap_or_default();
+        line.push(b'\n');
+        line
+    }
+}
+
+/// Serving the client.
+impl Hold {
+    async fn serve(
+        &self,
+        node: &Node,
+        mut stream: Option<Stream>,
+        mut resumed: mpsc::Receiver<Stream>,
+        mut phase: watch::Receiver<Phase>,
+    ) {
+        let mut length = KEEP_MIN;
+        let is_lost = loop {
+            let attend = async {
+                match &stream {
+                    Some(stream) => self.renew(node, stream, &mut length).await,
+                    None => self.keep().await,
+                }
+            };
+            tokio::select! {
+                biased;
+                () = self.reached(Stage::Finished) => break false,
+                _ = self.lease.expired() => break true,
+                Some(next) = resumed.recv() => {
+                    stream = Some(next);
+                    *self.limit() = None;
+                }
+                () = attend => {
+                    if self.lease.check().is_err() {
+                        break true;
+                    }
+                    if stream.take().is_none() {
+                        break false;
+                    }
+                    *self.limit() = Some(Moment::default());
+                }
+            }
+        };
+        let last = match phase.wait_for(|phase| !matches!(phase, Phase::HandingOver)).await.as_deref() {
+            Ok(Phase::HandedOver(renewals)) => renewals.get(self.name()).cloned(),
+            _ => is_lost.then(|| self.line(HeldState::Lost, length, Duration::ZERO, Moment::now())),
+        };
+        if let Some((stream, last)) = stream.as_ref().zip(last) {
+            stream.out.send(last).await;
+        }
+        // This fails if the node has stopped or handed over. Then there is nothing to release here.
+        _ = node.release(self.name().as_str()).await;
+    }
+
+    /// Sends the expiry: at first, when the lease is recalled, and to a client that reads renewals at least four times per lease length.
+    /// Returns when the connection or the lease has ended.
+    async fn renew(&self, node: &Node, stream: &Stream, length: &mut Duration) {
+        let mut stage = self.stage.subscribe();
+        loop {
+            if let Ok(Some(view)) = node.view().await {
+                *length = view.vouch_for.get();
+            }
+            stage.mark_unchanged();
+            let Some(((good_for, _), renewal)) = self.promise().zip(self.renewal(*length)) else { return };
+            if !stream.out.send(renewal).await {
+                return;
+            }
+            // When little time is left, as after a handover, the client needs new vouchers as soon as they arrive.
+            let interval = if good_for < *length * 2 / 3 { *length / 32 } else { *length / 4 };
+            tokio::select! {
+                () = sleep(interval), if stream.renewals => {}
+                () = stream.out.closed() => return,
+                _ = stage.changed() => {}
+            }
+        }
+    }
+
+    /// Waits for as long as a client that is not connected may still work under the lease.
+    async fn keep(&self) {
+        // No promise to the client lasts longer than this.
+        let Some(expiry) = self.expiry(Moment::now()) else { return };
+        let until = expiry.latest(Moment::now().plus(KEEP_MIN));
+        loop {
+            let left = until.until_last(Moment::now());
+            if left.is_zero() {
+                return;
+            }
+            sleep(left).await;
+        }
+    }
+}
