@@ -3,12 +3,12 @@
 
 #![allow(clippy::unwrap_used, reason = "helpers of tests may panic as tests do")]
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 
-use gossip::{Config, ConfigBuilder, Counters, GenesisId};
+use gossip::{Config, ConfigBuilder, Counters};
+use serde_json::{Value, json};
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap().to_path_buf()
@@ -18,19 +18,20 @@ fn page(name: &str) -> String {
     fs::read_to_string(root().join("docs").join(name)).unwrap()
 }
 
-/// The cells of all table rows below `heading`, up to the next heading.
+/// The rows of the table below `heading`.
 fn rows<'a>(page: &'a str, heading: &str) -> Vec<Vec<&'a str>> {
     let section =
         page.split("\n#").find(|section| section.trim_start_matches('#').trim().starts_with(heading));
-    let lines = section
-        .unwrap_or_else(|| panic!("no heading {heading}"))
-        .lines()
-        .filter(|line| line.starts_with('|'));
-    // The first two lines are the head of the table.
+    cells(section.unwrap_or_else(|| panic!("no heading {heading}")))
+}
+
+/// The cells of each row of the one table in `text`, without its header.
+fn cells(text: &str) -> Vec<Vec<&str>> {
+    let lines = text.lines().filter(|line| line.starts_with('|'));
     lines.skip(2).map(|line| line.trim_matches('|').split('|').map(str::trim).collect()).collect()
 }
 
-/// What stands in backticks.
+/// The code spans of `text`.
 fn code(text: &str) -> impl Iterator<Item = &str> {
     text.split('`').skip(1).step_by(2)
 }
@@ -41,38 +42,52 @@ fn fields(debug: &str) -> BTreeSet<&str> {
     inner.split(", ").filter_map(|field| Some(field.split_once(": ")?.0.trim())).collect()
 }
 
-/// How to set what a row of the settings is about, and the smallest step from a valid value to an invalid one.
-fn setter(name: &str) -> (fn(ConfigBuilder, f64) -> ConfigBuilder, f64) {
-    fn time(seconds: f64) -> Duration {
-        Duration::from_nanos((seconds * 1e9).round() as u64)
+/// Builds a configuration as from a file with these settings. `None` if it is rejected.
+fn config(settings: &[(&str, Value)]) -> Option<Config> {
+    let mut file = json!({ "cluster": "c" });
+    for (name, value) in settings {
+        file[name] = value.clone();
     }
-    const MS: f64 = 1e-3;
-    match name {
-        "interval" => (|c, v| c.interval(time(v)), MS),
-        "watch_interval" => (|c, v| c.watch_interval(time(v)), MS),
-        "threshold" => (|c, v| c.threshold(v), 0.01),
-        "probe_threshold" => (|c, v| c.probe_threshold(v), 0.01),
-        "probe_relays" => (|c, v| c.probe_relays(v as usize), 1.0),
-        "silence_max" => (|c, v| c.silence_max(time(v)), MS),
-        "full_mesh_max" => (|c, v| c.full_mesh_max(v as usize), 1.0),
-        "rings" => (|c, v| c.rings(v as usize), 1.0),
-        "retransmit" => (|c, v| c.retransmit(v as u32), 1.0),
-        "members_max" => (|c, v| c.members_max(v as usize), 1.0),
-        "events_max" => (|c, v| c.events_max(v as usize), 1.0),
-        "pause_max" => (|c, v| c.pause_max(time(v)), MS),
-        "pause_reported" => (|c, v| c.pause_reported(time(v)), MS),
-        "seed_retry_max" => (|c, v| c.seed_retry_max(time(v)), MS),
-        "leave_timeout" => (|c, v| c.leave_timeout(time(v)), MS),
-        "left_kept" => (|c, v| c.left_kept(time(v)), MS),
-        "forget_after" => (|c, v| c.forget_after(time(v)), MS),
-        "lease" => (|c, v| c.lease(time(v)), MS),
-        "clock_drift_max" => (|c, v| c.clock_drift_max(v), 1e-5),
-        "clock_offset_max" => (|c, v| c.clock_offset_max(time(v)), MS),
-        "lease_margin" => (|c, v| c.lease_margin(time(v)), MS),
-        "ballot_timeout" => (|c, v| c.ballot_timeout(time(v)), MS),
-        "deaf_after" => (|c, v| c.deaf_after(time(v)), MS),
-        "raise_after" => (|c, v| c.raise_after(time(v)), MS),
-        _ => panic!("`{name}` is no setting, or this test does not know it yet"),
+    let builder: ConfigBuilder =
+        serde_json::from_value(file).unwrap_or_else(|error| panic!("{settings:?}: {error}"));
+    builder.build().ok()
+}
+
+/// The type of a numeric setting.
+#[derive(Clone, Copy)]
+enum Kind {
+    Duration,
+    Integer,
+    Real,
+}
+
+impl Kind {
+    /// The kind of a setting that is serialised as `default`.
+    fn of(default: &Value) -> Self {
+        match default {
+            Value::String(_) => Self::Duration,
+            Value::Number(number) if number.is_f64() => Self::Real,
+            Value::Number(_) => Self::Integer,
+            _ => panic!("{default} is neither a duration nor a number"),
+        }
+    }
+
+    /// `number` as a file has it. Durations are given in seconds.
+    fn json(self, number: f64) -> Value {
+        match self {
+            Self::Duration => json!(format!("{}ms", (number * 1e6).round() / 1e3)),
+            Self::Integer => json!(number as u64),
+            Self::Real => json!(number),
+        }
+    }
+
+    /// How far beyond its range a value is tried.
+    fn step(self) -> f64 {
+        match self {
+            Self::Duration => 1e-3,
+            Self::Integer => 1.0,
+            Self::Real => 1e-5,
+        }
     }
 }
 
@@ -108,65 +123,65 @@ fn value(text: &str, interval: f64) -> f64 {
 #[test]
 fn settings_have_the_defaults_and_ranges_that_the_manual_states() {
     let page = page("configure.md");
-    let table = ["Detection and members", "Votes and leases"].map(|heading| rows(&page, heading)).concat();
+    let table = ["Detection and members", "Voters and leases"].map(|heading| rows(&page, heading)).concat();
+    let defaults = serde_json::to_value(config(&[]).unwrap()).unwrap();
     let mut documented = BTreeSet::from(["cluster"]);
     for row in &table {
         let (name, default, range) = (code(row[0]).next().unwrap(), row[1], row[2]);
         documented.insert(name);
-        if name == "founders" {
-            let founders =
-                |count: u32| Config::builder("c").founders((0..count).map(|n| n.to_string())).build();
-            assert_eq!((default, range), ("none", "up to 9 names"));
-            assert!(
-                founders(0) == Config::builder("c").build() && founders(9).is_ok() && founders(10).is_err()
-            );
-            continue;
-        }
-        if range.is_empty() {
-            let config = || Config::builder("c");
-            let (off, on) = match name {
-                "readmit_voters" => (config().readmit_voters(false), config().readmit_voters(true)),
-                "sealed" => (config().sealed(false), config().sealed(true)),
-                "abandon_history" => (config(), config().abandon_history(GenesisId(1))),
-                _ => panic!("`{name}` has no range"),
-            };
-            assert!(["no", "none"].contains(&default), "{name}");
-            assert!(off.build() == config().build() && on.build() != config().build(), "{name}");
-            continue;
-        }
-        let (set, step) = setter(name);
-        for interval in [0.1, 1.0, 60.0] {
-            let config = || Config::builder("c").interval(Duration::from_secs_f64(interval));
-            if name != "interval" {
-                assert_eq!(
-                    set(config(), value(default, interval)).build(),
-                    config().build(),
-                    "{name}, {interval} s"
-                );
+        let with = |value: Value| config(&[(name, value)]);
+        match (default, range) {
+            ("no", "") => {
+                assert_eq!(with(json!(false)), config(&[]), "{name}");
+                assert_ne!(with(json!(true)), config(&[]), "{name}");
             }
+            ("none", "") => assert_eq!(defaults.get(name), None, "{name}"),
+            ("none", _) => {
+                let max = range.strip_prefix("up to ").and_then(|max| max.strip_suffix(" names"));
+                let max: usize = max.unwrap().parse().unwrap();
+                let names = |count: usize| with((0..count).map(|n| n.to_string()).collect());
+                assert_eq!(names(0), config(&[]), "{name}");
+                assert!(names(max).is_some() && names(max + 1).is_none(), "{name}: {range}");
+            }
+            _ => check_number(name, Kind::of(&defaults[name]), default, range),
         }
-        let config = || Config::builder("c");
-        assert_eq!(set(config(), value(default, 0.1)).build(), config().build(), "{name}");
-        let (min, max) = range.split_once(" to ").unwrap();
-        let (min, max) = (value(min.trim_end_matches(','), 0.1), value(max, 0.1));
-        let accepted = |value: f64| set(config(), value).build().is_ok();
-        assert!(accepted(min) && accepted(max), "{name}: {range}");
-        assert!(!accepted(max + step), "{name} can be above {max}");
-        assert!(min == 0.0 || !accepted(min - step), "{name} can be below {min}");
     }
     assert_eq!(documented, fields(&format!("{:?}", Config::builder("c"))));
 }
 
-/// The variants of a public enum, read from its source, as no type can list them.
-fn variants(name: &str) -> BTreeSet<String> {
+fn check_number(name: &str, kind: Kind, default: &str, range: &str) {
+    let with = |number: f64| config(&[(name, kind.json(number))]);
+    assert_eq!(with(value(default, 0.1)), config(&[]), "{name}");
+    if name != "interval" {
+        for seconds in [1.0, 60.0] {
+            let interval = ("interval", Kind::Duration.json(seconds));
+            let explicit = config(&[interval.clone(), (name, kind.json(value(default, seconds)))]);
+            assert_eq!(explicit.unwrap(), config(&[interval]).unwrap(), "{name}, interval {seconds} s");
+        }
+    }
+    let (min, max) = range.split_once(" to ").unwrap();
+    let (min, max) = (value(min.trim_end_matches(','), 0.1), value(max, 0.1));
+    assert!(with(min).is_some() && with(max).is_some(), "{name}: {range}");
+    assert!(with(max + kind.step()).is_none(), "{name} can be above {max}");
+    assert!(min == 0.0 || with(min - kind.step()).is_none(), "{name} can be below {min}");
+}
+
+/// The variants of a public enum of `gossip`, each with its named fields. No type can list them, so they are read from the source.
+fn variants(name: &str) -> BTreeMap<String, BTreeSet<String>> {
     let mut sources = Vec::new();
     collect(&root().join("gossip/src"), &mut sources);
     let head = format!("pub enum {name} {{\n");
     let body = sources.iter().find_map(|source| source.split_once(&head)).unwrap().1;
-    let body = body.split_once("\n}").unwrap().0;
-    let lines = body.lines().filter_map(|line| line.strip_prefix("    "));
-    let variants = lines.filter(|line| line.starts_with(char::is_uppercase));
-    variants.map(|line| line.trim_end_matches([' ', '{', ',']).to_owned()).collect()
+    let mut variants: Vec<(String, BTreeSet<String>)> = Vec::new();
+    for line in body.split_once("\n}").unwrap().0.lines().map(str::trim_start) {
+        let word: String = line.chars().take_while(|&c| c.is_alphanumeric() || c == '_').collect();
+        if word.starts_with(char::is_uppercase) {
+            variants.push((word, BTreeSet::new()));
+        } else if !word.is_empty() {
+            variants.last_mut().unwrap().1.insert(word);
+        }
+    }
+    variants.into_iter().collect()
 }
 
 /// The text of all Rust files below `folder`.
@@ -181,20 +196,55 @@ fn collect(folder: &Path, sources: &mut Vec<String>) {
     }
 }
 
-#[test]
-fn every_event_and_counter_is_explained() {
-    let page = page("operate.md");
-    let named = |heading| -> BTreeSet<String> {
-        rows(&page, heading).iter().flat_map(|row| code(row[0])).map(str::to_owned).collect()
-    };
-    assert_eq!(named("Events"), variants("Event"));
+/// The names in one column of a table.
+fn column(rows: &[Vec<&str>], at: usize) -> BTreeSet<String> {
+    rows.iter().flat_map(|row| code(row[at])).map(str::to_owned).collect()
+}
 
-    // Both tables stand below the same heading.
-    let mut counted: BTreeSet<String> =
-        fields(&format!("{:?}", Counters::default())).into_iter().map(str::to_owned).collect();
-    counted.extend(variants("Reject"));
-    counted.insert("Reject".into());
-    assert_eq!(named("Counters"), counted);
+/// The name that serde gives a variant.
+fn snake_case(variant: &str) -> String {
+    let marked = |c: char| c.is_uppercase().then_some('_').into_iter().chain(c.to_lowercase());
+    variant.chars().flat_map(marked).skip(1).collect()
+}
+
+#[test]
+fn every_event_is_documented_with_its_fields() {
+    let page = page("events.md");
+    let tables = page.split("\n\n").filter(|block| block.starts_with("| event |"));
+    let events: Vec<_> = tables.flat_map(cells).collect();
+    assert_eq!(column(&events, 1), variants("Event").into_keys().collect());
+
+    let mut written: BTreeMap<_, _> =
+        variants("Report").into_iter().map(|(variant, fields)| (snake_case(&variant), fields)).collect();
+    written.remove("unknown");
+    assert_eq!(column(&events, 0), written.keys().cloned().collect());
+    // Variants that wrap a struct have no named fields. The two tests below check those structs.
+    for row in &events {
+        let event = code(row[0]).next().unwrap();
+        assert_eq!(code(row[2]).map(str::to_owned).collect::<BTreeSet<_>>(), written[event], "{event}");
+    }
+}
+
+#[test]
+fn every_field_of_a_view_is_documented() {
+    let view = json!({
+        "epoch": 0, "genesis": "0123456789abcdef", "voters": [], "next": null, "lease": 1.0,
+        "suspended": [], "dead": [], "left": [], "leases": [],
+    });
+    let view = format!("{:?}", serde_json::from_value::<gossip::report::View>(view).unwrap());
+    let declared: BTreeSet<_> = fields(&view).into_iter().map(str::to_owned).collect();
+    assert_eq!(column(&rows(&page("events.md"), "Views"), 0), declared);
+}
+
+#[test]
+fn every_counter_is_documented() {
+    let page = page("events.md");
+    let documented = column(&rows(&page, "Counters"), 0);
+    let counters = Counters::default();
+    for debug in [format!("{counters:?}"), format!("{:?}", gossip::report::Counters::from(&counters))] {
+        assert_eq!(documented, fields(&debug).into_iter().map(str::to_owned).collect());
+    }
+    assert_eq!(column(&rows(&page, "Rejected datagrams"), 0), variants("Reject").into_keys().collect());
 }
 
 #[test]
@@ -202,7 +252,9 @@ fn every_name_in_the_map_from_rule_to_test_exists() {
     let page = page("testing.md");
     let map = page.split_once("\n## From rule to test\n").unwrap().1;
     let mut sources = Vec::new();
-    collect(&root().join("gossip"), &mut sources);
+    for folder in ["gossip", "gossipd", "fencing-gate", "testing/sim", "testing/fuzz", "testing/mixed"] {
+        collect(&root().join(folder), &mut sources);
+    }
     let rows = map.lines().filter(|line| line.starts_with('|'));
     let names: BTreeSet<&str> =
         rows.flat_map(|row| code(row.trim_matches('|').split_once('|').unwrap().1)).collect();

@@ -1,9 +1,8 @@
-//! Lines stay as they were released, and as `docs/node-events.md` describes them.
+//! Lines stay as they were released. `examples/tests/manual.rs` compares them with `docs/events.md`.
 #![allow(clippy::expect_used, reason = "a test that cannot go on has failed")]
 
 mod samples;
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use serde_json::{Value, json};
@@ -14,7 +13,6 @@ use samples::{addr, id, instance};
 
 /// Written by the `node` example of commit 781e4e6 from the same samples. Never change these lines: scripts read them.
 const RELEASED: &str = include_str!("781e4e6.jsonl");
-const DOCUMENTED: &str = include_str!("../../../../../docs/node-events.md");
 
 fn read(line: &str) -> Line {
     serde_json::from_str(line).unwrap_or_else(|error| panic!("{line}: {error}"))
@@ -69,7 +67,7 @@ fn read_message(line: &str) -> String {
 /// These came after the release. Differences between clocks are pairs of seconds.
 #[test]
 fn what_is_said_about_clocks_is_written_as_documented() {
-    let (own, documented) = (id("n1"), documented());
+    let own = id("n1");
     let ahead = Ahead { at_least: -250_100, at_most: -249_900 };
     let lines = [
         (Event::ClockOff { id: id("n2"), ahead }, json!({ "node": "n2", "ahead": [-0.2501, -0.2499] })),
@@ -82,12 +80,10 @@ fn what_is_said_about_clocks_is_written_as_documented() {
         let line = written(Report::of(&own, &event, |_| String::new()).expect("has a line"));
         let Value::Object(mut said) = serde_json::from_str(&line).expect("JSON") else { panic!("{line}") };
         assert_eq!(serde_json::to_string(&read(&line)).expect("can be written"), line);
-        let name = said.remove("event").expect("it has a name");
-        let known = &documented[name.as_str().expect("a word")];
-        assert_eq!(said.remove("message").is_some(), known.contains("message"), "{line}");
-        said.remove("t");
-        assert_eq!(Value::Object(said.clone()), fields);
-        assert!(said.keys().all(|field| field == "node" || known.contains(field.as_str())), "{line}");
+        let advises = matches!(event, Event::ClockOff { .. } | Event::ClocksDisagree);
+        assert_eq!(said.remove("message").is_some(), advises, "{line}");
+        said.retain(|field, _| field != "t" && field != "event");
+        assert_eq!(Value::Object(said), fields);
     }
 }
 
@@ -148,47 +144,4 @@ fn words_are_shown_as_they_are_written() {
     assert_eq!(Opinion::Suspect.to_string(), "suspect");
     assert_eq!(super::Standing::InQuorum.to_string(), "in_quorum");
     assert_eq!(super::Storage::Good.to_string(), "ok");
-}
-
-/// All rows of the tables of events: the event, and the fields that the row names or that the section it refers to names.
-fn documented() -> BTreeMap<&'static str, BTreeSet<&'static str>> {
-    let code = |text: &'static str| text.split('`').skip(1).step_by(2).collect::<BTreeSet<_>>();
-    let sections: BTreeMap<String, &str> = DOCUMENTED
-        .split("\n##")
-        .filter_map(|section| section.trim_start_matches('#').trim_start().split_once('\n'))
-        .map(|(title, text)| (title.to_lowercase().replace(' ', "-"), text))
-        .collect();
-    let tables = sections.values().flat_map(|text| text.split("\n\n")).map(str::trim_start);
-    let rows = tables.filter(|table| table.starts_with("| event |")).flat_map(str::lines);
-    rows.filter_map(|row| {
-        let event = row.strip_prefix("| `")?.split('`').next()?;
-        let mut fields = code(row);
-        for link in row.split("(#").skip(1) {
-            let section = link.split(')').next().unwrap_or_default();
-            fields.extend(code(sections.get(section).unwrap_or_else(|| panic!("no section #{section}"))));
-        }
-        Some((event, fields))
-    })
-    .collect()
-}
-
-#[test]
-fn the_documentation_has_every_event_with_its_fields_and_no_other() {
-    let documented = documented();
-    for event in documented.keys() {
-        // Most have fields that are missing here. That is an error, but not an unknown event.
-        let line = json!({ "t": 1, "event": event }).to_string();
-        let known = !matches!(serde_json::from_str(&line), Ok(Line { report: Report::Unknown, .. }));
-        assert!(known, "`{event}` is documented, but there is no such event");
-    }
-    for line in RELEASED.lines() {
-        let Value::Object(line) = serde_json::from_str(line).expect("JSON") else {
-            panic!("no object: {line}")
-        };
-        let event = line["event"].as_str().expect("a word");
-        let fields = documented.get(event).unwrap_or_else(|| panic!("`{event}` is not documented"));
-        for field in line.keys().filter(|field| !["t", "event", "node"].contains(&field.as_str())) {
-            assert!(fields.contains(field.as_str()), "field `{field}` of `{event}` is not documented");
-        }
-    }
 }
