@@ -33,10 +33,10 @@ const TESTS: [(&str, &str); 28] = [
     ("delay-jump", "delay jumps to 400 ms"),
     ("reordering", "reordering"),
     ("duplicates", "duplicates"),
-    ("starvation", "processors busy"),
-    ("cpu-quota", "processor quota"),
+    ("starvation", "CPUs busy"),
+    ("cpu-quota", "CPU quota"),
     ("flood", "flood"),
-    ("clock-step", "wall clocks set"),
+    ("clock-step", "wall clocks stepped"),
     ("idle-20", "nothing"),
     ("idle-50", "nothing, fifty nodes"),
 ];
@@ -163,7 +163,7 @@ fn load<'a>(runs: impl Iterator<Item = &'a Run>) -> String {
 
 fn idle() -> String {
     let runs = runs();
-    let names = ["nothing happens", "kB/s", "datagrams/s", "processor", "memory", "kB/s of fifty nodes"];
+    let names = ["nothing happens", "kB/s", "datagrams/s", "CPU", "memory", "kB/s of fifty nodes"];
     let mut table = head(&names);
     for system in TUNED.into_iter().chain(DEFAULTS) {
         let twenty = &run(&runs, "idle-20", system).unwrap().figures;
