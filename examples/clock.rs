@@ -115,7 +115,7 @@ async fn start(disks: &std::path::Path) -> anyhow::Result<Vec<Node>> {
         }
         let seeds: Vec<String> = nodes.iter().map(|node| node.addr().to_string()).collect();
         let builder = Node::builder("clock", name).seeds(seeds).founders(NAMES).data_dir(disks.join(name));
-        nodes.push(builder.faults(faults).start_apart().await?);
+        nodes.push(builder.faults(faults).start_on_thread().await?);
     }
     let known = async {
         for node in &nodes {

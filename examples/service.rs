@@ -26,7 +26,7 @@ async fn start((name, role): (&str, &str), others: &[Node], dir: &Path) -> anyho
         .founders(["n1", "n2", "n3"])
         .data_dir(dir.join(name))
         .metadata("role", role)
-        .start_apart();
+        .start_on_thread();
     Ok(node.await?)
 }
 

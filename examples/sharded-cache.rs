@@ -29,7 +29,7 @@ async fn start_cache(number: usize, seed: &Node) -> Result<(Node, JoinHandle<Res
     let node = Node::builder("sharded-cache", format!("cache-{number}"))
         .seed(seed.addr().to_string())
         .metadata("cache", listener.local_addr()?.to_string());
-    Ok((node.start_apart().await?, tokio::spawn(serve(listener))))
+    Ok((node.start_on_thread().await?, tokio::spawn(serve(listener))))
 }
 
 /// Answers each key with its value, and says whether that was in the cache.
@@ -120,7 +120,7 @@ async fn replace_all(pool: &Pool, caches: &mut Vec<(Node, JoinHandle<Result<()>>
 
 #[tokio::main(flavor = "current_thread")]
 async fn main() -> Result<()> {
-    let client = Node::builder("sharded-cache", "client").start_apart().await?;
+    let client = Node::builder("sharded-cache", "client").start_on_thread().await?;
     let pool = client.pool().with_key("cache").build().await?;
     let mut caches = Vec::new();
     for number in 0..CACHES {

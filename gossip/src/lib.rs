@@ -10,14 +10,14 @@
 //! # #[tokio::main(flavor = "current_thread")]
 //! # async fn main() -> Result<(), Box<dyn std::error::Error>> {
 //! // The first node of a cluster has no seeds. Port 0 lets the system choose.
-//! let one = Node::builder("demo", "one").bind("127.0.0.1:0".parse()?).start_apart().await?;
+//! let one = Node::builder("demo", "one").bind("127.0.0.1:0".parse()?).start_on_thread().await?;
 //!
 //! // Every other node calls one that it knows.
 //! let two = Node::builder("demo", "two")
 //!     .bind("127.0.0.1:0".parse()?)
 //!     .seed(one.addr().to_string())
 //!     .metadata("role", "worker")
-//!     .start_apart()
+//!     .start_on_thread()
 //!     .await?;
 //!
 //! // What happens, as it happens.
@@ -72,7 +72,7 @@
 //! # Running it
 //!
 //! [`Node`] is a handle to a tokio task that owns the socket and the state file. The task runs on a thread of its own
-//! ([`Builder::start_apart`]), or on your runtime ([`Builder::start`]), where it stands still while anything blocks that. Writes to the
+//! ([`Builder::start_on_thread`]), or on your runtime ([`Builder::start`]), where it stands still while anything blocks that. Writes to the
 //! state file and name lookups have threads of their own too. All decisions are made in [`core::Node`], a state
 //! machine without sockets, tasks or clocks, which other runtimes and simulators can drive:
 //!
@@ -166,10 +166,12 @@ pub use crate::core::events::counters::Counters;
 pub use crate::core::events::event::{Event, Refusal, Verdict};
 pub use crate::core::events::votes::{VoterCondition, Votes};
 pub use crate::core::quorum::{
-    Denial, Epoch, GenesisId, LeaseName, LeaseState, Standing, StorageState, View,
+    ClusterId, Denial, Epoch, GenesisId, LeaseName, LeaseState, QuorumStatus, Standing, StorageState, View,
 };
-pub use crate::core::status::cluster_version::ViewLevel;
-pub use crate::core::types::identity::{BootId, Identity, Incarnation, NodeId, StorageId, Version};
+pub use crate::core::status::cluster_version::{ViewLevel, ViewLevel as ClusterVersion};
+pub use crate::core::types::identity::{
+    BootId, Identity, Incarnation, InstanceId, NodeId, StorageId, Version,
+};
 pub use crate::core::types::opinion::{Opinion, Suspicion};
 pub use crate::core::types::record::{Metadata, MetadataChange, Pause, Record, Status};
 pub use crate::core::types::time::Now;

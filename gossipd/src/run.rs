@@ -123,7 +123,7 @@ async fn start(builder: Builder, handover: Option<Handover>, systemd: &Systemd) 
     let start = async {
         match handover {
             Some(handover) => builder.start_from(handover).await,
-            None => builder.start_apart().await,
+            None => builder.start_on_thread().await,
         }
     };
     let wait = async {

@@ -24,8 +24,8 @@ fn figures(text: &str) -> BTreeSet<&str> {
 async fn rules_and_queries_name_figures_that_members_have() {
     let disk = tempfile::tempdir().unwrap();
     let one =
-        Node::builder("demo", "one").founders(["one"]).data_dir(disk.path()).start_apart().await.unwrap();
-    let two = Node::builder("demo", "two").seed(one.addr().to_string()).start_apart().await.unwrap();
+        Node::builder("demo", "one").founders(["one"]).data_dir(disk.path()).start_on_thread().await.unwrap();
+    let two = Node::builder("demo", "two").seed(one.addr().to_string()).start_on_thread().await.unwrap();
     let _lease = one.acquire("leader").await.unwrap();
     let mut named: BTreeSet<&str> = RULES.iter().flat_map(|rules| figures(rules)).collect();
     named.extend(figures(CASES));

@@ -40,7 +40,7 @@ async fn whoever_opens_the_page_sees_what_happened_before() {
     command.arg("--data").arg(dir.path().join("data")).arg("--socket").arg(dir.path().join("socket"));
     let agent = Agent(command.spawn().unwrap());
 
-    let join = async |name: &str| Node::builder("orders", name).seed(&udp).start_apart().await.unwrap();
+    let join = async |name: &str| Node::builder("orders", name).seed(&udp).start_on_thread().await.unwrap();
     // Who hears nobody at all suspects nobody, but itself.
     let other = join("web-2").await;
     let doomed = join("web-1").await;

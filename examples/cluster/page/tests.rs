@@ -43,7 +43,7 @@ async fn the_page_is_for_everybody_and_text_stays_text() {
     let seed =
         browser.run("return document.querySelector('#members .addr + td, #members td.addr').textContent");
     let hostile = Node::builder("cluster-example", HOSTILE).seed(seed.as_str().unwrap());
-    let hostile = hostile.metadata("note", "\u{1b}[31mred</td><script>").start_apart().await.unwrap();
+    let hostile = hostile.metadata("note", "\u{1b}[31mred</td><script>").start_on_thread().await.unwrap();
     browser.wait_until("document.querySelector('#members tbody').rows.length === 6");
     let shown = browser.run("return document.querySelector('#members tbody tr:last-child').innerText");
     let shown = shown.as_str().unwrap();

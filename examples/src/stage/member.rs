@@ -62,12 +62,12 @@ impl Member {
     ///
     /// # Errors
     ///
-    /// Those of [`Builder::start_apart`](gossip::Builder::start_apart).
+    /// Those of [`Builder::start_on_thread`](gossip::Builder::start_on_thread).
     pub async fn start(&self, cluster: &str) -> anyhow::Result<Node> {
         let seeds = self.peers.iter().map(SocketAddr::to_string);
         let builder = Node::builder(cluster, &self.name).bind(self.bind).seeds(seeds);
         let builder =
             builder.founders(self.voters.iter().flatten()).lease(Duration::from_secs(1)).data_dir(&self.data);
-        builder.start_apart().await.with_context(|| format!("{} cannot start its node", self.name))
+        builder.start_on_thread().await.with_context(|| format!("{} cannot start its node", self.name))
     }
 }

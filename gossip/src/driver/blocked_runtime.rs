@@ -37,7 +37,7 @@ impl Blocked {
         let busy =
             busy().filter(|_| thread == thread::current().id()).map(|busy| busy.saturating_sub(before));
         if busy.is_some_and(|busy| is_own_doing(late, busy)) && self.may_log(now) {
-            let advice = "this runtime was blocked by its own program: see `start_apart`";
+            let advice = "this runtime was blocked by its own program: see `start_on_thread`";
             tracing::warn!(?late, ?busy, advice, "gossip.runtime_blocked");
         }
     }

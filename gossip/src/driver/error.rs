@@ -130,7 +130,7 @@ pub enum StartError {
     },
     /// There is no tokio runtime that a node can run on: none at all, one without I/O or timers, or one that is being shut down.
     #[error(
-        "a node needs a tokio runtime with I/O and timers that goes on running: build it with `enable_all`, or use `start_apart`, \
+        "a node needs a tokio runtime with I/O and timers that goes on running: build it with `enable_all`, or use `start_on_thread`, \
          which needs none"
     )]
     Runtime,

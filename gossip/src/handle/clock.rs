@@ -30,7 +30,7 @@ impl Node {
     /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
     /// # let disk = tempfile::tempdir()?;
     /// // A cluster of one, which is its own majority.
-    /// let node = Node::builder("demo", "n1").founders(["n1"]).data_dir(disk.path()).start_apart().await?;
+    /// let node = Node::builder("demo", "n1").founders(["n1"]).data_dir(disk.path()).start_on_thread().await?;
     /// node.genesis().await?;
     /// let clock = node.clock();
     /// # while clock.now().is_none() { tokio::time::sleep(std::time::Duration::from_millis(5)).await; }

@@ -27,7 +27,7 @@ impl Pool {
     ///
     /// # #[tokio::main(flavor = "current_thread")]
     /// # async fn main() -> Result<(), tower::BoxError> {
-    /// let node = Node::builder("demo", "n1").metadata("url", "http://10.0.0.1:8080").start_apart().await?;
+    /// let node = Node::builder("demo", "n1").metadata("url", "http://10.0.0.1:8080").start_on_thread().await?;
     /// let pool = node.pool().with_key("url").build().await?;
     /// let backends = pool.discover(|peer| {
     ///     let url = peer.value("url").unwrap_or_default().to_owned();

@@ -26,7 +26,7 @@ impl Node {
     /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
     /// # let disk = tempfile::tempdir()?;
     /// let builder = Node::builder("demo", "n1").voters(["n1"]).data_dir(disk.path()).lease(Duration::from_secs(10));
-    /// let node = builder.clone().start_apart().await?;
+    /// let node = builder.clone().start_on_thread().await?;
     /// let lease = node.acquire("orders/leader").await?;
     /// let Some(handover) = node.hand_over(Duration::from_secs(3)).await? else { return Ok(()) };
     /// let bytes = handover.into_bytes();
@@ -75,7 +75,7 @@ impl Node {
 }
 
 impl Builder {
-    /// Starts the node on a thread of its own, like [`start_apart`](Self::start_apart), and continues the incarnation that
+    /// Starts the node on a thread of its own, like [`start_on_thread`](Self::start_on_thread), and continues the incarnation that
     /// [`Node::hand_over`] has stopped. Fetch its leases with [`Node::inherited_leases`].
     ///
     /// Settings may differ from those of the previous process. The node starts a new incarnation without leases, and logs
@@ -84,7 +84,7 @@ impl Builder {
     ///
     /// # Errors
     ///
-    /// [`StartError`], as for [`start_apart`](Self::start_apart).
+    /// [`StartError`], as for [`start_on_thread`](Self::start_on_thread).
     pub async fn start_from(self, handover: Handover) -> Result<Node, StartError> {
         self.spawn(Some(handover)).await
     }

@@ -27,7 +27,7 @@ impl Node {
     /// # #[tokio::main(flavor = "current_thread")]
     /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
     /// # let disk = tempfile::tempdir()?;
-    /// let node = Node::builder("demo", "n1").founders(["n1"]).data_dir(disk.path()).start_apart().await?;
+    /// let node = Node::builder("demo", "n1").founders(["n1"]).data_dir(disk.path()).start_on_thread().await?;
     /// let mut leader = node.watch_holder("leader").await?;
     /// assert_eq!(leader.next().await?, None);
     ///
@@ -58,7 +58,7 @@ impl Node {
     ///
     /// # #[tokio::main(flavor = "current_thread")]
     /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
-    /// let node = Node::builder("demo", "n1").start_apart().await?; // no founders
+    /// let node = Node::builder("demo", "n1").start_on_thread().await?; // no founders
     /// assert_eq!(node.why_waiting("leader").await?, Some(LeaseWait::NoVoters));
     /// # Ok(())
     /// # }

@@ -82,7 +82,7 @@ impl Lease {
 
     /// From now on, gives the lease back if [`check`](Self::check) is not called for as long as `within`.
     ///
-    /// A node that was started with [`start_apart`](crate::Builder::start_apart) keeps its leases whatever the rest of the process
+    /// A node that was started with [`start_on_thread`](crate::Builder::start_on_thread) keeps its leases whatever the rest of the process
     /// does. If that hangs for good, nobody leads. With this call, somebody else can take over: the lease ends as if it had been
     /// released, the next `check` fails, and the log says `gossip.lease_neglected`.
     ///
@@ -95,7 +95,7 @@ impl Lease {
     /// # #[tokio::main(flavor = "current_thread")]
     /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
     /// # let disk = tempfile::tempdir()?;
-    /// # let node = Node::builder("demo", "n1").voters(["n1"]).data_dir(disk.path()).start_apart().await?;
+    /// # let node = Node::builder("demo", "n1").voters(["n1"]).data_dir(disk.path()).start_on_thread().await?;
     /// let lease = node.acquire("orders/leader").await?;
     /// lease.end_unless_checked(Duration::from_millis(100));
     /// std::thread::sleep(Duration::from_millis(200)); // the program hangs

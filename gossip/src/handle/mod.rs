@@ -299,7 +299,7 @@ impl Node {
     /// # use gossip::Node;
     /// # #[tokio::main(flavor = "current_thread")]
     /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
-    /// let node = Node::builder("demo", "n1").start_apart().await?;
+    /// let node = Node::builder("demo", "n1").start_on_thread().await?;
     /// let mut events = node.events();
     /// while let Some(event) = events.next().await {
     ///     let line = serde_json::to_string(&node.report(&event).await?)?; // {"event":"started","node":"n1",…}
@@ -442,14 +442,14 @@ impl Node {
     ///
     /// # #[tokio::main(flavor = "current_thread")]
     /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
-    /// let one = Node::builder("demo", "one").start_apart().await?;
-    /// let two = Node::builder("demo", "two").seed(one.addr().to_string()).start_apart().await?;
+    /// let one = Node::builder("demo", "one").start_on_thread().await?;
+    /// let two = Node::builder("demo", "two").seed(one.addr().to_string()).start_on_thread().await?;
     /// two.ready().await?;
     /// let mut events = one.events();
     /// # while !one.members().await?.iter().any(|m| m.opinion == Some(gossip::Opinion::Trust)) {
     /// #     tokio::time::sleep(std::time::Duration::from_millis(10)).await;
     /// # }
-    /// two.tell_all("cache", b"user/7").await?;
+    /// two.broadcast("cache", b"user/7").await?;
     /// while let Some(event) = events.next().await {
     ///     if let Event::Told { from, topic, body } = event {
     ///         println!("{from} says of {topic}: {}", String::from_utf8_lossy(&body)); // drop user/7
@@ -463,9 +463,14 @@ impl Node {
     /// # Errors
     ///
     /// [`NodeError`] if the message breaks a limit, or if the node is leaving or gone. Nothing is sent then.
-    pub async fn tell_all(&self, topic: &str, body: &[u8]) -> Result<(), NodeError> {
+    pub async fn broadcast(&self, topic: &str, body: &[u8]) -> Result<(), NodeError> {
         let (topic, body) = (topic.to_owned(), body.to_vec());
         Ok(self.ask(move |core, now| core.tell_all(now, &topic, &body)).await??)
+    }
+
+    /// The older name of [`broadcast`](Self::broadcast).
+    pub async fn tell_all(&self, topic: &str, body: &[u8]) -> Result<(), NodeError> {
+        self.broadcast(topic, body).await
     }
 
     /// Tells the observers of this node that it will be silent on purpose, for up to `max`.

@@ -113,8 +113,8 @@ impl Pool {
     /// # #[tokio::main(flavor = "current_thread")]
     /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
     /// # use gossip::Node;
-    /// let one = Node::builder("demo", "one").start_apart().await?;
-    /// let two = Node::builder("demo", "two").seed(one.addr().to_string()).start_apart().await?;
+    /// let one = Node::builder("demo", "one").start_on_thread().await?;
+    /// let two = Node::builder("demo", "two").seed(one.addr().to_string()).start_on_thread().await?;
     /// let pool = two.pool().build().await?;
     /// let members = pool.wait_for(|members| members.len() >= 2).await?;
     /// assert_eq!(members.rank(), Some(1));

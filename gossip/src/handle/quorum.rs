@@ -147,7 +147,7 @@ impl Node {
     /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
     /// # let disk = tempfile::tempdir()?;
     /// // A cluster of one, which is its own majority.
-    /// let node = Node::builder("demo", "n1").founders(["n1"]).data_dir(disk.path()).start_apart().await?;
+    /// let node = Node::builder("demo", "n1").founders(["n1"]).data_dir(disk.path()).start_on_thread().await?;
     /// let lease = node.acquire("orders/leader").await?;
     /// let permit = lease.check()?;
     /// println!("{permit}");

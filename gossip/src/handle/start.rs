@@ -41,7 +41,7 @@ impl Builder {
     ///
     /// **The node stands still while anything blocks that runtime.** A current-thread runtime is blocked by a long computation, a
     /// wait for the disk, or a lock. Then the node loses its leases, and after about twice their length it is declared dead. Use
-    /// [`start_apart`](Self::start_apart) unless you know that nothing will block.
+    /// [`start_on_thread`](Self::start_on_thread) unless you know that nothing will block.
     ///
     /// When the call returns, the node listens and calls its seeds. [`Node::ready`] waits for an answer.
     ///
@@ -83,7 +83,7 @@ impl Builder {
     /// # #[tokio::main(flavor = "current_thread")]
     /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
     /// # let disk = tempfile::tempdir()?;
-    /// let node = Node::builder("demo", "n1").founders(["n1"]).data_dir(disk.path()).start_apart().await?;
+    /// let node = Node::builder("demo", "n1").founders(["n1"]).data_dir(disk.path()).start_on_thread().await?;
     /// let lease = node.acquire("orders/leader").await?;
     /// std::thread::sleep(Duration::from_millis(1500)); // blocks the runtime for longer than a lease lasts
     /// println!("{}", lease.check()?); // still held
@@ -94,8 +94,13 @@ impl Builder {
     /// # Errors
     ///
     /// [`StartError`], as for [`start`](Self::start), or if the system refuses the thread.
-    pub async fn start_apart(self) -> Result<Node, StartError> {
+    pub async fn start_on_thread(self) -> Result<Node, StartError> {
         self.spawn(None).await
+    }
+
+    /// The older name of [`start_on_thread`](Self::start_on_thread).
+    pub async fn start_apart(self) -> Result<Node, StartError> {
+        self.start_on_thread().await
     }
 
     pub(super) async fn spawn(self, handover: Option<Handover>) -> Result<Node, StartError> {

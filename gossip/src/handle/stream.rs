@@ -51,7 +51,7 @@ impl Events {
     ///
     /// # #[tokio::main(flavor = "current_thread")]
     /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
-    /// let node = Node::builder("demo", "n1").start_apart().await?;
+    /// let node = Node::builder("demo", "n1").start_on_thread().await?;
     /// let mut started = node.events().stream().filter(|event| {
     ///     let starts = matches!(event, Event::Started { .. });
     ///     async move { starts }

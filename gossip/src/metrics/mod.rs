@@ -5,7 +5,7 @@
 //! ```
 //! # #[tokio::main(flavor = "current_thread")]
 //! # async fn main() -> Result<(), Box<dyn std::error::Error>> {
-//! let node = gossip::Node::builder("demo", "n1").start_apart().await?;
+//! let node = gossip::Node::builder("demo", "n1").start_on_thread().await?;
 //! let body = node.metrics().await?.to_string(); // answer GET /metrics with this, as text/plain
 //! assert!(body.contains("\ngossip_members 1\n"));
 //! # Ok(())

@@ -12,7 +12,7 @@
 //! use gossip::Node;
 //! use gossip::pool::Change;
 //!
-//! let node = Node::builder("demo", "n1").metadata("role", "cache").start_apart().await?;
+//! let node = Node::builder("demo", "n1").metadata("role", "cache").start_on_thread().await?;
 //! let pool = node.pool().with("role", "cache").build().await?;
 //!
 //! // On the path of a request: no `await`, no allocation.

@@ -22,7 +22,7 @@ const LISTED_MAX: usize = 256;
 ///
 /// # #[tokio::main(flavor = "current_thread")]
 /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
-/// let node = Node::builder("demo", "n1").start_apart().await?;
+/// let node = Node::builder("demo", "n1").start_on_thread().await?;
 /// let mut collector = Collector::new("demo", node.id().clone());
 /// let event = r#"{"event":"joined","node":"n2","incarnation":1,"addr":"10.0.0.2:7001"}"#;
 /// collector.hear(Duration::from_secs(1), &serde_json::from_str::<Report>(event)?);

@@ -153,7 +153,7 @@ impl Cluster {
                 .seeds(&seeds)
                 .voters(NAMES)
                 .lease(Duration::from_secs(lease_seconds));
-            let node = node.data_dir(dir.path().join(name)).faults(faults.clone()).start_apart().await;
+            let node = node.data_dir(dir.path().join(name)).faults(faults.clone()).start_on_thread().await;
             others.push(node.expect("it starts"));
         }
         founded(&socket).await;
