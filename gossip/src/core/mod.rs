@@ -49,7 +49,7 @@ pub mod register {
 pub use self::clock_offset::Clock;
 pub use self::context::outbox::Transmit;
 pub use self::detection::between_looks;
-pub use self::lifecycle::rejoin_backoff::Comebacks;
+pub use self::lifecycle::rejoin_backoff::{Comebacks, RejoinBackoff};
 pub use self::lifecycle::{End, Over, Why};
 pub use self::membership::roster::Roster;
 pub use self::node::handover::Handover;

@@ -1,4 +1,4 @@
-//! A small message to all members, as it is passed on.
+//! The encoding of a broadcast.
 
 use std::fmt;
 use std::sync::Arc;
@@ -6,30 +6,31 @@ use std::sync::Arc;
 use crate::core::types::identity::InstanceId;
 use crate::error::TellError;
 
-/// A small message to all members. Whoever passes it on changes nothing.
+/// A broadcast: a small application message to all members, which nodes forward unchanged.
 ///
 /// ```text
 ///  0          8            12          13         14      n ≤ 270
 ///  ├──────────┼────────────┼───────────┼──────────┼───────┼──────┤
-///  │ its life │ its number │ len topic │ len body │ topic │ body │
+///  │  sender  │   number   │ len topic │ len body │ topic │ body │
 /// ```
+#[doc(alias = "Broadcast")]
 #[derive(Clone, PartialEq, Eq)]
 pub struct Hint(Arc<[u8]>);
 
 impl Hint {
     /// The longest topic, in bytes.
     pub const TOPIC_LEN_MAX: usize = 32;
-    /// The most bytes of a topic and its body together.
+    /// The maximum length of topic and body together, in bytes.
     pub const LEN_MAX: usize = 256;
 
     pub(super) const KIND: u16 = 2;
     const HEAD_LEN: usize = 14;
 
-    /// Makes the message of this number from one life.
+    /// Creates the message with sequence number `number` from the sender `instance`.
     ///
     /// # Errors
     ///
-    /// [`TellError`] if the topic or the whole is too long, or the topic is empty or has control characters.
+    /// [`TellError`] if the topic or the whole message is too long, or the topic is empty or has control characters.
     pub fn new(instance: InstanceId, number: u32, topic: &str, body: &[u8]) -> Result<Self, TellError> {
         let (topic_len, len) = (topic.len(), topic.len() + body.len());
         if topic.is_empty() || topic_len > Self::TOPIC_LEN_MAX || topic.chars().any(char::is_control) {
@@ -48,24 +49,23 @@ impl Hint {
         Ok(Self(bytes.into()))
     }
 
-    /// Reads a message, and leaves out whatever follows it. Nothing is allocated before all has been checked.
+    /// Decodes a message and ignores trailing bytes. All checks precede the allocation.
     pub(super) fn of_bytes(bytes: &[u8]) -> Option<Self> {
         let lens = bytes.get(12..Self::HEAD_LEN)?;
         let (topic_len, body_len) = (usize::from(lens[0]), usize::from(lens[1]));
         let topic = std::str::from_utf8(bytes.get(Self::HEAD_LEN..Self::HEAD_LEN + topic_len)?).ok()?;
         let whole = bytes.get(..Self::HEAD_LEN + topic_len + body_len)?;
-        let good = (1..=Self::TOPIC_LEN_MAX).contains(&topic_len)
+        let valid = (1..=Self::TOPIC_LEN_MAX).contains(&topic_len)
             && topic_len + body_len <= Self::LEN_MAX
             && !topic.chars().any(char::is_control);
-        good.then(|| Self(whole.into()))
+        valid.then(|| Self(whole.into()))
     }
 
-    /// The bytes as they stand in a datagram.
     pub(super) fn as_bytes(&self) -> &[u8] {
         &self.0
     }
 
-    /// The life that began the message.
+    /// The instance id of the original sender.
     pub fn instance_id(&self) -> InstanceId {
         InstanceId(self.0.first_chunk().map_or(0, |bytes| u64::from_le_bytes(*bytes)))
     }
@@ -75,18 +75,18 @@ impl Hint {
         self.instance_id()
     }
 
-    /// Counts the messages of that life.
+    /// The sequence number among that sender's broadcasts.
     pub fn number(&self) -> u32 {
         self.0[8..].first_chunk().map_or(0, |bytes| u32::from_le_bytes(*bytes))
     }
 
-    /// What the message is about.
+    /// The topic.
     pub fn topic(&self) -> &str {
-        // It was checked when the message was made or read.
+        // `new` and `of_bytes` have validated the UTF-8.
         std::str::from_utf8(&self.0[Self::HEAD_LEN..self.body_at()]).unwrap_or_default()
     }
 
-    /// What it says.
+    /// The payload.
     pub fn body(&self) -> &[u8] {
         &self.0[self.body_at()..]
     }
@@ -109,26 +109,24 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_message_is_read_as_it_was_written_also_if_it_has_grown() {
+    fn a_message_round_trips_and_trailing_bytes_are_ignored() {
         for (topic, body) in
             [("t", &[][..]), ("cache", b"drop 7"), (&"t".repeat(32), &[0xff; 224]), ("t", &[1; 255])]
         {
-            let hint = Hint::new(InstanceId(7), 9, topic, body).expect("short enough");
-            assert_eq!(
-                (hint.instance_id(), hint.number(), hint.topic(), hint.body()),
-                (InstanceId(7), 9, topic, body)
-            );
-            let mut bytes = hint.as_bytes().to_vec();
+            let message = Hint::new(InstanceId(7), 9, topic, body).expect("short enough");
+            let fields = (message.instance_id(), message.number(), message.topic(), message.body());
+            assert_eq!(fields, (InstanceId(7), 9, topic, body));
+            let mut bytes = message.as_bytes().to_vec();
             for len in 0..bytes.len() {
                 assert_eq!(Hint::of_bytes(&bytes[..len]), None);
             }
-            bytes.extend(b"of next year");
-            assert_eq!(Hint::of_bytes(&bytes), Some(hint));
+            bytes.extend(b"future field");
+            assert_eq!(Hint::of_bytes(&bytes), Some(message));
         }
     }
 
     #[test]
-    fn what_breaks_a_limit_is_neither_made_nor_read() {
+    fn limits_apply_to_encoding_and_decoding() {
         let new = |topic: &str, body: &[u8]| Hint::new(InstanceId(7), 9, topic, body);
         assert_eq!(new("", b""), Err(TellError::Topic { len: 0 }));
         assert_eq!(new(&"t".repeat(33), b""), Err(TellError::Topic { len: 33 }));

@@ -1,18 +1,18 @@
-//! Telling heartbeats from other datagrams without decoding or opening them, so that the kernel can do it.
+//! Recognizes heartbeats without decoding or decrypting them, so that a kernel filter can do it.
 
 use super::frame::{MAGIC, SEALED};
 
-/// Where the flags are.
+/// The offset of the flags.
 pub(crate) const FLAGS_AT: u8 = 3;
-/// Where a plain datagram has the kind of its head. That of a heartbeat is zero.
+/// The offset of the head's kind in an unencrypted datagram. It is zero for a heartbeat.
 pub(crate) const KIND_AT: u8 = 20;
-/// Where a sealed datagram has the lowest byte of its count. That of a heartbeat is even.
+/// The offset of the lowest byte of an encrypted datagram's counter. It is even for a heartbeat.
 pub(crate) const COUNT_AT: u8 = 16;
 
-/// Whether a datagram, plain or sealed, says that it is a heartbeat. Nothing is checked: this only decides whether it
+/// Whether a datagram, encrypted or not, is marked as a heartbeat. Nothing is validated: this only decides whether it
 /// [can wait](crate::core::Node::heartbeats_can_wait).
 pub fn looks_like_heartbeat(bytes: &[u8]) -> bool {
-    let at = |place: u8| bytes.get(usize::from(place)).copied();
+    let at = |offset: u8| bytes.get(usize::from(offset)).copied();
     bytes.starts_with(&MAGIC)
         && match at(FLAGS_AT) {
             Some(flags) if flags & SEALED != 0 => at(COUNT_AT).is_some_and(|count| count % 2 == 0),

@@ -1,4 +1,4 @@
-//! Items that a reader skips if it does not know them.
+//! Extension items, which a receiver skips if it does not know them.
 
 use serde::ser::SerializeTuple as _;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
@@ -8,40 +8,40 @@ use super::membership::{Caller, Reachability};
 use crate::core::view::GenesisId;
 use crate::wire::broadcast::Hint;
 
-/// An addition to a datagram: its kind, its length, and its bytes.
-///
-/// A known kind ignores bytes after those that it knows, so that it can grow. Whoever does not know a kind gets
-/// [`More::Unknown`].
+/// An extension item, encoded as kind, length and bytes. A known kind ignores trailing bytes, so that it can grow. An
+/// unknown kind decodes as [`More::Unknown`].
+#[doc(alias = "Extension")]
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum More {
-    /// With introductions: which history the sender follows.
+    /// The sender's cluster id, in join requests and replies.
     History(History),
-    /// With heartbeats: a small message to all members.
+    /// A broadcast, in heartbeats.
     Hint(Hint),
-    /// With surveys beyond a full mesh: the cluster's time.
+    /// The cluster time, in heartbeats with a survey, beyond a full mesh.
     Time(Time),
-    /// With heartbeats whose sender wants no promises: which ones are left out.
+    /// The reduced heartbeat rate, in heartbeats whose sender needs no vouchers.
     Pace(Pace),
-    /// With heartbeats and deltas: whether the sender can reach a member.
+    /// Whether the sender can reach a member, in heartbeats and deltas.
     Reachability(Reachability),
-    /// With introductions: whom the sender expects, and whether it belongs to a cluster yet.
+    /// The expected receiver and whether the sender has joined a cluster, in join requests and replies.
     Caller(Caller),
-    /// Something that this release does not know. Its bytes were skipped.
+    /// A kind that this release does not know. Its bytes were skipped.
     Unknown {
         /// The kind.
         kind: u16,
-        /// How many bytes were skipped. Written as zeros.
+        /// How many bytes were skipped. They are encoded as zeros.
         len: u16,
     },
 }
 
-/// Which history a node follows. Nodes of different histories are in different clusters, whatever these are called.
+/// The sender's cluster id. Nodes with different ids belong to different clusters, even if the names are equal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[doc(alias = "ClusterId")]
 pub struct History {
-    /// The history. None if the node knows of none yet.
+    /// The cluster id, or `None` if the sender knows none yet.
     pub genesis: Option<GenesisId>,
-    /// "I do not know you: introduce yourself again, to this very life, and say which history you follow."
+    /// The sender does not know the receiver, and asks for another join request to this instance, with a cluster id.
     pub unknown: bool,
 }
 
@@ -63,14 +63,14 @@ impl History {
     }
 }
 
-/// The cluster's time when a heartbeat was written, as its sender knows it.
+/// The sender's bounds on the cluster time at which it encoded the heartbeat.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Time {
-    /// It was this late, or later: microseconds since the Unix epoch.
+    /// The lower bound, in microseconds since the Unix epoch.
     pub earliest: i64,
-    /// It was at most this much later than `earliest`, in microseconds.
+    /// The distance from `earliest` to the upper bound, in microseconds.
     pub width: u32,
-    /// How old the newest news of the voters' clocks were.
+    /// The age of the newest readings of the voters' clocks.
     pub age: Age,
 }
 
@@ -97,7 +97,7 @@ impl Time {
     }
 }
 
-/// Which heartbeats are left out between two neighbours. Whoever does not say this sends them all, and gets them all.
+/// The reduced heartbeat rate between two neighbours. A node that omits this item sends and receives every heartbeat.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Pace {
     skips: u8,
@@ -106,20 +106,20 @@ pub struct Pace {
 
 impl Pace {
     const KIND: u16 = 4;
-    /// The most heartbeats that are left out in a row: every fourth carries a survey.
+    /// The most heartbeats that may be skipped in a row, because every fourth carries a survey.
     pub const SKIPS_MAX: u8 = 3;
 
-    /// Both numbers are cut at [`SKIPS_MAX`](Self::SKIPS_MAX).
+    /// Clamps both numbers to [`SKIPS_MAX`](Self::SKIPS_MAX).
     pub fn new(skips: u8, spares: u8) -> Self {
         Self { skips: skips.min(Self::SKIPS_MAX), spares: spares.min(Self::SKIPS_MAX) }
     }
 
-    /// How many heartbeats the sender leaves out after this one, at most.
+    /// How many heartbeats the sender skips after this one, at most.
     pub fn skips(self) -> u8 {
         self.skips
     }
 
-    /// How many in a row the receiver may leave out.
+    /// How many heartbeats in a row the receiver may skip.
     pub fn spares(self) -> u8 {
         self.spares
     }
@@ -133,7 +133,7 @@ impl Pace {
     }
 }
 
-/// Written with their length first.
+/// Bytes with a length prefix.
 struct Bytes<'a>(&'a [u8]);
 
 impl Serialize for Bytes<'_> {
@@ -146,27 +146,27 @@ impl Serialize for More {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         const ZEROS: [u8; super::DATAGRAM_MAX] = [0; super::DATAGRAM_MAX];
 
-        let (history, time, pace, reachability, caller);
+        let (cluster, time, pace, reachability, caller);
         let (kind, bytes): (u16, &[u8]) = match self {
-            Self::History(said) => {
-                history = said.to_bytes();
-                (History::KIND, &history)
+            Self::History(value) => {
+                cluster = value.to_bytes();
+                (History::KIND, &cluster)
             }
-            Self::Hint(hint) => (Hint::KIND, hint.as_bytes()),
-            Self::Time(said) => {
-                time = said.to_bytes();
+            Self::Hint(message) => (Hint::KIND, message.as_bytes()),
+            Self::Time(value) => {
+                time = value.to_bytes();
                 (Time::KIND, &time)
             }
-            Self::Pace(said) => {
-                pace = said.to_bytes();
+            Self::Pace(value) => {
+                pace = value.to_bytes();
                 (Pace::KIND, &pace)
             }
-            Self::Reachability(said) => {
-                reachability = said.to_bytes();
+            Self::Reachability(value) => {
+                reachability = value.to_bytes();
                 (Reachability::KIND, &reachability)
             }
-            Self::Caller(said) => {
-                caller = said.to_bytes();
+            Self::Caller(value) => {
+                caller = value.to_bytes();
                 (Caller::KIND, &caller)
             }
             Self::Unknown { kind, len } => (*kind, &ZEROS[..usize::from(*len).min(ZEROS.len())]),
@@ -180,12 +180,12 @@ impl Serialize for More {
 
 impl<'de> Deserialize<'de> for More {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        // The bytes are borrowed from the datagram, so nothing is allocated and they cannot be longer than it.
+        // The bytes are borrowed from the datagram, which bounds their length and avoids an allocation.
         let (kind, bytes) = <(u16, &'de [u8])>::deserialize(from)?;
         match kind {
             History::KIND => History::of_bytes(bytes)
                 .map(Self::History)
-                .ok_or_else(|| de::Error::custom("a history is too short")),
+                .ok_or_else(|| de::Error::custom("a cluster id is too short")),
             Time::KIND => {
                 Time::of_bytes(bytes).map(Self::Time).ok_or_else(|| de::Error::custom("a time is too short"))
             }
@@ -201,9 +201,9 @@ impl<'de> Deserialize<'de> for More {
             _ => {
                 let len =
                     u16::try_from(bytes.len()).map_err(|_| de::Error::custom("longer than a datagram"))?;
-                // A later release may have other limits. A hint is not worth the heartbeat that it came with.
-                let hint = if kind == Hint::KIND { Hint::of_bytes(bytes) } else { None };
-                Ok(hint.map_or(Self::Unknown { kind, len }, Self::Hint))
+                // A later release may have other limits, so skip an invalid broadcast and keep its heartbeat.
+                let message = if kind == Hint::KIND { Hint::of_bytes(bytes) } else { None };
+                Ok(message.map_or(Self::Unknown { kind, len }, Self::Hint))
             }
         }
     }

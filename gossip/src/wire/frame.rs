@@ -1,4 +1,4 @@
-//! The frame: what is checked before anything is believed.
+//! The frame of a datagram: header, checksum, and the encoding and decoding of the body.
 
 use bincode::config;
 use bincode::error::DecodeError;
@@ -14,12 +14,11 @@ use crate::core::types::identity::InstanceId;
 
 /// "φ" in UTF-8.
 pub(crate) const MAGIC: [u8; 2] = [0xcf, 0x86];
-/// The major version in the upper half: datagrams of another one are refused. In the lower half, the minor version that the
-/// sender can read: a newer one may contain what this one does not know.
+/// Upper half: the major version, which must match. Lower half: the highest minor version that the sender can decode.
 const VERSION: u8 = 0x10 | Minor::OURS.get();
-/// The flag of a body that is encrypted and authenticated.
+/// Flag: the body is encrypted and authenticated.
 pub(crate) const SEALED: u8 = 1 << 0;
-/// The flag of a body that ends with the name of a key.
+/// Flag: the body ends with the name of a key.
 pub(crate) const NAMES: u8 = 1 << 1;
 const NAME_LEN: usize = 4;
 const HEADER_LEN: usize = 8;
@@ -32,33 +31,33 @@ const CODEC: config::Configuration<config::LittleEndian, config::Varint, config:
 /// A decoded datagram, without its items.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Frame {
-    /// The life that sent it.
+    /// The sender.
     pub from: InstanceId,
-    /// The life that it is meant for: half of the receiver's life as the sender knows it, or zero.
+    /// The intended receiver: the upper half of its instance id as the sender knows it, or zero.
     pub to: Tag,
-    /// What the sender can read.
+    /// The highest minor version that the sender can decode.
     pub reads: Minor,
     /// The message.
     pub head: Head,
 }
 
-/// Why a datagram was refused. A refused datagram changes nothing but a count.
+/// Why a datagram was rejected. A rejected datagram changes nothing but a counter.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub enum Reject {
-    /// Shorter than a frame or longer than a datagram may be.
+    /// Shorter than a frame, or longer than [`DATAGRAM_MAX`].
     Size,
     /// Not this protocol.
     Magic,
     /// Another major version of this protocol.
     Version,
-    /// A newer minor version, with something in it that this version does not know.
+    /// From a newer minor version, with content that this version does not know.
     Newer,
-    /// A flag that this version does not define, or a sealed datagram where none was opened.
+    /// An undefined flag, or an encrypted datagram that was not decrypted first.
     Flags,
     /// From another cluster.
     Cluster,
-    /// Damaged on the way, or forged.
+    /// Corrupted in transit, or forged.
     Checksum,
     /// The body does not decode to its last byte.
     Malformed,
@@ -66,18 +65,16 @@ pub enum Reject {
     Range,
     /// An item that may not follow its head.
     Misplaced,
-    /// Sealed with a key that this node does not have, or in plain text where only sealed datagrams are heard.
+    /// Encrypted with an unknown key, or unencrypted although this node requires encryption.
     Key,
-    /// Sealed, and seen before.
+    /// An encrypted datagram that was received before.
     Replay,
 }
 
 impl Reject {
-    /// How many reasons there are.
     pub(crate) const COUNT: usize = Self::Replay as usize + 1;
 
-    /// All reasons for which [`decode`] refuses a datagram, in the order in which they are checked. The others are those of
-    /// the module `seal`.
+    /// All reasons that [`decode`] returns, in the order of its checks. The others come from the module `seal`.
     pub const ALL: [Self; 10] = [
         Self::Size,
         Self::Magic,
@@ -92,11 +89,11 @@ impl Reject {
     ];
 }
 
-/// Decodes a datagram. Its items go to `items`, which is emptied first, so that its memory can be reused.
+/// Decodes a datagram. The items replace the contents of `items`, so that the caller can reuse its memory.
 ///
 /// # Errors
 ///
-/// [`Reject`] if anything at all is wrong with the datagram. `items` is empty then.
+/// [`Reject`] if the datagram is invalid. `items` is then empty.
 pub fn decode(config: &Config, bytes: &[u8], items: &mut Vec<Item>) -> Result<Frame, Reject> {
     items.clear();
     let body = open(&config.cluster, bytes)?;
@@ -107,7 +104,7 @@ pub fn decode(config: &Config, bytes: &[u8], items: &mut Vec<Item>) -> Result<Fr
     })
 }
 
-/// Checks everything around the body of a plain datagram. Returns the body, without the name of a key.
+/// Validates the frame of an unencrypted datagram, and returns the body without the key name.
 pub(crate) fn open<'a>(cluster: &Cluster, bytes: &'a [u8]) -> Result<&'a [u8], Reject> {
     if bytes.len() < HEADER_LEN + TRAILER_LEN || bytes.len() > DATAGRAM_MAX {
         return Err(Reject::Size);
@@ -129,7 +126,7 @@ pub(crate) fn open<'a>(cluster: &Cluster, bytes: &'a [u8]) -> Result<&'a [u8], R
     framed.get(HEADER_LEN..end).ok_or(Reject::Size)
 }
 
-/// Checks that a datagram is one of this protocol. Returns what its sender can read.
+/// Validates magic and major version, and returns the sender's minor version.
 pub(crate) fn preamble(bytes: &[u8]) -> Result<Minor, Reject> {
     match *bytes {
         [a, b, ..] if [a, b] != MAGIC => Err(Reject::Magic),
@@ -139,7 +136,7 @@ pub(crate) fn preamble(bytes: &[u8]) -> Result<Minor, Reject> {
     }
 }
 
-/// Who sent a datagram that looks like one of this protocol, whichever cluster it is from.
+/// The sender's instance id in a datagram of this protocol, from any cluster.
 pub(crate) fn sender(bytes: &[u8]) -> InstanceId {
     let mut instance = [0; 8];
     bytes.iter().skip(HEADER_LEN).zip(&mut instance).for_each(|(from, to)| *to = *from);
@@ -159,10 +156,10 @@ fn decode_body(reads: Minor, body: &[u8], items: &mut Vec<Item>) -> Result<Frame
     Ok(Frame { from, to, reads, head })
 }
 
-/// Decodes one value from the front of `rest`. Every value has at least one byte, so this ends.
+/// Decodes one value from the front of `rest`. It consumes at least one byte, so loops over it terminate.
 fn take<'a, T: Deserialize<'a>>(rest: &mut &'a [u8]) -> Result<T, Reject> {
     let (value, used) = borrow_decode_from_slice(rest, CODEC).map_err(|error| match error {
-        // Our own types report a value outside its range like this.
+        // This crate's types report an out-of-range value this way.
         DecodeError::OtherString(_) => Reject::Range,
         _ => Reject::Malformed,
     })?;
@@ -175,8 +172,7 @@ pub(crate) fn checksum(cluster: &Cluster, framed: &[u8]) -> u32 {
     crc32c::crc32c_append(cluster.checksum, framed)
 }
 
-/// Gives a datagram that was changed on purpose a valid checksum, so that a fuzzer or a simulator gets past the check.
-/// Does nothing to a datagram that is too short to have one.
+/// Recomputes the checksum of a modified datagram, for fuzzers and simulators. Ignores one that is too short.
 pub fn reseal(config: &Config, bytes: &mut [u8]) {
     if let Some(at) = bytes.len().checked_sub(TRAILER_LEN) {
         let (framed, trailer) = bytes.split_at_mut(at);
@@ -184,7 +180,7 @@ pub fn reseal(config: &Config, bytes: &mut [u8]) {
     }
 }
 
-/// Writes one datagram: a head, then as many items as fit.
+/// Encodes one datagram: a head, then as many items as fit.
 #[derive(Debug)]
 pub struct Encoder<'a> {
     config: &'a Config,
@@ -192,14 +188,12 @@ pub struct Encoder<'a> {
     len: usize,
     /// The last position at which the trailer may begin.
     end: usize,
-    /// What the receiver can read.
+    /// The receiver's minor version.
     reader: Minor,
 }
 
 impl<'a> Encoder<'a> {
-    /// Begins a datagram.
-    ///
-    /// Every head fits: the longest, a part of a snapshot, makes a datagram of 1,105 bytes.
+    /// Starts a datagram. Every head fits: the longest, a snapshot chunk, makes a datagram of 1,105 bytes.
     pub fn new(
         config: &'a Config,
         buf: &'a mut [u8; DATAGRAM_MAX],
@@ -225,15 +219,15 @@ impl<'a> Encoder<'a> {
         self
     }
 
-    /// Writes for a receiver that can read this minor version. Otherwise it is taken for one of the first.
+    /// Sets the receiver's minor version. The default is [`Minor::FIRST`].
     #[must_use]
     pub fn to_reader(mut self, reads: Minor) -> Self {
         self.reader = reads;
         self
     }
 
-    /// Adds an item if it fits. Otherwise returns false and changes nothing. An item that the receiver could not read is
-    /// left out, which counts as success.
+    /// Adds an item, or returns false and changes nothing if it does not fit. An item that the receiver cannot decode
+    /// is omitted, which counts as success.
     pub fn push(&mut self, item: &Item) -> bool {
         item.since() > self.reader || self.put(item)
     }
@@ -257,7 +251,7 @@ impl<'a> Encoder<'a> {
                 self.len += used;
                 true
             }
-            // Encoding fails only if the buffer is full: all our types can be encoded.
+            // Encoding this crate's types fails only if the buffer is full.
             Err(_) => false,
         }
     }

@@ -1,4 +1,4 @@
-//! Numbers that are checked when they are decoded, and their sizes on the wire.
+//! Bounded values with a compact encoding, validated when they are decoded.
 
 use std::fmt;
 use std::time::Duration;
@@ -59,7 +59,7 @@ impl<'de> Deserialize<'de> for Tag {
 pub struct Count(u64);
 
 impl Count {
-    /// The number, cut at the ends of its range.
+    /// Clamps `value` to the range.
     pub fn clamped(value: u64) -> Self {
         Self(value.clamp(1, 1 << 48))
     }
@@ -90,7 +90,7 @@ impl From<Count> for u64 {
 pub struct HeartbeatInterval(u16);
 
 impl HeartbeatInterval {
-    /// In whole milliseconds, cut at the ends of its range.
+    /// Rounds down to milliseconds and clamps to the range.
     pub fn clamped(interval: Duration) -> Self {
         // The clamp keeps it below u16::MAX.
         Self(interval.as_millis().clamp(10, 60_000) as u16)
@@ -125,7 +125,7 @@ impl Age {
     const UNKNOWN: u8 = u8::MAX;
     const PARTS: u32 = 4;
 
-    /// The smallest age that can be sent and is not below this one. Unknown if there is none.
+    /// Rounds `age` up to an encodable value. The result is unknown if `age` is `None` or too large.
     pub fn at_least(age: Option<Duration>, interval: Duration) -> Self {
         let parts =
             age.map(|age| (u128::from(Self::PARTS) * age.as_nanos()).div_ceil(interval.as_nanos().max(1)));
@@ -147,14 +147,14 @@ impl Age {
     }
 }
 
-/// Bytes without meaning. They make a stranger's call as long as its answer.
+/// Zero bytes that make a join request as long as its reply.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Padding(u16);
 
 impl Padding {
     const ZEROS: [u8; super::DATAGRAM_MAX] = [0; super::DATAGRAM_MAX];
 
-    /// This many bytes, at most a datagram's worth.
+    /// `len` bytes, at most the size of a datagram.
     pub fn of(len: usize) -> Self {
         Self(len.min(super::DATAGRAM_MAX) as u16)
     }
@@ -176,7 +176,7 @@ impl<'de> Deserialize<'de> for Padding {
                 f.write_str("padding")
             }
 
-            // The bytes are borrowed from the datagram, so they cannot be longer than it.
+            // The bytes are borrowed from the datagram, which bounds their length.
             fn visit_bytes<E: de::Error>(self, zeros: &[u8]) -> Result<Padding, E> {
                 if zeros.iter().all(|&b| b == 0) {
                     Ok(Padding::of(zeros.len()))
@@ -189,15 +189,15 @@ impl<'de> Deserialize<'de> for Padding {
     }
 }
 
-/// A part of something larger: at most [`Bytes::LEN_MAX`] bytes.
+/// A chunk of a larger value: at most [`Bytes::LEN_MAX`] bytes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Bytes(Box<[u8]>);
 
 impl Bytes {
-    /// How much fits into a datagram beside the rest of its message.
+    /// The most that fits into a datagram beside the rest of its message.
     pub const LEN_MAX: usize = 1024;
 
-    /// The first of these bytes, as many as fit.
+    /// Copies `bytes`, truncated to [`Self::LEN_MAX`].
     pub fn of(bytes: &[u8]) -> Self {
         Self(bytes[..bytes.len().min(Self::LEN_MAX)].into())
     }
@@ -224,7 +224,7 @@ impl<'de> Deserialize<'de> for Bytes {
                 write!(f, "at most {} bytes", Bytes::LEN_MAX)
             }
 
-            // The bytes are borrowed from the datagram, and copied only after their length has been checked.
+            // The bytes are borrowed from the datagram, and copied only after the length check.
             fn visit_bytes<E: de::Error>(self, bytes: &[u8]) -> Result<Bytes, E> {
                 if bytes.len() <= Bytes::LEN_MAX {
                     Ok(Bytes::of(bytes))

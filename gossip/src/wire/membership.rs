@@ -2,14 +2,14 @@
 
 use crate::core::types::identity::{Incarnation, Key};
 
-/// What the sender has found out about one member. A receiver takes it as a reason to probe the member, not as a fact.
+/// The sender's report on one member. The receiver treats it as a reason to probe the member, not as a fact.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Reachability {
     /// The member.
     pub key: Key,
     /// Its incarnation.
     pub incarnation: Incarnation,
-    /// What the sender has found out.
+    /// The reported state.
     pub reach: Reach,
 }
 
@@ -47,13 +47,13 @@ impl Reachability {
     }
 }
 
-/// What the sender of an introduction expects. A node that has inherited the address of another cluster's member can tell from this
-/// that the introduction is not meant for it.
+/// The expectations of a join request's sender. They let a node that has inherited the address of another cluster's
+/// member see that the request is not meant for it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Caller {
-    /// Whether the sender belongs to a cluster already. Otherwise it is looking for one.
+    /// Whether the sender already belongs to a cluster.
     pub joined: bool,
-    /// The member that the sender expects at this address. None if the address is one of its seeds, or if any member will do.
+    /// The member that the sender expects at this address. `None` if the address is a seed's, or any member will do.
     pub addressee: Option<Key>,
 }
 

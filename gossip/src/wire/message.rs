@@ -14,74 +14,74 @@ use crate::core::types::opinion::Opinions;
 use crate::core::types::record::Record;
 use crate::wire::extensions::More;
 
-/// What a datagram is about. The order of the variants is part of the wire format. New messages are kinds of [`More`].
+/// The message in a datagram. The order of the variants is part of the wire format. New messages are kinds of [`More`].
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub enum Head {
-    /// To a neighbour, once an interval. Items: news.
+    /// Sent to a neighbour once per interval. Items: piggybacked updates.
     Heartbeat(Heartbeat),
-    /// "This is me." The first item is the sender's record. The datagram is padded if it asks a stranger for an answer.
+    /// A join request. The first item is the sender's record. It is padded if it asks an unknown node for a reply.
     Hello {
-        /// Whether the sender asks for an answer.
+        /// Whether the sender asks for a reply.
         reply: bool,
     },
-    /// The answer to a hello. The first item is the sender's record. Records of other nodes may follow.
+    /// The reply to a join request. The first item is the sender's record. Records of other nodes may follow.
     Welcome {
-        /// The address from which the hello came, as the sender of this answer saw it.
+        /// The source address of the join request, as the sender of this reply saw it.
         observed: SocketAddr,
     },
-    /// The other answer to a hello, and the answer to a node that goes on after its end.
+    /// The refusal of a join request, or of a message from an incarnation that has ended.
     Refused(Refusal),
-    /// "You send me heartbeats, and I do not know you."
+    /// Asks the unknown sender of a heartbeat for its identity.
     Who,
-    /// To a relay: "can you reach this member?"
+    /// An indirect probe (SWIM's ping-req): asks a relay to ping a member.
     Probe {
-        /// A number that the answer repeats.
+        /// A number that the reply repeats.
         nonce: Tag,
-        /// The member to reach.
+        /// The member to ping.
         target: Key,
     },
-    /// From the relay to the target.
+    /// A ping from the relay to the target.
     Ping {
         /// The number that the prober chose.
         nonce: Tag,
         /// The prober.
         origin: Key,
     },
-    /// From the target back to the relay.
+    /// The target's reply to the relay.
     Pong {
         /// The number that the prober chose.
         nonce: Tag,
         /// The prober.
         origin: Key,
     },
-    /// From the relay back to the prober: "I can."
+    /// The relay's report to the prober that the target replied.
     Alive {
         /// The number that the prober chose.
         nonce: Tag,
-        /// The life that answered.
+        /// The instance id of the target that replied.
         life: InstanceId,
     },
-    /// Digests of all members, one for each bucket of keys, or of one bucket, one for each of its 64 parts.
+    /// Anti-entropy: the digests of the 64 buckets of the member table, or of the 64 parts of one bucket.
     Summary {
-        /// The bucket. None for the whole table.
+        /// The bucket, or `None` for the whole table.
         bucket: Option<Bucket>,
         /// 64 digests.
         sums: Sums,
     },
-    /// All versions that the sender knows in a range of keys. Items: [`Item::Stamp`], sorted by key.
+    /// Anti-entropy: all versions that the sender has in a range of keys. Items: [`Item::Stamp`], sorted by key.
     Versions {
         /// The first key of the range.
         first: Key,
         /// The last key of the range.
         last: Key,
     },
-    /// "Send me these." Items: [`Item::Want`].
+    /// Anti-entropy: a request for records and opinions. Items: [`Item::Want`].
     Want,
-    /// What the receiver asked for or was found to lack, or urgent news. Items: records and opinions.
+    /// Records and opinions that the receiver requested or lacks, or urgent updates.
     Delta,
-    /// "I leave." The only item is the sender's last record.
+    /// A leave notice. The only item is the sender's last record.
     Leave,
-    /// "I know that you left."
+    /// The acknowledgement of a leave notice.
     LeaveAck {
         /// The version of the leaving node's last record.
         version: Version,
@@ -90,57 +90,56 @@ pub enum Head {
     Quorum(Box<Envelope>),
 }
 
-/// A direct sign of life, addressed to one neighbour.
+/// A heartbeat to one neighbour.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Heartbeat {
-    /// Counts the sender's intervals in this life.
+    /// The sequence number, which counts the sender's intervals in this incarnation.
     pub seq: Count,
     /// When it was sent, on the sender's `boot` clock.
     pub sent: Micros,
-    /// How long after this heartbeat the next one is due, unless it is [left out](super::Pace).
+    /// The time until the next heartbeat is due, unless that is [skipped](super::Pace).
     pub interval: HeartbeatInterval,
     /// Acknowledges the newest heartbeat that the sender has from the receiver.
     pub ack: Option<Ack>,
-    /// How many intervals ago the sender sent the newest heartbeat that, as far as it knows, the receiver has
-    /// acknowledged. 65,535 stands for that many or more, and for "none yet".
+    /// How many intervals ago the sender sent the newest heartbeat that it knows the receiver has acknowledged. 65,535
+    /// means that many or more, or none yet.
     pub ack_lag: u16,
-    /// Whether the sender counts itself as in quorum.
+    /// The sender's quorum status.
     pub standing: Standing,
-    /// The newest view the sender has stored, if any.
+    /// The epoch of the sender's stored view, if any.
     pub epoch: Option<Epoch>,
-    /// Whether the sender only answers the receiver's heartbeats, and asks for none.
+    /// Whether the sender only answers the receiver's heartbeats, and requests none.
     pub returning: bool,
-    /// A voter's promise to the receiver.
+    /// A voter's voucher for the receiver.
     pub voucher: Option<Voucher>,
-    /// What need not be in every heartbeat.
+    /// Data that only some heartbeats carry.
     pub survey: Option<Survey>,
 }
 
-/// An acknowledgement.
+/// The acknowledgement of a heartbeat.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Ack {
     /// The heartbeat that is acknowledged.
     pub seq: Count,
-    /// How long the sender had had that heartbeat when it sent this acknowledgement, in microseconds, cut at the end of
-    /// the range.
+    /// The time between the receipt of that heartbeat and this acknowledgement, in microseconds, saturating.
     pub held: u32,
 }
 
-/// A voter's promise: "I vouch for you for this long after I received your heartbeat, by my clock."
+/// A liveness lease that a voter gives to the receiver, timed on the voter's clock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Voucher {
-    /// A fingerprint of the history, the voter's life and the receiver's life.
+    /// A hash of the cluster id and the instance ids of the voter and the receiver.
     pub bond: Key,
-    /// The epoch of the electorate in the view that the voter has stored.
+    /// The epoch of the voter configuration in the voter's stored view.
     pub electorate: Epoch,
-    /// How long the promise lasts, from the receipt of the heartbeat that is acknowledged beside it.
+    /// The lease length, counted from the receipt of the heartbeat that the same message acknowledges.
     pub length: VouchFor,
 }
 
-/// Facts that change slowly, sent once in four intervals.
+/// Slowly changing data, sent once in four intervals.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Survey {
-    /// A digest of all that the sender knows about the members.
+    /// The digest of the sender's member table.
     pub digest: Tag,
     /// The sender's wall clock, in microseconds since the Unix epoch. It may be wrong by any amount.
     pub wall: Option<u64>,
@@ -148,10 +147,10 @@ pub struct Survey {
     pub contact: Option<Contact>,
 }
 
-/// How long ago, at most, each voter of an electorate was alive.
+/// An upper bound for each voter on the time since it was last known to be alive.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Contact {
-    /// The electorate, named by the epoch since which it has been in force.
+    /// The epoch at which the voter configuration began.
     pub electorate: Epoch,
     /// In the order of the voters' storage ids. Unknown beyond the last voter.
     pub ages: [Age; VOTERS_MAX],
@@ -191,8 +190,7 @@ impl From<Bucket> for u8 {
 /// 64 digests of four bytes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sums {
-    // Two halves, because serde supports arrays of up to 32 elements only. Boxed, because otherwise every head would
-    // take as much memory as this one.
+    // Two halves, because serde supports arrays only up to 32 elements. Boxed to keep `Head` small.
     halves: Box<[[Tag; 32]; 2]>,
 }
 
@@ -214,7 +212,7 @@ impl Sums {
     }
 }
 
-/// What follows a head.
+/// An entry that follows the head of a datagram.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub enum Item {
     /// A node's record.
@@ -223,16 +221,16 @@ pub enum Item {
     Opinions(Arc<Opinions>),
     /// Which versions of a member the sender has.
     Stamp(Stamp),
-    /// A member whose record and opinions the sender asks for.
+    /// A member whose record and opinions the sender requests.
     Want(Key),
-    /// Bytes without meaning.
+    /// Zero bytes that lengthen a join request.
     Padding(Padding),
-    /// What was added to the wire later. It may follow any head.
+    /// An extension item. It may follow any head.
     More(More),
 }
 
 impl Item {
-    /// The first minor version that can read this kind of item.
+    /// The first minor version that can decode this kind of item.
     pub(super) fn since(&self) -> Minor {
         match self {
             Self::More(_) => Minor::MORE,
@@ -246,7 +244,7 @@ impl Item {
 /// The versions that a node has of one member's record and opinions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stamp {
-    /// Which member.
+    /// The member.
     pub key: Key,
     /// The version of its record.
     pub record: (Incarnation, Version),

@@ -1,12 +1,12 @@
-//! What a node can read, how it says so, and what may be sent to whom.
+//! Minor versions of the wire format, and how to extend it.
 //!
-//! The version byte of every datagram tells its receiver which minor version the sender can read. The boot id tells
-//! everybody else: it is the one thing in a record that all releases pass on unchanged.
+//! The version byte of a datagram tells the receiver which minor version the sender can decode. All other nodes learn
+//! that from the boot id, which is the one part of a record that every release forwards unchanged.
 //!
 //! | minor | reads in addition |
 //! | --- | --- |
 //! | 0 | nothing: version 0.1.0 does not announce what it reads |
-//! | 1 | version 0.2.0: [`Item::More`](super::Item::More) after any head, which is skipped if its kind is unknown; names of keys; with the key, sealed datagrams; views of level 1; and its sender reads its clocks together |
+//! | 1 | version 0.2.0: [`Item::More`](super::Item::More) after any head, which is skipped if its kind is unknown; names of keys; with the key, encrypted datagrams; cluster version 1; and its sender reads its clocks together |
 //! | 2 | [`Reachability`](super::Reachability) and [`Caller`](super::Caller); between two such nodes, digests cover reachable members only |
 //!
 //! Programs may match [`Head`](super::Head), [`Item`](super::Item) and [`Message`](super::Message) exhaustively and build the structs in
@@ -20,32 +20,32 @@
 //! | a [`Refusal`](crate::Refusal), which is `#[non_exhaustive]` | a variant at the end, to receivers of the new minor version; older nodes get the nearest one that they know |
 //! | anything in a record or in opinions | only when all members can read it, and with a new version of the record |
 //! | a field at the end of a message | never: its bytes could be read as an item |
-//! | anything in views or deltas | from a higher level on ([`Minor::LEVEL`]): voters compare hashes of them |
+//! | anything in views or deltas | from a higher cluster version on ([`Minor::LEVEL`]): voters compare hashes of them |
 //! | anything else in state files | with another format (`driver::storage`) |
 
 use crate::core::types::identity::BootId;
 
-/// A minor version of the wire format, up to which a node can read datagrams.
+/// A minor version of the wire format: the highest that a node can decode.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Minor(u8);
 
 impl Minor {
-    /// What nodes read that say nothing about it.
+    /// The version of nodes that announce none.
     pub const FIRST: Self = Self(0);
-    /// The first that can skip what it does not know.
+    /// The first version that skips unknown extension items.
     pub const MORE: Self = Self(1);
-    /// The first that leaves unreachable members out of its digest, and can forget them.
+    /// The first version that omits unreachable members from its digest, and can forget them.
     pub const REACHABILITY: Self = Self(2);
-    /// What this release reads.
+    /// The version of this release.
     pub const OURS: Self = Self::REACHABILITY;
-    /// The first that knows the level of views.
+    /// The first version that knows cluster versions.
     const LEVELS: Self = Self::MORE;
-    /// The level to which this release raises views once all can follow ([`View::level`](crate::View::level)): at most
-    /// [`OURS`](Self::OURS), and below it if nothing new in views needs more.
+    /// The cluster version ([`View::level`](crate::View::level)) that this release moves to once all voters support it.
+    /// It is at most [`OURS`](Self::OURS), and lower if views need nothing newer.
     pub const LEVEL: Self = Self::MORE;
     const MAX: u8 = 0x0f;
 
-    /// Marks a boot id: the bytes before say nothing, and random ones look like this once in four billion starts.
+    /// Marks a boot id that announces a version. One in four billion random boot ids matches by accident.
     const MARK: [u8; 4] = [0xcf, 0x86, b'v', b'1'];
     const MARKED_AT: usize = 11;
 
@@ -54,22 +54,22 @@ impl Minor {
         self.0
     }
 
-    /// The minor version with this number, if there can be one.
+    /// The minor version `number`, or `None` above 15.
     pub const fn new(number: u8) -> Option<Self> {
         if number <= Self::MAX { Some(Self(number)) } else { None }
     }
 
-    /// Whether views of this level can be sent to whoever reads this: it follows them, or can tell that it cannot.
+    /// Whether a node of this version can follow views of cluster version `level`, or at least detect that it cannot.
     pub(crate) fn can_be_sent(self, level: Self) -> bool {
         self >= level.min(Self::LEVELS)
     }
 
-    /// What the lower half of a version byte says.
+    /// Extracts the lower half of a version byte.
     pub(super) const fn of_version(version: u8) -> Self {
         Self(version & Self::MAX)
     }
 
-    /// Makes a boot id of 88 random bits. It tells every member what this release reads, also through older nodes.
+    /// Builds a boot id from 88 random bits. It announces this release's version to all members, even via older nodes.
     pub fn announce(random: [u8; 11]) -> BootId {
         let mut boot = [0; 16];
         boot[..Self::MARKED_AT].copy_from_slice(&random);
@@ -78,7 +78,7 @@ impl Minor {
         BootId(boot)
     }
 
-    /// What the process with this boot id reads.
+    /// The version that a boot id announces.
     pub fn announced(boot: BootId) -> Self {
         let marked = boot.0[Self::MARKED_AT..15] == Self::MARK;
         if marked { Self(boot.0[15].min(Self::MAX)) } else { Self::FIRST }

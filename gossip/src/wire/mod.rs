@@ -1,10 +1,6 @@
-//! Bytes to messages and back.
+//! The wire format: encodes and decodes datagrams, and enforces all limits on them.
 //!
-//! Lives here: the frame around every datagram, the messages in it, and every limit on them. Flows in: bytes from
-//! anyone. Flows out: values that cannot hold nonsense, or a reason for refusal. Never here: what a message means. No
-//! other module uses `bincode`.
-//!
-//! A datagram is
+//! Decoding turns untrusted bytes into validated values or a [`Reject`]. No other module uses `bincode`.
 //!
 //! ```text
 //!  0      2         3       4             8                n−4       n ≤ 1,200
@@ -12,18 +8,15 @@
 //!  │ magic│ version │ flags │ cluster tag │ body           │ CRC-32C │
 //! ```
 //!
-//! The body is the sender's life, the receiver's tag, one [`Head`], and then [`Item`]s to the end. The number of items
-//! is not on the wire. Lists within an item have limits, which are checked before anything is allocated. A body that
-//! does not decode to its last byte is refused as a whole. The checksum also covers the cluster's name, which is not
-//! sent.
+//! The body is the sender's instance id, the receiver's tag, one [`Head`], and then [`Item`]s to the end, without a
+//! count. The lengths of lists within an item are checked before any allocation. A body that does not decode to its
+//! last byte is rejected as a whole. The checksum also covers the cluster's name, which is not sent.
 //!
-//! If bit 1 of the flags is set, the last four bytes of the body are no item but the name of a key. Bit 0 is that of a sealed datagram,
-//! which has another layout (`seal`).
+//! Flag bit 0 marks an encrypted datagram, which has another layout (`seal`). Bit 1 means that the last four bytes of
+//! the body are the name of a key. The lower half of the version byte is the sender's [`Minor`] version.
 //!
-//! The lower half of the version byte says what the sender can read ([`Minor`], which also tells how to add to the wire).
-//!
-//! The module is public for tools: dissectors, fuzzers, simulators. Its types are as stable as the rest of the API: only those that are
-//! `#[non_exhaustive]` grow.
+//! The module is public for dissectors, fuzzers and simulators. Its types are as stable as the rest of the API: only
+//! those that are `#[non_exhaustive]` grow.
 
 mod broadcast;
 pub(crate) mod classify;
@@ -50,8 +43,8 @@ pub use crate::core::quorum::{Envelope, Message, Standing};
 pub use crate::core::types::identity::{InstanceId, Key, Life};
 pub use crate::core::types::opinion::{Doubt, Doubts, Level, Opinions};
 
-/// The largest datagram, in bytes: it passes every path that IPv6 allows, with room for tunnels.
+/// The largest datagram, in bytes. It fits the minimum IPv6 MTU, with a margin for tunnels.
 pub const DATAGRAM_MAX: usize = 1200;
 
-/// How much longer a datagram becomes by sealing, at most.
+/// The most bytes that encryption adds to a datagram.
 pub(crate) const SEAL_LEN: usize = 22;

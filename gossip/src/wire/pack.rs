@@ -1,10 +1,10 @@
-//! Encodes values that are not datagrams: views in snapshots and on the disk, and whatever is hashed.
+//! Encodes values outside datagrams: views in snapshots and state files, and values that are hashed.
 
 use bincode::config;
 use bincode::serde::{borrow_decode_from_slice, encode_to_vec};
 use serde::{Deserialize, Serialize};
 
-/// The longest value that can be packed. A view at all its limits takes less than a third of it.
+/// The longest encoded value, in bytes. The largest possible view takes less than a third of it.
 const LEN_MAX: usize = 1 << 18;
 
 const CODEC: config::Configuration<config::LittleEndian, config::Varint, config::Limit<LEN_MAX>> =
@@ -17,7 +17,7 @@ pub struct UnpackError;
 
 /// Encodes a value. Equal values give equal bytes.
 pub fn pack(value: &impl Serialize) -> Vec<u8> {
-    // This cannot fail: all our types can be encoded, and the memory grows as needed.
+    // This cannot fail: all of this crate's types can be encoded, and the buffer grows as needed.
     encode_to_vec(value, CODEC).unwrap_or_default()
 }
 
@@ -25,7 +25,7 @@ pub fn pack(value: &impl Serialize) -> Vec<u8> {
 ///
 /// # Errors
 ///
-/// [`UnpackError`] if the bytes hold anything else, or less, or more.
+/// [`UnpackError`] if the bytes are not exactly one valid `T`.
 pub fn unpack<'a, T: Deserialize<'a>>(bytes: &'a [u8]) -> Result<T, UnpackError> {
     match borrow_decode_from_slice(bytes, CODEC) {
         Ok((value, used)) if used == bytes.len() => Ok(value),

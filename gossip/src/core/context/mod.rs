@@ -1,6 +1,4 @@
-//! What all rooms of a node share: who the node is, what time it is, and the ways out.
-//!
-//! A room gets this as an argument, next to what it handles. Never here: anything that only one room knows.
+//! The state that all modules of a node receive as an argument: identity, time, timers and output queues.
 
 pub(crate) mod outbox;
 pub(crate) mod rng;
@@ -23,22 +21,20 @@ use crate::wire::{DATAGRAM_MAX, Encoder, Head, Item, Minor, Tag};
 pub(crate) struct Context {
     pub(crate) config: Config,
     pub(crate) identity: Identity,
-    /// The hash of this node's name.
     pub(crate) key: Key,
-    /// The fingerprint of this life.
     pub(crate) instance: InstanceId,
     pub(crate) now: Now,
-    /// When the datagram that is being handled arrived at this host.
+    /// When the datagram being handled arrived at this host.
     pub(crate) arrived: Duration,
     pub(crate) timers: Timers,
     pub(crate) rng: Rng,
     pub(crate) outbox: Outbox,
     pub(crate) events: Events,
-    /// How long a node that is still heard may hear nobody, or have no majority, before it counts as silent (T4). It is never
-    /// shorter than a lease.
+    /// How long a node whose heartbeats still arrive may be deaf, or without a majority, before it counts as silent
+    /// (rule T4). At least one lease length.
     pub(crate) deaf_after: Duration,
     pub(crate) counters: Counters,
-    /// Changes whenever the records or opinions known here change.
+    /// Incremented whenever a known record or opinion changes.
     pub(crate) revision: u64,
 }
 
@@ -61,37 +57,37 @@ impl Context {
         }
     }
 
-    /// Takes a reading of the clocks. If a clock goes back, its highest reading so far is used.
+    /// Updates the time. If a monotonic clock goes back, its highest reading so far is kept.
     pub(crate) fn advance(&mut self, now: Now) {
         let (boot, raw) = (now.boot.max(self.now.boot), now.raw.max(self.now.raw));
         self.now = Now { boot, raw, wall: now.wall };
     }
 
-    /// Sends a datagram with as many of these items as fit. Returns how many did.
+    /// Sends one datagram with as many of `items` as fit, and returns their number.
     pub(crate) fn send(&mut self, to: SocketAddr, tag: Tag, head: &Head, items: &[Item]) -> usize {
         self.write(to, tag, Minor::FIRST, head, |encoder| {
             items.iter().take_while(|item| encoder.push(item)).count()
         })
     }
 
-    /// Like [`send`](Self::send), for a receiver that reads all items of this release.
+    /// Like [`send`](Self::send), for a receiver that supports this release's minor version.
     pub(crate) fn send_newest(&mut self, to: SocketAddr, tag: Tag, head: &Head, items: &[Item]) {
         self.write(to, tag, Minor::OURS, head, |encoder| items.iter().all(|item| encoder.push(item)));
     }
 
-    /// Sends items in as many datagrams as they need, `max` at most.
+    /// Sends `items` in at most `max` datagrams.
     pub(crate) fn send_all(&mut self, to: SocketAddr, tag: Tag, head: &Head, mut items: &[Item], max: usize) {
         for _ in 0..max {
             if items.is_empty() {
                 return;
             }
-            // Every single item fits in an empty datagram, so this advances.
+            // Any item fits in an empty datagram, so the loop makes progress.
             let fitted = self.send(to, tag, head, items);
             items = &items[fitted..];
         }
     }
 
-    /// Sends a datagram with this head and what `fill` adds to it, leaving out what the receiver cannot read.
+    /// Sends a datagram with `head` and the items that `fill` adds, omitting those that the receiver cannot decode.
     pub(crate) fn write<T>(
         &mut self,
         to: SocketAddr,
@@ -109,7 +105,7 @@ impl Context {
     }
 }
 
-/// For the tests of rooms.
+/// Fixtures for the unit tests of the core's modules.
 #[cfg(test)]
 #[allow(clippy::expect_used, reason = "helpers of tests are tests")]
 pub(crate) mod tests {
@@ -119,7 +115,7 @@ pub(crate) mod tests {
     use crate::core::types::identity::{BootId, Incarnation, NodeId, StorageId, Version};
     use crate::core::types::record::{Metadata, Record, Status};
 
-    /// The first life of node `n<number>`, on a disk of its own.
+    /// The first incarnation of node `n<number>`, with its own storage id.
     pub(crate) fn identity(number: u8) -> Identity {
         Identity {
             id: NodeId::new(format!("n{number}")).expect("a name"),
@@ -143,7 +139,6 @@ pub(crate) mod tests {
         })
     }
 
-    /// What the rooms of node `n<number>` share as its life begins.
     pub(crate) fn context(number: u8, config: &crate::config::ConfigBuilder) -> Context {
         let config = config.clone().build().expect("a valid configuration");
         Context::new(Now::from(Duration::ZERO), config, identity(number), 1)

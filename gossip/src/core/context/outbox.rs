@@ -1,4 +1,4 @@
-//! Datagrams on their way out.
+//! The queue of outgoing datagrams.
 
 use std::collections::VecDeque;
 use std::net::SocketAddr;
@@ -8,23 +8,21 @@ use crate::core::types::identity::InstanceId;
 /// A datagram that [`Node::poll_transmit`](crate::core::Node::poll_transmit) wrote: send the first `len` bytes of the buffer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Transmit {
-    /// The address to send it to.
+    /// The destination address.
     pub to: SocketAddr,
     /// How many bytes of the buffer to send.
     pub len: usize,
 }
 
-/// Something to be sent.
 #[derive(Debug, Clone)]
 pub(crate) enum Outgoing {
-    /// The heartbeat with this number to this peer. It is written when it is polled, straight into the driver's buffer.
+    /// A heartbeat's receiver and sequence number. It is encoded when polled, directly into the driver's buffer.
     Heartbeat(InstanceId, u64),
-    /// Any other datagram, already written.
+    /// Any other datagram, already encoded.
     Written(SocketAddr, Box<[u8]>),
 }
 
-/// The queue of datagrams to send. It is bounded: a driver that does not drain it loses the oldest datagrams, as a
-/// network might.
+/// A bounded queue: if the driver does not drain it, the oldest datagrams are dropped.
 #[derive(Debug, Clone)]
 pub(crate) struct Outbox {
     queue: VecDeque<Outgoing>,
@@ -32,15 +30,15 @@ pub(crate) struct Outbox {
 }
 
 impl Outbox {
-    const MAX: usize = 1024;
+    const DATAGRAMS_MAX: usize = 1024;
 
     pub(crate) fn new() -> Self {
-        // Room for the heartbeats of a tick from the start.
+        // Preallocated for the heartbeats of one tick.
         Self { queue: VecDeque::with_capacity(64), dropped: 0 }
     }
 
     pub(crate) fn push(&mut self, outgoing: Outgoing) {
-        if self.queue.len() >= Self::MAX {
+        if self.queue.len() >= Self::DATAGRAMS_MAX {
             self.queue.pop_front();
             self.dropped += 1;
         }

@@ -1,8 +1,8 @@
-//! Random numbers from a seed.
+//! A seeded pseudorandom number generator.
 
 use crate::hash;
 
-/// SplitMix64: enough for jitter and picking relays, and the same for ever for a given seed.
+/// SplitMix64: good enough for jitter and for choosing relays. The sequence for a given seed never changes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Rng(u64);
 

@@ -1,23 +1,22 @@
-//! When the node wants to be woken.
+//! The node's timers.
 
 use std::time::Duration;
 
-/// The reasons to wake up.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Timer {
-    /// When the next interval begins: with heartbeats to the first peers, or another round of farewells.
+    /// When the next interval begins, with heartbeats to the first peers or another round of leave notices.
     Tick = 0,
-    /// When the first neighbour will have been silent for so long that something has to be done about it.
+    /// When the next neighbour's silence requires action.
     Detection = 1,
-    /// When to call seeds, or members out of reach.
+    /// When to send join requests to seeds or lost members.
     Call = 2,
-    /// When an announced pause of this node is over.
+    /// When this node's announced pause ends.
     Resume = 3,
-    /// When the quorum's state machine has something to do.
+    /// When the quorum state machine's next timeout is due.
     Quorum = 4,
     /// When to send heartbeats to the next peers of this interval.
     Turn = 5,
-    /// When to pass on accusations.
+    /// When to send pending suspicion broadcasts.
     Warn = 6,
 }
 
@@ -26,7 +25,6 @@ impl Timer {
         [Self::Tick, Self::Detection, Self::Call, Self::Resume, Self::Quorum, Self::Turn, Self::Warn];
 }
 
-/// One slot per timer.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Timers([Option<Duration>; Timer::ALL.len()]);
 

@@ -1,72 +1,70 @@
-//! What a node counts, for metrics and for tests.
+//! A node's counters, for metrics and tests.
 
 use super::event::Event;
 use crate::core::types::standing::{LeaseState, Standing};
 use crate::wire::Reject;
 
-/// Counts since the node was started, in all its lives. They only grow.
+/// Monotonic counters since the node started, summed over all its incarnations.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 #[non_exhaustive]
 pub struct Counters {
     /// Datagrams received.
     pub received: u64,
-    /// The bytes in these datagrams.
+    /// Bytes received.
     pub received_bytes: u64,
     /// Datagrams sent.
     pub sent: u64,
-    /// The bytes in these datagrams.
+    /// Bytes sent.
     pub sent_bytes: u64,
-    /// Heartbeats that were newer than all earlier ones from the same life.
+    /// Heartbeats that were newer than all earlier ones from the same incarnation.
     pub heartbeats: u64,
-    /// Heartbeats that were not newer: duplicates, and heartbeats that were overtaken on the way.
+    /// Duplicate or reordered heartbeats.
     pub heartbeats_stale: u64,
-    /// Heartbeats from a life that this node does not know. It asks the sender who it is.
+    /// Heartbeats from an unknown instance id. The node asks each such sender for its identity.
     pub strangers: u64,
-    /// Messages that decode but make no sense from their sender.
+    /// Messages that decode correctly but are invalid from their sender.
     pub senseless: u64,
-    /// Records that were refused because the member table was full.
+    /// Records rejected because the member table was full.
     pub members_refused: u64,
-    /// Records or introductions whose name belongs to another process, or has the same hash as another name.
+    /// Records or join requests whose name is in use by another process, or has the same hash as another name.
     pub conflicts: u64,
-    /// Comparisons of member tables that this node began.
+    /// Anti-entropy exchanges that this node started.
     pub syncs: u64,
-    /// Rounds in which this node asked a silent neighbour whether it lives, or others about it.
+    /// Rounds of direct or indirect probes of a silent neighbour.
     pub probes: u64,
-    /// Pauses of this process that the node noticed and took out of others' silences.
+    /// Local pauses that the node detected and subtracted from its peers' silence.
     pub pauses: u64,
-    /// The total length of these pauses, in microseconds. If it grows although nobody pauses this process, the host is too
-    /// busy, and silent nodes are suspected that much later.
+    /// Their total length in microseconds. Unexplained growth means an overloaded host, and delays suspicions as much.
     pub paused_us: u64,
-    /// News that was dropped because there was too much of it. Other nodes learn it when they compare member tables.
+    /// Updates dropped because the dissemination queue was full. Anti-entropy delivers them later.
+    #[doc(alias = "updates_dropped")]
     pub news_dropped: u64,
-    /// Datagrams dropped because they were not polled in time.
+    /// Datagrams dropped because the driver did not poll them in time.
     pub sends_dropped: u64,
-    /// Datagrams that the operating system refused to send: its buffer was full, it had no route, or a firewall forbade it. `sent`
-    /// includes them.
+    /// Datagrams that the operating system refused (full buffer, no route, firewall). `sent` includes them.
     pub send_errors: u64,
-    /// Datagrams for silent hosts that were dropped to keep room in the send buffer for live hosts. `sent` includes them.
+    /// Datagrams to silent hosts that were dropped to keep send buffer space for live hosts. `sent` includes them.
     pub sends_throttled: u64,
-    /// How often this node has begun to suspect another.
+    /// How often this node started to suspect another.
     pub suspicions: u64,
     /// How often this node was declared dead.
     pub evictions: u64,
-    /// Leases of this node that ran out, or that were lost.
+    /// Leases of this node that expired or were lost.
     pub leases_lost: u64,
     rejected: [u64; Reject::COUNT],
 }
 
 impl Counters {
-    /// How many datagrams were refused for this reason.
+    /// The number of datagrams rejected for `reason`.
     pub fn rejected(&self, reason: Reject) -> u64 {
         self.rejected[reason as usize]
     }
 
-    /// How many datagrams were refused for any reason.
+    /// The number of datagrams rejected for any reason.
     pub fn rejected_all(&self) -> u64 {
         self.rejected.iter().sum()
     }
 
-    /// Counts what an event about the quorum says about this node.
     pub(crate) fn note(&mut self, event: &Event) {
         match event {
             Event::Lease { state: LeaseState::Expired | LeaseState::Lost, .. } => self.leases_lost += 1,

@@ -1,5 +1,4 @@
-//! Events: what happened, for whoever drives the node. The queue is bounded: a driver that does not poll loses the
-//! oldest events, and is told.
+//! Events and their bounded queue. A driver that polls too late loses the oldest events and gets [`Event::Lagged`].
 
 use std::collections::VecDeque;
 use std::net::SocketAddr;
@@ -18,69 +17,68 @@ use crate::core::view::{Epoch, GenesisId, LeaseName, View};
 use crate::error::ConfigError;
 use crate::wire::Minor;
 
-/// Something that happened, and that a user of the node may want to know.
+/// A change that a node reports to the application.
 #[derive(Debug, Clone, PartialEq)]
 #[non_exhaustive]
 pub enum Event {
-    /// This node begins a life.
-    ///
-    /// This happens when the node is started, and again whenever it goes on by itself in a higher incarnation. Earlier
-    /// events belong to the former life, later ones to this life. If there is a view on the disk, its event comes next.
+    /// This node has started an incarnation, at startup or by rejoining. Earlier events belong to the previous
+    /// incarnation. If the node has a stored view, the [`View`](Self::View) event follows.
     Started {
-        /// The incarnation of the life that begins.
+        /// The new incarnation.
         incarnation: Incarnation,
     },
-    /// This node knows the cluster: it has caught up with another node, or it has no seeds and is the first.
+    /// This node has the member list: it has caught up with another node, or it has no seeds and is the first member.
     Ready,
-    /// This node has met another node, or has met it again in a higher incarnation.
+    /// This node has learnt of a new member, or of a higher incarnation of a known one.
     Joined {
-        /// The node that was met.
+        /// The member.
         id: NodeId,
         /// Its incarnation.
         incarnation: Incarnation,
-        /// The address at which it receives.
+        /// Its address.
         addr: SocketAddr,
     },
-    /// A node changed its metadata or its status. The status changes when an announced pause begins or ends.
+    /// A member changed its metadata or its status. The status changes when an announced pause begins or ends.
     Updated {
-        /// The node that changed them.
+        /// The member.
         id: NodeId,
     },
-    /// A node changed its metadata. [`Updated`](Self::Updated) comes right before this.
+    /// A member changed its metadata. This event directly follows [`Updated`](Self::Updated).
     MetadataChanged {
-        /// The node that changed it.
+        /// The member.
         id: NodeId,
-        /// What has changed, sorted by key.
+        /// The changes, sorted by key.
         changes: Arc<[MetadataChange]>,
     },
-    /// A member has sent a small message to all ([`tell_all`](crate::core::Node::tell_all)). This life hears each message at most once.
+    /// A broadcast has arrived ([`tell_all`](crate::core::Node::tell_all)). An incarnation gets each at most once.
+    #[doc(alias = "Broadcast")]
     Told {
-        /// The member that sent it.
+        /// The sender.
         from: NodeId,
-        /// What it is about.
+        /// The topic that the sender chose.
         topic: Box<str>,
-        /// What it says.
+        /// The payload.
         body: Arc<[u8]>,
     },
-    /// A node can now be reached at another address.
+    /// A member's address has changed.
     AddrChanged {
-        /// The node that has moved.
+        /// The member.
         id: NodeId,
-        /// The address at which it receives now.
+        /// Its new address.
         addr: SocketAddr,
     },
-    /// A node left on purpose.
+    /// A member has left gracefully.
     Left {
-        /// The node that left.
+        /// The former member.
         id: NodeId,
         /// Its incarnation.
         incarnation: Incarnation,
     },
-    /// A member answers no probe, neither directly nor through other members. It stays listed, but [takes no
+    /// A member answers neither direct nor indirect probes. It stays listed, but [takes no
     /// work](crate::Member::takes_work) until it is [`Reachable`](Self::Reachable) again.
     ///
-    /// This is an observation of this node, not a verdict: the member may be running on the other side of a partition. While a majority
-    /// of the voters is available, a crashed member gets its [`Verdict`](Self::Verdict) first, and this event does not come.
+    /// This is a local observation, not a verdict: the member may be running beyond a partition. While a majority of
+    /// the voters is available, a crashed member gets a [`Verdict`](Self::Verdict) instead.
     Unreachable {
         /// The member.
         id: NodeId,
@@ -94,102 +92,100 @@ pub enum Event {
         /// Its incarnation.
         incarnation: Incarnation,
     },
-    /// An unreachable member is no longer listed ([`forget_after`](crate::ConfigBuilder::forget_after)). This happens only in a cluster
-    /// without voters, and is not a verdict: if the member is alive, it [joins](Self::Joined) again in the same incarnation.
+    /// An unreachable member is no longer listed ([`forget_after`](crate::ConfigBuilder::forget_after)). This happens
+    /// only without voters, and is not a verdict: a live member [joins](Self::Joined) again in the same incarnation.
     Forgotten {
         /// The former member.
         id: NodeId,
         /// Its incarnation.
         incarnation: Incarnation,
     },
-    /// An observer, perhaps this node, changed its opinion of a node.
+    /// An observer, possibly this node, changed its opinion of a node.
     Opinion {
         /// The node that holds the opinion.
         observer: NodeId,
-        /// The node that the opinion is about.
+        /// The observed node.
         target: NodeId,
         /// The incarnation of the target.
         incarnation: Incarnation,
         /// The new opinion.
         opinion: Opinion,
-        /// The suspicion level behind the opinion.
+        /// The suspicion level φ behind the opinion.
         phi: f64,
     },
-    /// This node no longer observes another node, so its own last opinion of that node means nothing from now on.
-    ///
-    /// Either the cluster has grown beyond [`full_mesh_max`](crate::ConfigBuilder::full_mesh_max), or other neighbours
-    /// have come between the two nodes.
+    /// This node no longer observes another, so its last opinion of that node is obsolete. The cluster has grown beyond
+    /// [`full_mesh_max`](crate::ConfigBuilder::full_mesh_max), or new members lie between the two on the rings.
     Unobserved {
         /// The node that is no longer observed.
         id: NodeId,
         /// Its incarnation.
         incarnation: Incarnation,
     },
-    /// This process did not run for a while. No other node is blamed for the silence in that time.
+    /// A local pause: this process did not run for a while. The node subtracts the pause from every peer's silence.
     ProcessPaused {
         /// The length of the pause.
         length: Duration,
     },
-    /// Seeds were called, and none has answered yet. This is a good moment to resolve their names again.
+    /// No seed has answered the join requests yet. This is a good moment to resolve the seeds' names again.
     SeedsSilent {
-        /// The number of rounds of calls so far.
+        /// The number of rounds of join requests so far.
         rounds: u32,
     },
-    /// A seed answers, but for a cluster with another name: neither can read the other. Compare the names of the clusters.
+    /// A seed belongs to a cluster with another name, so the nodes cannot communicate. Check the cluster names.
     SeedOfOtherCluster {
         /// The seed's address.
         addr: SocketAddr,
     },
-    /// Another node refuses to take this node in.
+    /// Another node refuses to admit this node.
     Refused {
-        /// The address of the node that refused. If this node has found out by itself that it would be refused, this is
-        /// its own address.
+        /// The address of the refusing node, or this node's own if it has detected the problem itself.
         by: SocketAddr,
-        /// Why it refused.
+        /// The reason.
         reason: Refusal,
     },
     /// Two processes claim the same name and incarnation.
     NameConflict {
-        /// The name that both claim.
+        /// The contested name.
         id: NodeId,
-        /// The incarnation that both claim.
+        /// The contested incarnation.
         incarnation: Incarnation,
-        /// The process that this node goes on believing.
+        /// The process that this node continues to treat as the member.
         known: BootId,
         /// The other process.
         other: BootId,
     },
-    /// A later start of this very node is alive, so this process has stopped taking part.
+    /// A later incarnation of this node is running, so this process has stopped participating.
     Superseded {
-        /// The incarnation that took its place.
+        /// The later incarnation.
         incarnation: Incarnation,
     },
-    /// This node has finished leaving, and is silent from now on.
+    /// This node has completed its graceful leave, and sends nothing more.
     LeaveDone {
-        /// How many neighbours acknowledged the farewell.
+        /// How many neighbours acknowledged the leave notice.
         acknowledged: usize,
-        /// How many neighbours were told.
+        /// How many neighbours were notified.
         told: usize,
     },
-    /// There is a new verdict on a member: it was decided by the voters, or read anew by this node.
+    /// The verdict on a member has changed, by a decision of the voters or in this node's assessment of their opinions.
     Verdict {
         /// The member.
         id: NodeId,
-        /// The incarnation that the verdict is on. If it is a decided end, it holds for all earlier incarnations too.
+        /// The incarnation concerned. *Dead* and *left* also apply to all earlier incarnations.
         incarnation: Incarnation,
         /// The new verdict.
         verdict: Verdict,
     },
-    /// A view has been stored: what it says is decided, and in force on this node.
+    /// This node has stored a decided view, which is now in effect here.
     View {
-        /// The whole view.
+        /// The complete view.
         view: Arc<View>,
     },
-    /// This node's own standing has changed.
+    /// This node's quorum status has changed.
+    #[doc(alias = "QuorumStatus")]
     Standing {
-        /// The new standing.
+        /// The new status.
         standing: Standing,
-        /// The epoch of the newest view that is stored here.
+        /// The epoch of this node's stored view.
         epoch: Epoch,
     },
     /// The state of one of this node's leases has changed.
@@ -201,232 +197,211 @@ pub enum Event {
         /// The new state.
         state: LeaseState,
     },
-    /// A majority is heard again, so a lease that was [`Endangered`](LeaseState::Endangered) no longer is.
+    /// An [`Endangered`](LeaseState::Endangered) lease is safe again, because a majority has renewed its vouchers.
     LeaseSafe {
         /// The name of the lease.
         lease: LeaseName,
         /// Its fencing token.
         token: Epoch,
     },
-    /// A voter is no longer well, or is well again: it is silent, or has lost its disk. This says how many more may fail.
-    ///
-    /// Nodes that have just started say nothing while all are well.
+    /// The health of the voters has changed: one is silent, has lost its storage, or has recovered. A node that has
+    /// just started reports nothing while all voters are healthy.
+    #[doc(alias = "VoterHealth")]
     Votes {
-        /// All voters, and how they are.
+        /// The condition of each voter, and how many more may fail.
         votes: Arc<Votes>,
     },
-    /// This node has forgotten a history, as its configuration says ([`abandon_history`](crate::ConfigBuilder::abandon_history)).
+    /// This node has discarded its cluster state, as [`abandon_history`](crate::ConfigBuilder::abandon_history) asks.
+    #[doc(alias = "ClusterDiscarded")]
     HistoryAbandoned {
-        /// The last view of that history on this node's disk. Its leases and its record of the dead count no longer.
+        /// The last stored view of the discarded cluster. Its leases and tombstones no longer apply.
         view: Arc<View>,
     },
-    /// A node that is none of this cluster, or has other keys, sends datagrams here: they are sealed with a key that this node does not
-    /// have, or are in plain text, which it does not hear. They are refused and counted ([`Reject::Key`](crate::wire::Reject::Key)).
-    ///
-    /// This comes at most once a minute, whoever sends them.
+    /// Datagrams arrive that are encrypted with an unknown key, or unencrypted although this node requires encryption.
+    /// The sender has other keys or is in another cluster. The node rejects and counts them
+    /// ([`Reject::Key`](crate::wire::Reject::Key)), and reports this at most once a minute in total.
     #[cfg(feature = "seal")]
     KeyUnknown {
-        /// Where one of the datagrams came from.
+        /// The source address of one such datagram.
         from: SocketAddr,
-        /// What it is sealed with.
+        /// The key with which it was encrypted.
         entry: crate::seal::Entry,
     },
-    /// This node has asked for other voters, and these are not there, or have no data directory. The change begins when all are,
-    /// and the request lapses after a minute ([`Denial::Lapsed`]).
+    /// This node has requested a reconfiguration, but some proposed voters are absent or have no data directory. The
+    /// change starts when all are available. The request times out after a minute ([`Denial::Lapsed`]).
     VotersAwaited {
-        /// Their names, sorted.
+        /// The names of the missing voters, sorted.
         names: Vec<NodeId>,
     },
-    /// Another node has shown that this cluster has a history of decisions, and for ten seconds or more nobody has sent it. Until
-    /// then this node knows of no voters, founds nothing, and has no lease.
+    /// Another node has shown that the cluster is bootstrapped, but no view has arrived for ten seconds or more. Until
+    /// one does, this node knows no voters, does not bootstrap and holds no lease.
     HistoryAwaited,
-    /// This node has bootstrapped a cluster alone, and another cluster of the same name lists it as a voter. Most likely the node has lost
-    /// its data directory, and was started with the options that once created that other cluster.
+    /// This node has bootstrapped a cluster alone, and another cluster of the same name lists it as a voter. Most
+    /// likely it has lost its data directory, and was started with the options that once created that other cluster.
     ///
-    /// The node has ended its leases, and neither votes nor vouches until it is restarted. Stop it, delete its data directory, and start
-    /// it without [`founders`](crate::ConfigBuilder::founders) and with a seed of the other cluster.
+    /// The node has ended its leases, and neither votes nor vouches until a restart. Stop it, delete its data
+    /// directory, and start it without [`founders`](crate::ConfigBuilder::founders) and with a seed of that cluster.
     DuplicateCluster {
         /// The id of the other cluster.
         genesis: GenesisId,
     },
-    /// A member cannot follow what the voters decide, since it runs a release from before the present level of views
-    /// ([`View::level`]): upgrade it. It remains a member, is heard and judged, and gets neither a vote nor a new lease.
+    /// A member's release is older than the cluster version ([`View::level`]), so it cannot follow the views: upgrade
+    /// it. It remains a member, is observed and gets verdicts, but gets neither a vote nor a new lease.
     ///
-    /// Its neighbours say so once in each of its lives. If it is this node itself, it no longer learns what is decided.
+    /// Its neighbours report this once per incarnation. If the member is this node, it learns no further decisions.
     Outdated {
         /// The member.
         id: NodeId,
-        /// The level up to which it can follow.
+        /// The highest cluster version that it supports.
         reads: Minor,
     },
-    /// There are no voters yet, so no lease is granted and nothing is decided: this node has waited ten seconds or more
-    /// for these founders.
-    ///
-    /// The event comes again when other founders are missing.
+    /// The bootstrap is incomplete, so nothing is decided and no lease is granted: this node has waited ten seconds or
+    /// more for some initial voters. The event repeats when the set of missing voters changes.
     ///
     /// All [`founders`](crate::ConfigBuilder::founders) must once run at the same time, each with a data directory, and
-    /// hear each other.
-    ///
-    /// A node that is not a founder itself sends this event only if it wants a lease. It then names all founders that
-    /// it was told of. If it names none, it was told of none: see what the founders say, or tell some nodes that they
-    /// are to vote.
+    /// reach each other. Any other node emits this event only if it requests a lease, and then names all initial voters
+    /// that it knows of. If it names none, check the initial voters' events, or configure some nodes as initial voters.
+    #[doc(alias = "InitialVotersMissing")]
     FoundersMissing {
-        /// The names of the missing founders, sorted.
+        /// The names of the missing initial voters, sorted.
         names: Vec<NodeId>,
     },
-    /// Another node wants to found this cluster with a different list of founders.
+    /// Another node tries to bootstrap this cluster with a different list of initial voters, stored or configured. The
+    /// lists differ in their names, lease length or storage ids.
     ///
-    /// The lists differ in the voters, in how long the voters are to vouch, or in the disks of the same voters. The
-    /// other node's list is the one on its disk, or the one that it was told.
-    ///
-    /// Nobody votes until all founders have the same list on disk. Give all of them the same
-    /// [`founders`](crate::ConfigBuilder::founders) and [`lease`](crate::ConfigBuilder::lease).
-    ///
-    /// A disk that has agreed to a list is bound to it, whatever the node is told later, and a list is never complete
-    /// while one of its disks has not agreed to it. So if this event comes again, give up the founding on every founder
-    /// (`Builder::abandon_founding`).
+    /// No node votes until all initial voters have stored the same list, so give them all the same
+    /// [`founders`](crate::ConfigBuilder::founders) and [`lease`](crate::ConfigBuilder::lease). A stored list overrides
+    /// later configuration, and is complete only when every storage id on it has agreed. If this event recurs, abort
+    /// the bootstrap on every initial voter (`Builder::abandon_founding`).
+    #[doc(alias = "InitialVotersDiffer")]
     FoundersDiffer {
-        /// The disk of the node whose list differs.
+        /// The storage id of the other node.
         by: StorageId,
         /// The names on the other node's list, sorted.
         theirs: Vec<NodeId>,
-        /// The names on this node's list, sorted. If they are the same as `theirs`, the lists differ in their leases or
-        /// in their disks.
+        /// The names on this node's list, sorted. If they equal `theirs`, the lease lengths or the storage ids differ.
         ours: Vec<NodeId>,
-        /// How long the voters on the other node's list are to vouch.
-        ///
-        /// `None` if the other node has only stated its names so far. If the names agree, the event comes again should
-        /// it state more.
+        /// The lease length on the other node's list, or `None` if that node has sent only the names so far. If the
+        /// names agree, the event repeats when it sends the rest.
         their_lease: Option<Duration>,
-        /// How long the voters on this node's list are to vouch.
-        ///
-        /// If both names and leases agree, the disks differ: a founder has another storage id than on one of the lists.
+        /// The lease length on this node's list. If names and lease lengths agree, a voter's storage id differs.
         our_lease: Duration,
     },
-    /// The length of leases that the view states does not fit this node's configuration, so its leases may run out
-    /// though nothing is wrong.
+    /// The lease length in the view does not fit this node's configuration, so its leases may expire without any fault.
     ///
-    /// Most often, the node's [`interval`](crate::ConfigBuilder::interval) was raised after the founding. Either change
-    /// the length for all nodes ([`change_lease_length`](crate::core::Node::change_lease_length)), or configure this node as
-    /// it was.
+    /// Usually the node's [`interval`](crate::ConfigBuilder::interval) was raised after the bootstrap. Restore it, or
+    /// call [`change_lease_length`](crate::core::Node::change_lease_length), which affects all nodes.
     LeaseLengthUnfit {
-        /// The length of leases that the view states.
+        /// The lease length in the view.
         length: Duration,
-        /// What this node's configuration demands.
+        /// The requirement of this node's configuration that it violates.
         problem: ConfigError,
     },
-    /// A farewell or a change of voters cannot be decided as it was asked for.
+    /// The voters denied a graceful leave or a reconfiguration.
     RequestDenied {
-        /// Why it cannot.
+        /// The reason.
         reason: Denial,
     },
-    /// The stable storage has failed: this node neither votes nor vouches until it is started again.
+    /// Stable storage has failed, so this node neither votes nor vouches until it restarts.
     ///
-    /// Views that come after this event are not on disk. Neither is the view right before it, if that was still to be
-    /// written.
-    ///
-    /// The event comes once. [`Node::storage`](crate::Node::storage) reports the failure for as long as it
-    /// lasts.
+    /// Later views are not persisted, nor is the preceding one if its write was still pending. The event occurs once;
+    /// [`Node::storage`](crate::Node::storage) reports the failure for as long as it lasts.
     StorageFailed,
-    /// The wall clock of a neighbour, or of this very host, is certainly further from the cluster's time than
-    /// [`clock_offset_max`](crate::ConfigBuilder::clock_offset_max), in three surveys running.
+    /// In three consecutive surveys, the wall clock of this node or a neighbour was certainly more than
+    /// [`clock_offset_max`](crate::ConfigBuilder::clock_offset_max) away from cluster time.
     ClockOff {
-        /// The node on the host whose clock is wrong.
+        /// The node whose clock is wrong.
         id: NodeId,
-        /// How far it is ahead of the cluster's time.
+        /// Its clock offset from cluster time.
         ahead: Ahead,
     },
     /// A wall clock that was [off](Self::ClockOff) is certainly within four fifths of the limit again.
     ClockGood {
-        /// The node on the host whose clock is good again.
+        /// The node whose clock is correct again.
         id: NodeId,
     },
-    /// The wall clock of a neighbour, or of this very host, was set by more than a millisecond.
+    /// The wall clock of this node or a neighbour was stepped by more than a millisecond.
     ClockStepped {
-        /// The node on the host whose clock was set.
+        /// The node whose clock was stepped.
         id: NodeId,
-        /// By how many microseconds it was set. Negative if it was set back.
+        /// The step in microseconds, negative if the clock was set back.
         by: i64,
     },
-    /// No majority of the voters' clocks is within [`clock_offset_max`](crate::ConfigBuilder::clock_offset_max) of the cluster's time,
-    /// so nobody can say whose clock is wrong. Until [`ClocksAgree`](Self::ClocksAgree), no clock is reported as [off](Self::ClockOff).
+    /// No majority of the voters' clocks is within [`clock_offset_max`](crate::ConfigBuilder::clock_offset_max) of
+    /// cluster time, so the wrong clocks cannot be identified. [`ClockOff`](Self::ClockOff) is suppressed until
+    /// [`ClocksAgree`](Self::ClocksAgree).
     ClocksDisagree,
-    /// A majority of the voters' clocks may be right again, after they [disagreed](Self::ClocksDisagree).
+    /// A majority of the voters' clocks may be correct again, after they [disagreed](Self::ClocksDisagree).
     ClocksAgree,
-    /// Events were lost here because they were not polled in time: read the state anew.
+    /// Events were dropped at this point because they were not polled in time. Query the current state again.
     Lagged {
-        /// How many events were lost.
+        /// The number of dropped events.
         lost: u64,
     },
 }
 
-/// The verdict on one life of a member.
+/// The status of one incarnation of a member according to the voters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Verdict {
-    /// A majority of voters trusts the node, and each voter in it has been heard from lately. This is only this node's
-    /// reading.
+    /// A majority of the voters, each heard from recently, trusts the node. This is a local assessment, not a decision.
     Alive,
-    /// The voters have stopped vouching for the node: give it no work. This is decided; the node will be restored or
-    /// declared dead.
+    /// The voters have decided to stop vouching for the node: give it no work. They will restore or evict it.
     Suspended {
         /// The epoch of the view that suspended the node.
         epoch: Epoch,
     },
-    /// The node is dead, for ever. This is decided.
+    /// The voters have evicted the node. This is final.
     Dead {
-        /// The epoch of the view that declared it dead.
+        /// The epoch of the view that evicted it.
         epoch: Epoch,
     },
-    /// The node has left, for ever. This is decided.
+    /// The voters have recorded the node's graceful leave. This is final.
     Left {
-        /// The epoch of the view that recorded that it left.
+        /// The epoch of the view that recorded it.
         epoch: Epoch,
     },
-    /// Nothing can be said: the voters disagree, or too few of them are known to be well.
+    /// The voters disagree, or too few of them are known to be healthy.
     Undecided,
 }
 
-/// Why a node is not taken in.
+/// Why a node is refused as a member.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Refusal {
-    /// A node of this name has already lived in this incarnation or a higher one: start again above `highest`.
+    /// This name has already been used with the same or a higher incarnation. Restart above `highest`.
     Incarnation {
-        /// The highest incarnation that is known of this name.
+        /// The highest known incarnation of this name.
         highest: Incarnation,
     },
     /// Another live process has this name and incarnation.
     NameConflict,
-    /// The refusing node already has as many members as it is configured to remember.
+    /// The refusing node's member table has reached its configured limit.
     Full,
-    /// The disk that this node runs from is a copy, or an old state of it was put back from a backup or a snapshot
-    /// (rule I3 of `docs/protocol.md`).
+    /// Rolled-back storage: the data directory is a copy or a restored backup (rule I3 of `docs/protocol.md`).
     ///
-    /// The disk was already in use in incarnation `highest`. What it promised since then is not on it, so this life
-    /// neither votes nor vouches, and is over. Begin a life above `highest`, with another storage id. A node that is to
-    /// vote again has to be made a voter anew.
+    /// It lacks the promises made up to incarnation `highest`, so the current incarnation has ended and neither votes
+    /// nor vouches. Restart above `highest` with a new storage id. To vote again, the node must be made a voter again.
+    #[doc(alias = "RolledBack")]
     Rewound {
-        /// The highest incarnation that is known of this disk.
+        /// The highest known incarnation with this storage id.
         highest: Incarnation,
     },
-    /// This name is unknown to the refusing node, which takes every unknown node up to incarnation `highest` for dead:
-    /// start again above that.
-    ///
-    /// It has to, because the record of the dead is full and no longer names all of them.
+    /// The name is unknown, and the incarnation is not above the low-water mark of the tombstones. The tombstone table
+    /// has overflowed, so every such node counts as dead. Restart above `highest`.
     BelowFloor {
-        /// The highest incarnation that has been dropped from the record.
+        /// The low-water mark: the highest incarnation dropped from the tombstone table.
         highest: Incarnation,
     },
-    /// The two nodes follow different histories: they belong to two clusters of the same name, or to one that was founded
-    /// anew while some nodes went on running. Both sides say so.
+    /// The two nodes have different cluster ids: two clusters share a name, or a cluster was bootstrapped again while
+    /// some nodes kept running. Both nodes report this.
     OtherCluster {
-        /// The history that the other node follows.
+        /// The other node's cluster id.
         genesis: GenesisId,
     },
 }
 
 impl Refusal {
-    /// The incarnation above which to begin another life, if that is what the refusal asks for.
+    /// The incarnation above which the node must restart, if the refusal asks for that.
     pub fn highest(&self) -> Option<Incarnation> {
         match self {
             Self::Incarnation { highest } | Self::Rewound { highest } | Self::BelowFloor { highest } => {
@@ -437,7 +412,6 @@ impl Refusal {
     }
 }
 
-/// Events on their way out.
 #[derive(Debug, Clone)]
 pub(crate) struct Events {
     queue: VecDeque<Event>,
@@ -446,19 +420,18 @@ pub(crate) struct Events {
 }
 
 impl Events {
-    /// Room for so many is kept when there are none.
-    const KEPT: usize = 64;
+    /// An empty queue frees its buffer if that holds more events than this.
+    const IDLE_CAPACITY_MAX: usize = 64;
 
     pub(crate) fn new(max: usize) -> Self {
         Self { queue: VecDeque::new(), max, lost: 0 }
     }
 
-    /// At most so many are kept.
     pub(crate) fn max(&self) -> usize {
         self.max
     }
 
-    /// Counts as lost those that so many will follow that they would be dropped at once.
+    /// Counts events as lost without queueing them, because later ones would displace them at once.
     pub(crate) fn lose(&mut self, count: usize) {
         self.lost += count as u64;
     }
@@ -475,13 +448,12 @@ impl Events {
         self.queue.push_back(event);
     }
 
-    /// The loss is reported first: it lies before everything that is left.
+    /// Reports a loss first, because it precedes all remaining events.
     pub(crate) fn pop(&mut self) -> Option<Event> {
         match std::mem::take(&mut self.lost) {
             0 => {
                 let event = self.queue.pop_front();
-                if self.queue.is_empty() && self.queue.capacity() > Self::KEPT {
-                    // What a crowd of events took is not needed every day.
+                if self.queue.is_empty() && self.queue.capacity() > Self::IDLE_CAPACITY_MAX {
                     self.queue = VecDeque::new();
                 }
                 event
@@ -496,13 +468,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn room_for_a_crowd_of_events_is_given_back() {
+    fn memory_is_freed_after_a_burst_of_events() {
         let mut events = Events::new(1_000);
         (0..2_000).for_each(|_| events.push(Event::Ready));
         assert!(matches!(events.pop(), Some(Event::Lagged { lost: 1_000 })));
         assert_eq!(std::iter::from_fn(|| events.pop()).count(), 1_000);
         assert_eq!(events.queue.capacity(), 0);
-        // For a few it is kept.
+        // A small buffer is kept.
         events.push(Event::Ready);
         events.pop();
         assert!(events.queue.capacity() > 0);

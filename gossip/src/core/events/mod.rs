@@ -1,4 +1,4 @@
-//! What a node reports to its user: events, counters and the health of the voters.
+//! What a node reports to the application: events, counters and the health of the voters.
 
 pub(crate) mod counters;
 pub(crate) mod event;

@@ -1,47 +1,46 @@
-//! How well the voters are, in words that events, queries and lines share.
+//! The health of the voters, as used in events, queries and reports.
 
 use std::fmt;
 
 use crate::core::types::identity::NodeId;
 use crate::core::view::GenesisId;
 
-/// How one voter is.
+/// The health of one voter.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum VoterCondition {
-    /// It is heard, and can vote.
+    /// Healthy: the voter is reachable and can vote.
     Well,
-    /// It is not heard.
+    /// This node does not hear from the voter.
     Silent,
-    /// The node of this name runs from another disk than the one that votes. It has no vote until `change_voters` gives it one,
-    /// with the same names as before.
+    /// Storage lost: the node has a new storage id. Calling `change_voters` with the same names restores its vote.
     DiskLost,
-    /// It is heard, but its disk does not take its promises, so it neither votes nor vouches.
+    /// Storage failed: the voter is reachable but cannot persist its state, so it neither votes nor vouches.
     DiskFailed,
 }
 
-/// How well the voters are, as far as this node can tell.
+/// The health of the voters, as this node sees it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Votes {
-    /// The history that they decide.
+    /// The cluster id.
     pub genesis: GenesisId,
     /// All voters, sorted by name.
     pub voters: Vec<(NodeId, VoterCondition)>,
 }
 
 impl Votes {
-    /// How many more voters may fail before nothing can be decided. `None` if nothing can be decided now.
+    /// How many more voters may fail without losing the majority. `None` if the majority is already lost.
     pub fn may_fail(&self) -> Option<usize> {
         self.count(VoterCondition::Well).checked_sub(self.voters.len() / 2 + 1)
     }
 
-    /// Whether nothing can ever be decided again: most of the disks that vote are lost.
+    /// Whether the majority is lost permanently, because at least half of the voters have lost their storage.
     pub fn is_lost(&self) -> bool {
         2 * (self.voters.len() - self.count(VoterCondition::DiskLost)) <= self.voters.len()
     }
 
-    /// Whether all voters are well.
+    /// Whether all voters are healthy.
     pub fn all_well(&self) -> bool {
         self.count(VoterCondition::Well) == self.voters.len()
     }
@@ -52,12 +51,12 @@ impl Votes {
 
     fn names(&self, condition: VoterCondition) -> String {
         let of = self.voters.iter().filter(|(_, of)| *of == condition);
-        // Others have chosen these names, and people read them in terminals.
+        // The names come from the network and are shown in terminals, so escape them.
         of.map(|(id, _)| id.as_str().escape_debug().to_string()).collect::<Vec<_>>().join(", ")
     }
 }
 
-/// In words, with what to do.
+/// Describes each fault and its remedy.
 impl fmt::Display for Votes {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         use VoterCondition::{DiskFailed, DiskLost, Silent};
@@ -68,9 +67,9 @@ impl fmt::Display for Votes {
             (Silent, "not heard"),
             (
                 DiskFailed,
-                "heard, but without a disk that takes promises: free some space or replace the disk, and restart",
+                "reachable, but cannot write its state: free some space or replace the disk, and restart",
             ),
-            (DiskLost, "running from another disk than the one that votes"),
+            (DiskLost, "has no vote, because its data directory has changed"),
         ] {
             if self.count(condition) > 0 {
                 write!(f, "{}: {what}; ", self.names(condition))?;
@@ -79,15 +78,15 @@ impl fmt::Display for Votes {
         match self.may_fail() {
             _ if self.is_lost() => write!(
                 f,
-                "most disks that decided history {} are lost, so nothing can be decided in it any more: put the disks back, or \
-                 start all nodes with abandon_history, which gives up its leases, tokens and record of the dead",
+                "the voters of cluster {} have lost too many data directories to decide anything: restore the disks, or \
+                 start all nodes with abandon_history, which discards the cluster's leases, tokens and tombstones",
                 self.genesis
             ),
             None => f.write_str(
                 "nothing can be decided, and no lease is granted, before a majority of the voters is back",
             ),
             Some(_) if self.count(DiskLost) > 0 => {
-                f.write_str("change_voters, with the same names as before, gives the new disk its vote")
+                f.write_str("change_voters, with the same names as before, restores the vote")
             }
             Some(0) => f.write_str("no other voter may fail"),
             Some(1) => f.write_str("one more may fail"),
@@ -101,20 +100,20 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_wrong_and_what_may_still_go_wrong_is_said_in_words() {
+    fn display_names_the_faults_and_the_remaining_tolerance() {
         use VoterCondition::{DiskLost, Silent, Well};
-        let said = |conditions: &[VoterCondition]| {
+        let text = |conditions: &[VoterCondition]| {
             let named = |(at, condition): (usize, &VoterCondition)| {
                 (NodeId::new(format!("n{at}")).expect("a name"), *condition)
             };
             let voters = conditions.iter().enumerate().map(named).collect();
             Votes { genesis: GenesisId(7), voters }.to_string()
         };
-        assert_eq!(said(&[Well, Well, Well]), "all voters are well");
-        assert_eq!(said(&[Well, Well, Silent]), "n2: not heard; no other voter may fail");
-        assert_eq!(said(&[Well, Well, Well, Well, Silent]), "n4: not heard; one more may fail");
-        assert!(said(&[Well, Silent, Silent]).ends_with("before a majority of the voters is back"));
-        assert!(said(&[Well, Well, DiskLost]).ends_with("gives the new disk its vote"));
-        assert!(said(&[Well, DiskLost, DiskLost]).contains("history 0000000000000007 are lost"));
+        assert_eq!(text(&[Well, Well, Well]), "all voters are well");
+        assert_eq!(text(&[Well, Well, Silent]), "n2: not heard; no other voter may fail");
+        assert_eq!(text(&[Well, Well, Well, Well, Silent]), "n4: not heard; one more may fail");
+        assert!(text(&[Well, Silent, Silent]).ends_with("before a majority of the voters is back"));
+        assert!(text(&[Well, Well, DiskLost]).ends_with("restores the vote"));
+        assert!(text(&[Well, DiskLost, DiskLost]).contains("cluster 0000000000000007 have lost"));
     }
 }

@@ -1,7 +1,7 @@
-//! May this life go on? The phase that it is in, what others have said against it, and its farewell.
+//! A node's lifecycle: running, leaving, stopped, and refusals that end its incarnation.
 //!
-//! A life ends in one of two ways: the node stops for good, or it has to begin another life. This is kept as state and
-//! not only reported in events: the event queue is bounded, and the driver must not miss the end.
+//! An incarnation ends with a permanent stop or with a rejoin. The end is kept as state, because the event queue is
+//! bounded and the driver must not miss it.
 
 pub(crate) mod own_address;
 pub(crate) mod rejoin_backoff;
@@ -21,71 +21,64 @@ use crate::core::view::{Epoch, View};
 use crate::error::CommandError;
 use crate::wire::{Head, Item};
 
-/// How a node has stopped for good.
+/// Why a node has stopped permanently.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum End {
-    /// A later start of the same node has taken its place.
+    /// A later incarnation of the same node has replaced it.
     Superseded {
-        /// The incarnation of the later start.
+        /// The later incarnation.
         incarnation: Incarnation,
     },
-    /// The node has left, as it was told to.
+    /// The node has left gracefully.
     Left {
-        /// How many neighbours acknowledged the farewell.
+        /// How many neighbours acknowledged the leave notice.
         acknowledged: usize,
-        /// How many neighbours were told.
+        /// How many neighbours were notified.
         told: usize,
     },
 }
 
-/// A life that is over, though the node has not stopped. The driver begins another life, or gives up.
+/// The end of an incarnation after which the node may rejoin. The driver starts a new incarnation or gives up.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Over {
-    /// The highest incarnation that others know of this node, as far as they have said so. The next life must be above
-    /// it.
+    /// The highest incarnation of this node that other nodes have reported. The next one must be higher.
     pub highest: Incarnation,
-    /// Why the life is over.
+    /// Why the incarnation ended.
     pub why: Why,
 }
 
-/// Why a life is over although the node did not end it.
+/// Why an incarnation ended without the node asking for it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Why {
-    /// The life was a member, and its end has been recorded since.
+    /// The incarnation was a member, and the voters have evicted it.
     Evicted {
-        /// The epoch of the view that recorded the end. None if the view stored here does not have it, so that only
-        /// others have said so.
+        /// The epoch of the eviction. `None` if other nodes reported it and the stored view does not contain it.
         epoch: Option<Epoch>,
     },
-    /// The life began too low: others know this name in the same incarnation or a higher one.
+    /// Other nodes already know this name with the same or a higher incarnation.
     TooLow,
-    /// The life began below the floor of the record of the dead, and others do not know its name
-    /// ([`Refusal::BelowFloor`]).
+    /// The name is unknown, and the incarnation is not above the tombstones' low-water mark ([`Refusal::BelowFloor`]).
     BelowFloor,
-    /// The disk is in an older state than others have seen it in ([`Refusal::Rewound`]). The next life needs another
-    /// storage id.
+    /// Rolled-back storage ([`Refusal::Rewound`]). The next incarnation needs a new storage id.
+    #[doc(alias = "RolledBack")]
     Rewound,
 }
 
-/// The phase of its life that a node is in.
 #[derive(Debug, Clone, Default)]
 enum Phase {
-    /// Taking part.
     #[default]
     Running,
-    /// Giving back all leases, and waiting for its departure to be put on record, at most until `until`.
+    /// Releasing all leases, and waiting until `until` at most for the voters to record the leave.
     Departing { until: Duration },
-    /// Saying farewell.
+    /// Sending the leave notice to the neighbours.
     Leaving(LeaveNotice),
-    /// Silent for ever.
+    /// The node sends nothing more.
     Stopped(End),
 }
 
-/// This node's last record, which neighbours have been told, and which of them have acknowledged it.
-///
-/// The record is kept outside the member table, since a farewell there would remove this node from its own table.
+/// This node's last record, kept outside the member table because merging it would remove the node's own entry.
 #[derive(Debug, Clone)]
 struct LeaveNotice {
     record: Arc<Record>,
@@ -94,11 +87,10 @@ struct LeaveNotice {
     acknowledged: BTreeSet<InstanceId>,
 }
 
-/// One life of a node.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Lifecycle {
     phase: Phase,
-    /// The objection to this life that names the highest incarnation. This is the part that matters if events are lost.
+    /// The refusal that names the highest incarnation, kept in case events are lost.
     objection: Option<Over>,
     rewound: bool,
     /// Processes that claimed a name in use.
@@ -111,20 +103,20 @@ pub(crate) struct Lifecycle {
     pub(crate) foreign_seeds: Reported<SocketAddr>,
 }
 
-/// What has been reported, so that it is reported once. A few are enough to avoid reporting one for ever.
+/// The most recently reported values, kept to suppress duplicate events.
 #[derive(Debug, Clone)]
 pub(crate) struct Reported<T>(VecDeque<T>);
 
 impl<T: PartialEq> Reported<T> {
-    const MAX: usize = 16;
+    const ENTRIES_MAX: usize = 16;
 
-    /// Notes something, and returns whether it is to be reported.
+    /// Records `what`, and returns whether it has yet to be reported.
     pub(crate) fn is_new(&mut self, what: T) -> bool {
         let new = !self.0.contains(&what);
         if new {
             self.0.push_back(what);
         }
-        if self.0.len() > Self::MAX {
+        if self.0.len() > Self::ENTRIES_MAX {
             self.0.pop_front();
         }
         new
@@ -137,9 +129,8 @@ impl<T> Default for Reported<T> {
     }
 }
 
-/// The phases.
 impl Lifecycle {
-    /// How the node has stopped for good. None while it takes part or is still leaving.
+    /// Why the node has stopped. `None` while it is running or still leaving.
     pub(crate) fn end(&self) -> Option<End> {
         match self.phase {
             Phase::Stopped(end) => Some(end),
@@ -147,7 +138,7 @@ impl Lifecycle {
         }
     }
 
-    /// Whether the node takes commands.
+    /// Fails unless the node accepts commands.
     pub(crate) fn check_running(&self) -> Result<(), CommandError> {
         match self.phase {
             Phase::Running => Ok(()),
@@ -158,35 +149,32 @@ impl Lifecycle {
         }
     }
 
-    /// Stops the node for good.
     pub(crate) fn stop(&mut self, cx: &mut Context, end: End) {
         self.phase = Phase::Stopped(end);
         cx.timers.clear();
         cx.revision += 1;
     }
 
-    /// Waits for the departure to be put on record.
+    /// Starts waiting for the voters to record the leave.
     pub(crate) fn depart(&mut self, until: Duration) {
         self.phase = Phase::Departing { until };
     }
 
-    /// Whether the node waits for its departure to be put on record.
     pub(crate) fn is_departing(&self) -> bool {
         matches!(self.phase, Phase::Departing { .. })
     }
 
-    /// Whether the node has waited for that for too long.
+    /// Whether the voters have failed to record the leave in time.
     pub(crate) fn leave_timed_out(&self, now: Duration) -> bool {
         matches!(self.phase, Phase::Departing { until } if now >= until)
     }
 
-    /// Whether the node has begun to say farewell.
     pub(crate) fn is_announcing_leave(&self) -> bool {
         matches!(self.phase, Phase::Leaving(_))
     }
 
-    /// Begins to say farewell to these neighbours. Those that are out of reach count too: a farewell that only a few nodes
-    /// know may be forgotten with them.
+    /// Starts announcing the leave to the neighbours in `told`. Unreachable ones count too, because a leave notice that
+    /// only a few nodes know could be lost with them.
     pub(crate) fn start_leave(&mut self, cx: &Context, own: &Record, told: BTreeSet<InstanceId>) {
         let mut record = Record::clone(own);
         record.status = Status::Left;
@@ -197,81 +185,74 @@ impl Lifecycle {
         self.phase = Phase::Leaving(LeaveNotice { record: record.into(), until, told, acknowledged });
     }
 
-    /// Sends the farewell to all peers that have not acknowledged it yet. Stops the node once enough have, or when that
-    /// has taken too long.
+    /// Sends the leave notice to peers that have not acknowledged it. Stops the node once enough have, or on timeout.
     pub(crate) fn announce_leave(
         &mut self,
         cx: &mut Context,
         peers: impl Iterator<Item = (InstanceId, SocketAddr)>,
     ) {
-        let Phase::Leaving(farewell) = &self.phase else { return };
-        let (acknowledged, told) = (farewell.acknowledged.len(), farewell.told.len());
-        // Together with this node, more than half know of the farewell then.
-        if acknowledged * 2 >= told || cx.now.boot >= farewell.until {
+        let Phase::Leaving(notice) = &self.phase else { return };
+        let (acknowledged, told) = (notice.acknowledged.len(), notice.told.len());
+        // Counting this node, more than half then know of the leave.
+        if acknowledged * 2 >= told || cx.now.boot >= notice.until {
             cx.events.push(Event::LeaveDone { acknowledged, told });
             self.stop(cx, End::Left { acknowledged, told });
             return;
         }
-        let record = [Item::Record(farewell.record.clone())];
-        for (instance, addr) in peers.filter(|(instance, _)| !farewell.acknowledged.contains(instance)) {
+        let record = [Item::Record(notice.record.clone())];
+        for (instance, addr) in peers.filter(|(instance, _)| !notice.acknowledged.contains(instance)) {
             cx.send(addr, instance.tag(), &Head::Leave, &record);
         }
     }
 
-    /// Takes a neighbour's acknowledgement of the farewell.
     pub(crate) fn on_leave_ack(&mut self, by: InstanceId, version: Version) {
-        if let Phase::Leaving(farewell) = &mut self.phase
-            && farewell.record.version == version
-            && farewell.told.contains(&by)
+        if let Phase::Leaving(notice) = &mut self.phase
+            && notice.record.version == version
+            && notice.told.contains(&by)
         {
-            farewell.acknowledged.insert(by);
+            notice.acknowledged.insert(by);
         }
     }
-}
 
-/// Objections.
-impl Lifecycle {
-    /// Whether and why this life is over, so that another one has to begin. None if the node is leaving or has stopped:
-    /// others then refuse it as a matter of course.
+    /// Whether and why the node must rejoin. `None` once it is leaving or has stopped, when refusals are expected.
     pub(crate) fn over(&self, own: &Identity, view: Option<&View>, standing: Standing) -> Option<Over> {
         if self.check_running().is_err() {
             return None;
         }
         let gone = view.and_then(|view| view.gone.get(&own.id));
-        // The epoch of the view that recorded the end of this life, if the stored view has it on record.
+        // The epoch of this incarnation's eviction, if the stored view contains it.
         let epoch = gone.filter(|gone| own.incarnation <= gone.incarnation).map(|gone| gone.epoch);
         let evicted = Why::Evicted { epoch };
         if standing == Standing::Evicted {
-            // The life on record may be a much later one, of which this disk knew nothing.
+            // The tombstone may name a much later incarnation, of which this node's storage knows nothing.
             let known = [gone.map(|gone| gone.incarnation), self.objection.map(|over| over.highest)];
             let highest = known.into_iter().flatten().fold(own.incarnation, Incarnation::max);
             return Some(Over { highest, why: evicted });
         }
         self.objection.map(|over| match over.why {
-            // The view that recorded the end may have arrived since.
+            // The view with the eviction may have arrived since the refusal.
             Why::Evicted { .. } => Over { why: evicted, ..over },
             _ => over,
         })
     }
 
-    /// Whether others have seen a later state of this node's disk than the one it runs from.
+    /// Whether other nodes have detected that this node's storage was rolled back.
     pub(crate) fn is_rewound(&self) -> bool {
         self.rewound
     }
 
-    /// The highest incarnation that an objection has named.
+    /// The highest incarnation that a refusal has named.
     pub(crate) fn objected_up_to(&self) -> Option<Incarnation> {
         self.objection.map(|over| over.highest)
     }
 
-    /// Notes that a member refuses this life. That matters only if the refusal is about this incarnation or a higher
-    /// one.
+    /// Records a member's refusal, unless it concerns only earlier incarnations.
     pub(crate) fn note_refusal(&mut self, own: Incarnation, was_ready: bool, reason: Refusal) {
         let Some(highest) = reason.highest().filter(|&highest| highest >= own) else { return };
         let why = match reason {
             Refusal::Rewound { .. } => Why::Rewound,
             Refusal::BelowFloor { .. } => Why::BelowFloor,
-            // A life that was taken in did not begin too low, so it must have been ended since.
+            // An incarnation that was admitted did not start too low, so it must have been evicted since.
             _ if was_ready && highest == own => Why::Evicted { epoch: None },
             _ => Why::TooLow,
         };
@@ -285,7 +266,7 @@ impl Lifecycle {
         }
     }
 
-    /// Reports another process of the same name and incarnation, once.
+    /// Reports another process with the same name and incarnation, once.
     pub(crate) fn report_conflict(&mut self, cx: &mut Context, claimed: &Identity, known: BootId) {
         cx.counters.conflicts += 1;
         let &Identity { ref id, incarnation, boot: other, .. } = claimed;

@@ -1,5 +1,4 @@
-//! Whom to call: seeds until one answers, then now and then whoever seems to be gone, so that parts of a cluster that
-//! have lost each other meet again.
+//! Schedules join requests: to the seeds until one answers, then periodically to lost members, so that partitions heal.
 
 use std::collections::VecDeque;
 use std::net::SocketAddr;
@@ -13,55 +12,52 @@ use crate::core::membership::Membership;
 use crate::core::types::identity::Key;
 use crate::core::types::opinion::Opinion;
 
-/// The addresses to call, and how the calls have gone so far.
 #[derive(Debug, Clone)]
 pub(crate) struct Seeds {
     addrs: Vec<SocketAddr>,
-    /// Addresses of nodes whose deaths were decided.
-    buried: VecDeque<DeadAddr>,
-    /// The latest addresses that were called because a certain member ran there, oldest first.
+    /// Addresses of evicted nodes.
+    dead: VecDeque<DeadAddr>,
+    /// The latest addresses that were contacted to reach a specific member, oldest first.
     expected: VecDeque<(SocketAddr, Key)>,
-    /// Rounds of calls so far.
-    calls: u64,
+    /// The number of the current round of join requests.
+    round: u64,
     rounds: u32,
     pub(crate) answered: bool,
-    /// Whether a node has refused this one since the last round. So somebody is there.
+    /// Whether a node has refused this one since the last round, which shows that the cluster is reachable.
     pub(crate) refused: bool,
-    /// Whether somebody is missing, so that it is worth looking up the seeds' names again.
+    /// Whether a member is missing, so that the driver should resolve the seeds' names again.
     pub(crate) outdated: bool,
     /// Whether this node has caught up with another one, or is the first.
     pub(crate) ready: bool,
 }
 
-/// An address at which a node was declared dead.
 #[derive(Debug, Clone)]
 struct DeadAddr {
     addr: SocketAddr,
     key: Key,
-    called: u32,
-    /// The round in which to call it next.
+    attempts: u32,
+    /// The round of the next attempt.
     due: u64,
 }
 
 impl Seeds {
-    /// How many seeds are kept. The rest of a longer list is never called.
-    const MAX: usize = 64;
-    /// How many addresses of dead nodes are remembered (the latest), and how often each is called. The time between two
-    /// calls doubles: at ten seconds a round, the last call comes after a week.
-    const DEAD_MAX: usize = 32;
-    const CALLS_TO_DEAD: u32 = 16;
-    /// How many of all members call a seed in a round, on average, while no member seems to be gone.
-    const CALLERS: usize = 8;
-    /// A new node waits this many times `seed_retry_max` for its seeds. After that it lets any cluster take it in, because its seeds
-    /// may be gone while it is a seed of the others.
+    /// Seeds beyond this number are ignored.
+    const SEEDS_MAX: usize = 64;
+    /// The latest addresses are kept. The gap between attempts doubles: at 10 s a round, the last is after a week.
+    const DEAD_ADDRS_MAX: usize = 32;
+    const DEAD_ATTEMPTS_MAX: u32 = 16;
+    /// The average for the whole cluster, while no member is missing.
+    const SEED_REQUESTS_PER_ROUND: usize = 8;
+    /// A new node waits this many times `seed_retry_max` for its seeds. After that any cluster may admit it, because
+    /// its seeds may be gone while it is a seed of the others.
     pub(crate) const AWAITED_RETRIES: u32 = 3;
 
     pub(crate) fn new(addrs: Vec<SocketAddr>) -> Self {
         let mut seeds = Self {
             addrs: Vec::new(),
-            buried: VecDeque::new(),
+            dead: VecDeque::new(),
             expected: VecDeque::new(),
-            calls: 0,
+            round: 0,
             rounds: 0,
             answered: false,
             refused: false,
@@ -72,36 +68,35 @@ impl Seeds {
         seeds
     }
 
-    /// Remembers where a node lived that was declared dead. It may be well, and only cut off. Then it begins another
-    /// life there, and may know no node that is left.
+    /// Remembers an evicted node's address. If only partitioned, it rejoins there and may know no remaining member.
     pub(crate) fn remember_dead(&mut self, addr: SocketAddr, key: Key) {
         self.forget_dead(addr);
-        self.buried.push_back(DeadAddr { addr, key, called: 0, due: self.calls + 1 });
-        if self.buried.len() > Self::DEAD_MAX {
-            self.buried.pop_front();
+        self.dead.push_back(DeadAddr { addr, key, attempts: 0, due: self.round + 1 });
+        if self.dead.len() > Self::DEAD_ADDRS_MAX {
+            self.dead.pop_front();
         }
     }
 
-    /// Forgets an address, because a node lives there again.
+    /// Forgets an address at which a node is running again.
     pub(crate) fn forget_dead(&mut self, addr: SocketAddr) {
-        self.buried.retain(|known| known.addr != addr);
+        self.dead.retain(|known| known.addr != addr);
     }
 
-    /// Begins a round. Returns the address of a dead node to call in it, if one is due.
+    /// Starts a round, and returns the address of an evicted node if one is due.
     fn next_dead(&mut self) -> Option<(SocketAddr, Key)> {
-        self.calls += 1;
-        let index = self.buried.iter().position(|known| known.due <= self.calls)?;
-        let mut known = self.buried.remove(index)?;
+        self.round += 1;
+        let index = self.dead.iter().position(|known| known.due <= self.round)?;
+        let mut known = self.dead.remove(index)?;
         let member = (known.addr, known.key);
-        known.called += 1;
-        if known.called < Self::CALLS_TO_DEAD {
-            known.due = self.calls + (1 << known.called);
-            self.buried.push_back(known);
+        known.attempts += 1;
+        if known.attempts < Self::DEAD_ATTEMPTS_MAX {
+            known.due = self.round + (1 << known.attempts);
+            self.dead.push_back(known);
         }
         Some(member)
     }
 
-    /// Calls the address at which a member ran. Only that member is welcome to answer: the address may have gone to another cluster.
+    /// Sends a join request to a member's last address. Only that member may answer: another cluster may use it now.
     pub(crate) fn call_member(
         &mut self,
         cx: &mut Context,
@@ -109,19 +104,18 @@ impl Seeds {
         (addr, key): (SocketAddr, Key),
     ) {
         self.expected.retain(|(known, _)| *known != addr);
-        if self.expected.len() >= Self::DEAD_MAX {
+        if self.expected.len() >= Self::DEAD_ADDRS_MAX {
             self.expected.pop_front();
         }
         self.expected.push_back((addr, key));
         membership.call(cx, addr);
     }
 
-    /// The member for which this address was called, unless it is a seed.
+    /// The member that this node expects at `addr`, unless that is a seed's address.
     pub(crate) fn expected_at(&self, addr: SocketAddr) -> Option<Key> {
         self.expected.iter().find(|(known, _)| *known == addr && !self.has(addr)).map(|(_, key)| *key)
     }
 
-    /// Whether this is the address of a seed.
     pub(crate) fn has(&self, addr: SocketAddr) -> bool {
         self.addrs.contains(&addr)
     }
@@ -131,16 +125,12 @@ impl Seeds {
     }
 
     pub(crate) fn replace(&mut self, mut addrs: Vec<SocketAddr>) {
-        addrs.truncate(Self::MAX);
+        addrs.truncate(Self::SEEDS_MAX);
         self.addrs = addrs;
     }
-}
 
-/// Calling.
-impl Seeds {
-    /// Calls all seeds until one has answered. After that, at a slower pace and for ever, it calls one member that
-    /// seems to be gone and one seed, so that parts of a cluster that have lost each other meet again. Now and then it
-    /// also calls the address of a dead node. The rounds are more frequent while a voter is absent.
+    /// Contacts all seeds until one answers. Later rounds are slower and never end: each contacts one seed, one missing
+    /// member and occasionally an evicted node. They are more frequent while a voter is absent.
     pub(crate) fn call(
         &mut self,
         cx: &mut Context,
@@ -149,8 +139,8 @@ impl Seeds {
         voter_is_absent: bool,
     ) {
         let own = membership.own().addr;
-        let often = if voter_is_absent { ABSENT * cx.config.interval } else { Duration::MAX };
-        let pace = cx.config.seed_retry_max.min(often);
+        let cap = if voter_is_absent { ABSENT_RETRY_INTERVALS * cx.config.interval } else { Duration::MAX };
+        let delay = cx.config.seed_retry_max.min(cap);
         if let Some(member) = self.next_dead() {
             self.outdated = true;
             self.call_member(cx, membership, member);
@@ -158,25 +148,24 @@ impl Seeds {
         let (reachable, unreachable) = (membership.members.len(), membership.members.unreachable());
         let has_lost_any = unreachable.newest().is_some();
         if (reachable > 1 && is_alone(detection)) || (reachable == 1 && unreachable.len() > 0) {
-            // All others have moved or are gone, or this node has moved. Any seed may know more.
+            // All other members have moved or are gone, or this node has moved. Any seed may know more.
             self.outdated = true;
             self.addrs.iter().filter(|addr| **addr != own).for_each(|addr| membership.call(cx, *addr));
             if let Some(member) = pick_doubted(cx, membership, detection).filter(|(addr, _)| *addr != own) {
                 self.call_member(cx, membership, member);
             }
-            call_again(cx, pace.min(ALONE * cx.config.interval));
+            schedule_round(cx, delay.min(ALONE_RETRY_INTERVALS * cx.config.interval));
             return;
         }
         if self.answered || reachable > 1 || has_lost_any {
             let seed = self.pick_seed(cx, membership, detection);
             let doubted = pick_doubted(cx, membership, detection);
             self.outdated |= doubted.is_some() || unreachable.len() > 0;
-            let due = doubted.is_some() || calls_for_all(cx, membership);
+            let due = doubted.is_some() || is_chosen(cx, membership);
             seed.filter(|_| due).into_iter().for_each(|addr| membership.call(cx, addr));
             doubted.into_iter().for_each(|member| self.call_member(cx, membership, member));
-            let pace =
-                if ask_own_addr(cx, membership, detection) { pace.min(4 * cx.config.interval) } else { pace };
-            call_again(cx, pace);
+            let asked = ask_own_addr(cx, membership, detection);
+            schedule_round(cx, if asked { delay.min(4 * cx.config.interval) } else { delay });
             return;
         }
         for addr in self.addrs.clone() {
@@ -189,10 +178,10 @@ impl Seeds {
         }
         let doubled = 1 << self.rounds.min(16);
         self.rounds = self.rounds.saturating_add(1);
-        call_again(cx, pace.min(2 * cx.config.interval * doubled));
+        schedule_round(cx, delay.min(2 * cx.config.interval * doubled));
     }
 
-    /// A random seed. None if it is this node's own address, or that of a trusted peer.
+    /// A random seed. `None` if it is this node or a trusted peer.
     fn pick_seed(
         &self,
         cx: &mut Context,
@@ -203,34 +192,31 @@ impl Seeds {
             return None;
         }
         let addr = self.addrs[cx.rng.below(self.addrs.len())];
-        let well = detection.peers.iter().any(|p| p.addr == addr && p.opinion == Opinion::Trust);
-        (addr != membership.own().addr && !well).then_some(addr)
+        let trusted = detection.peers.iter().any(|p| p.addr == addr && p.opinion == Opinion::Trust);
+        (addr != membership.own().addr && !trusted).then_some(addr)
     }
 }
 
-/// In intervals: the time between two rounds of calls while a voter is absent.
-const ABSENT: u32 = 20;
+/// The time between two rounds while a voter is absent.
+const ABSENT_RETRY_INTERVALS: u32 = 20;
+/// The time between two rounds while this node hears no peer.
+const ALONE_RETRY_INTERVALS: u32 = 10;
 
-/// In intervals: the time between two rounds of calls while this node hears nobody.
-const ALONE: u32 = 10;
-
-/// Whether this node has heard others, and hears none of them now.
+/// Whether this node has heard from neighbours before, but trusts none of them now.
 fn is_alone(detection: &Detection) -> bool {
     let mut neighbours =
         detection.peers.iter().filter(|peer| peer.neighbour && peer.heard.is_some()).peekable();
     neighbours.peek().is_some() && neighbours.all(|peer| peer.opinion != Opinion::Trust)
 }
 
-/// Sets the time of the next call, with some jitter, so that nodes started together do not call together.
-fn call_again(cx: &mut Context, pace: Duration) {
-    let pace = pace.mul_f64(0.75 + 0.5 * cx.rng.unit());
-    cx.timers.set(Timer::Call, cx.now.boot + pace);
+/// Schedules the next round with jitter, so that nodes that started together do not stay synchronized.
+fn schedule_round(cx: &mut Context, delay: Duration) {
+    let delay = delay.mul_f64(0.75 + 0.5 * cx.rng.unit());
+    cx.timers.set(Timer::Call, cx.now.boot + delay);
 }
 
-/// Asks a peer for this node's own address, if that is unknown. Returns whether it is.
-///
-/// A node that is bound to all addresses learns its own from whoever answers a call. Until then, nobody can tell others
-/// where it is. The first node of a cluster has nobody to ask until others have called it.
+/// If this node's address is unknown, asks a peer for it and returns true. Other nodes cannot pass the address on until
+/// a reply reveals it. The first node of a cluster has no peer to ask until another node joins.
 fn ask_own_addr(cx: &mut Context, membership: &Membership, detection: &Detection) -> bool {
     let unknown = membership.own().addr.ip().is_unspecified();
     if unknown && detection.peers.len() > 0 {
@@ -241,16 +227,14 @@ fn ask_own_addr(cx: &mut Context, membership: &Membership, detection: &Detection
     unknown
 }
 
-/// Whether it is this node's turn to call a seed although all seems well. In each round only some members do so, on
-/// average as many in a large cluster as in a small one. Otherwise the load on the seeds would grow with the cluster, and
-/// one call is enough for two parts to meet.
-fn calls_for_all(cx: &mut Context, membership: &Membership) -> bool {
+/// Whether this node contacts a seed in this round although no member is missing. Only a random few do, because one
+/// request heals a partition, and the load on the seeds must not grow with the cluster.
+fn is_chosen(cx: &mut Context, membership: &Membership) -> bool {
     let members = membership.members.len();
-    members <= Seeds::CALLERS || cx.rng.below(members) < Seeds::CALLERS
+    members <= Seeds::SEED_REQUESTS_PER_ROUND || cx.rng.below(members) < Seeds::SEED_REQUESTS_PER_ROUND
 }
 
-/// A member that this node or others cannot reach. Only a few random members are looked at, so calls are more frequent
-/// the more members are gone.
+/// A member that this or another node doubts. Only a few are sampled, so the rate grows with the share missing.
 fn pick_doubted(
     cx: &mut Context,
     membership: &Membership,

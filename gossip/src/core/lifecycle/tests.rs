@@ -11,8 +11,8 @@ fn events(cx: &mut Context) -> Vec<Event> {
 }
 
 #[test]
-fn a_farewell_is_repeated_until_more_than_half_know_it() {
-    let mut cx = context(1, &Config::builder("life"));
+fn a_leave_notice_is_repeated_until_a_majority_knows_it() {
+    let mut cx = context(1, &Config::builder("lifecycle"));
     let mut lifecycle = Lifecycle::default();
     let peers = || (2..=5).map(|number| (identity(number).instance_id(), addr(number)));
     lifecycle.start_leave(&cx, &record(1), peers().map(|(instance, _)| instance).collect());
@@ -21,12 +21,12 @@ fn a_farewell_is_repeated_until_more_than_half_know_it() {
     lifecycle.announce_leave(&mut cx, peers());
     let version = Version::FIRST.next();
     assert_eq!(std::iter::from_fn(|| cx.outbox.pop()).count(), 4);
-    // A stranger's word does not count, nor does an acknowledgement of something else.
+    // Acknowledgements from an unknown node, or of another version, do not count.
     lifecycle.on_leave_ack(identity(9).instance_id(), version);
     lifecycle.on_leave_ack(identity(2).instance_id(), Version::FIRST);
     lifecycle.on_leave_ack(identity(3).instance_id(), version);
     lifecycle.announce_leave(&mut cx, peers());
-    assert_eq!(std::iter::from_fn(|| cx.outbox.pop()).count(), 3, "all but the one that knows");
+    assert_eq!(std::iter::from_fn(|| cx.outbox.pop()).count(), 3, "all but the one that acknowledged");
 
     lifecycle.on_leave_ack(identity(2).instance_id(), version);
     lifecycle.announce_leave(&mut cx, peers());
@@ -36,8 +36,8 @@ fn a_farewell_is_repeated_until_more_than_half_know_it() {
 }
 
 #[test]
-fn a_farewell_that_nobody_acknowledges_ends_in_time() {
-    let mut cx = context(1, &Config::builder("life"));
+fn an_unacknowledged_leave_times_out() {
+    let mut cx = context(1, &Config::builder("lifecycle"));
     let mut lifecycle = Lifecycle::default();
     let peers = || [(identity(2).instance_id(), addr(2))].into_iter();
     lifecycle.start_leave(&cx, &record(1), peers().map(|(instance, _)| instance).collect());
@@ -50,22 +50,22 @@ fn a_farewell_that_nobody_acknowledges_ends_in_time() {
 }
 
 #[test]
-fn a_rival_is_reported_once_and_sixteen_are_remembered() {
-    let mut cx = context(1, &Config::builder("life"));
+fn a_name_conflict_is_reported_once_and_sixteen_are_remembered() {
+    let mut cx = context(1, &Config::builder("lifecycle"));
     let mut lifecycle = Lifecycle::default();
-    let rival = |number: u8| Identity { boot: BootId([number; 16]), ..identity(1) };
+    let other = |number: u8| Identity { boot: BootId([number; 16]), ..identity(1) };
     for _ in 0..2 {
-        (2..=17).for_each(|number| lifecycle.report_conflict(&mut cx, &rival(number), identity(1).boot));
+        (2..=17).for_each(|number| lifecycle.report_conflict(&mut cx, &other(number), identity(1).boot));
     }
     assert_eq!(events(&mut cx).len(), 16);
     assert_eq!(cx.counters.conflicts, 32);
-    lifecycle.report_conflict(&mut cx, &rival(18), identity(1).boot);
-    lifecycle.report_conflict(&mut cx, &rival(2), identity(1).boot);
+    lifecycle.report_conflict(&mut cx, &other(18), identity(1).boot);
+    lifecycle.report_conflict(&mut cx, &other(2), identity(1).boot);
     assert_eq!(events(&mut cx).len(), 2, "the one reported longest ago was forgotten");
 }
 
 #[test]
-fn only_a_refusal_of_this_life_or_a_later_one_is_an_objection() {
+fn a_refusal_of_an_earlier_incarnation_is_ignored() {
     let own = incarnation(3);
     let refused = |ready, reason| {
         let mut lifecycle = Lifecycle::default();

@@ -1,9 +1,9 @@
-//! Repairs what news has missed, by comparing member tables.
+//! Anti-entropy: compares member tables to repair updates that dissemination missed.
 //!
-//! Every fourth heartbeat carries a digest of all that its sender knows. If two digests differ for longer than news
-//! needs, one of the two nodes sends digests of its 64 buckets. For each bucket that differs, the other answers with
-//! digests of its 64 parts, or with the versions that it has if few members are concerned. Then each sends what the
-//! other lacks. No datagram grows with the cluster, and agreement costs four bytes.
+//! Every fourth heartbeat carries a digest of the sender's table. If two digests differ for longer than dissemination
+//! takes, one node sends the digests of its 64 buckets. For each bucket that differs, the other replies with the
+//! digests of its 64 parts, or with its versions if there are few. Then each sends what the other lacks. No datagram
+//! grows with the cluster, and agreement costs four bytes.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -14,24 +14,22 @@ use crate::core::context::outbox::Outgoing;
 use crate::core::types::identity::Key;
 use crate::wire::{Bucket, DATAGRAM_MAX, Encoder, Head, Item, Stamp, Sums, Tag};
 
-/// How often member tables are compared.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct AntiEntropy {
     next: Duration,
-    /// Intervals between two comparisons. Doubles with each one, until something changes.
-    gap: u32,
+    /// The time between two exchanges. It doubles with each one, until the table changes.
+    gap_intervals: u32,
 }
 
 impl AntiEntropy {
-    const GAP_MAX: u32 = 64;
+    const GAP_INTERVALS_MAX: u32 = 64;
 
-    /// Notes a change, after which it may be worthwhile to compare again.
-    pub(super) fn hurry(&mut self) {
-        self.gap = 0;
+    pub(super) fn reset_backoff(&mut self) {
+        self.gap_intervals = 0;
     }
 
-    /// Handles the digest of a peer's table, which has differed since `since`. Begins to compare if that has been so for
-    /// too long. A node that does not know the cluster yet is not patient. A `flood` of news takes longer to arrive.
+    /// Starts an exchange if the peer's digest has differed since `since` for longer than the grace period. A node that
+    /// is not `ready` has no grace period, and a `flood` of updates extends it.
     pub(crate) fn on_difference(
         &mut self,
         cx: &mut Context,
@@ -41,28 +39,27 @@ impl AntiEntropy {
         (ready, flood): (bool, bool),
     ) {
         let (now, interval) = (cx.now.boot, cx.config.interval);
-        let patient = ready && now < since + interval * if flood { PATIENCE_IN_FLOOD } else { PATIENCE };
-        if patient || now < self.next {
+        let grace = interval * if flood { FLOOD_GRACE_INTERVALS } else { GRACE_INTERVALS };
+        if (ready && now < since + grace) || now < self.next {
             return;
         }
-        self.gap = (2 * self.gap).clamp(1, AntiEntropy::GAP_MAX);
-        self.next = now + self.gap * interval;
+        self.gap_intervals = (2 * self.gap_intervals).clamp(1, AntiEntropy::GAP_INTERVALS_MAX);
+        self.next = now + self.gap_intervals * interval;
         cx.counters.syncs += 1;
         compare(cx, members, (to, tag), None);
     }
 }
 
-/// Up to this many versions are sent outright. They fill a datagram.
+/// Up to this many versions, which fill one datagram, are sent instead of digests.
 const VERSIONS_MAX: usize = 40;
-/// How many of the parts in which two tables differ are followed up at once.
+/// How many differing parts are followed up at once.
 const PARTS_MAX: usize = 4;
-/// How many datagrams may be sent in answer to one.
-const ANSWERS_MAX: usize = 8;
-/// Intervals for which a difference is left to news.
-const PATIENCE: u32 = 3;
-const PATIENCE_IN_FLOOD: u32 = 100;
+const REPLY_DATAGRAMS_MAX: usize = 8;
+/// How long dissemination gets to resolve a difference.
+const GRACE_INTERVALS: u32 = 3;
+const FLOOD_GRACE_INTERVALS: u32 = 100;
 
-/// Sends what the peer needs to find the differences: the versions of everything if that is little, else digests.
+/// Sends the versions in the table or `bucket` if there are few, and otherwise the digests.
 fn compare(cx: &mut Context, members: Table<'_>, (to, tag): (SocketAddr, Tag), bucket: Option<Bucket>) {
     let (first, last) = span(bucket, None);
     if members.stamps(first, last).nth(VERSIONS_MAX).is_none() {
@@ -73,7 +70,7 @@ fn compare(cx: &mut Context, members: Table<'_>, (to, tag): (SocketAddr, Tag), b
     }
 }
 
-/// Handles a peer's digests: looks closer wherever they differ from this node's.
+/// Handles a peer's digests, and descends into the parts that differ.
 pub(crate) fn on_summary(
     cx: &mut Context,
     members: Table<'_>,
@@ -85,9 +82,9 @@ pub(crate) fn on_summary(
     let mut parts: Vec<usize> =
         own.iter().zip(sums.iter()).enumerate().filter(|(_, (a, b))| a != b).map(|(i, _)| i).collect();
     if !parts.is_empty() {
-        // Begin with a random part: some difference may be beyond repair, and must not always come first.
-        let turn = cx.rng.below(parts.len());
-        parts.rotate_left(turn);
+        // Start at a random part, so that an irreparable difference does not starve the others.
+        let start = cx.rng.below(parts.len());
+        parts.rotate_left(start);
     }
     for &part in parts.iter().take(PARTS_MAX) {
         match bucket {
@@ -100,8 +97,7 @@ pub(crate) fn on_summary(
     }
 }
 
-/// Sends the versions in a range of keys. If not all fit, the datagram says that its range ends with the last one
-/// that does.
+/// Sends the versions in a range of keys. If not all fit, the range is shortened to end at the last one that does.
 fn send_versions(
     cx: &mut Context,
     members: Table<'_>,
@@ -123,12 +119,11 @@ fn send_versions(
             cx.outbox.push(Outgoing::Written(to, buf[..len].into()));
             return;
         }
-        // The datagram says nothing about what lies beyond the last version that fits.
         last = stamps[fitted - 1].key;
     }
 }
 
-/// Handles a peer's versions in a range of keys: sends what the peer lacks, and asks for what this node lacks.
+/// Handles a peer's versions in a range of keys: sends what the peer lacks, and requests what this node lacks.
 pub(crate) fn on_versions(
     cx: &mut Context,
     members: Table<'_>,
@@ -160,19 +155,18 @@ pub(crate) fn on_versions(
     }
     let wants: Vec<Item> =
         theirs.iter().filter(|their| lacks(members, their)).map(|s| Item::Want(s.key)).collect();
-    cx.send_all(to, tag, &Head::Delta, &offers, ANSWERS_MAX);
+    cx.send_all(to, tag, &Head::Delta, &offers, REPLY_DATAGRAMS_MAX);
     cx.send_all(to, tag, &Head::Want, &wants, 1);
 }
 
 fn lacks(members: Table<'_>, their: &Stamp) -> bool {
-    // A member that has left, or is unreachable or forgotten here, is asked for too. The peer answers with its record, and is
-    // then told what this node knows.
+    // Also request members that left, or are unreachable or forgotten here. This node then corrects the peer's record.
     let Some(slot) = members.of(their.key) else { return true };
     let own_opinions = slot.opinions.as_ref().map(|o| o.stamp());
     slot.record.stamp() < their.record || own_opinions < their.opinions
 }
 
-/// Sends the members that a peer asks for.
+/// Sends the records and opinions that a peer requested.
 pub(crate) fn on_want(cx: &mut Context, members: Table<'_>, (to, tag): (SocketAddr, Tag), items: &[Item]) {
     let mut wanted = Vec::new();
     for item in items {
@@ -183,7 +177,7 @@ pub(crate) fn on_want(cx: &mut Context, members: Table<'_>, (to, tag): (SocketAd
             wanted.extend(slot.opinions.clone().map(Item::Opinions));
         }
     }
-    cx.send_all(to, tag, &Head::Delta, &wanted, 2 * ANSWERS_MAX);
+    cx.send_all(to, tag, &Head::Delta, &wanted, 2 * REPLY_DATAGRAMS_MAX);
 }
 
 fn stamp(item: &Item) -> Option<Stamp> {

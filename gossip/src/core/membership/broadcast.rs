@@ -1,9 +1,7 @@
-//! Small messages to all members, which may be lost.
+//! Best-effort broadcast of small application messages, without acknowledgement, repair or storage.
 //!
-//! Whoever gets one passes it on with its next heartbeats, once to each peer, and to few peers more often. So each member is offered
-//! several copies, and takes the first. Nothing is asked for, answered or kept.
-//!
-//! Lives here: what is being passed on, and which messages were here already. Never here: what must arrive.
+//! A node forwards each new message on its next heartbeats, once to each peer, or more often if it has few peers. Each
+//! member is thus offered several copies, and accepts the first.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
@@ -13,44 +11,41 @@ use crate::core::types::identity::{InstanceId, Key};
 use crate::error::TellError;
 use crate::wire::{Encoder, Hint, Item, More};
 
-/// How many copies a node sends of each message, at least.
+/// The minimum number of copies that a node sends of each message.
 const COPIES_MIN: usize = 8;
-/// How many messages can be on their way through a node. Beyond that, those leave that were passed on most.
-const PASSING_MAX: usize = 64;
-/// In intervals: how long a message is passed on.
-const LASTS: u32 = 20;
-/// How many messages a node may begin in [`WINDOW`].
-pub(crate) const BEGUN_MAX: usize = 8;
-const WINDOW: Duration = Duration::from_secs(1);
+/// Beyond this many queued messages, the one sent most often is dropped.
+const QUEUED_MAX: usize = 64;
+const TTL_INTERVALS: u32 = 20;
+/// How many messages a node may originate in [`RATE_WINDOW`].
+pub(crate) const RATE_MAX: usize = 8;
+const RATE_WINDOW: Duration = Duration::from_secs(1);
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Broadcasts {
-    /// The oldest first.
-    passing: VecDeque<Passing>,
-    heard: BTreeMap<Key, PeerClock>,
-    /// How many messages this life has begun, and when the last of them.
+    /// Oldest first.
+    queued: VecDeque<Queued>,
+    seen: BTreeMap<Key, SeenWindow>,
+    /// How many messages this incarnation has originated.
     pub(crate) count: u32,
-    begun: VecDeque<Duration>,
+    sent_at: VecDeque<Duration>,
 }
 
-/// A message that is being passed on.
 #[derive(Debug, Clone)]
-struct Passing {
+struct Queued {
     item: Item,
-    told: usize,
+    transmits: usize,
     since: Duration,
 }
 
-/// Which messages of one member were here: the highest number, and which of the 64 before it.
+/// The messages received from one member: the highest number, and a bitmap of the 64 before it.
 #[derive(Debug, Clone, Copy)]
-struct PeerClock {
+struct SeenWindow {
     instance: InstanceId,
     highest: u32,
     before: u64,
 }
 
 impl Broadcasts {
-    /// Begins a message of this very node.
     pub(crate) fn begin(
         &mut self,
         now: Duration,
@@ -58,92 +53,89 @@ impl Broadcasts {
         topic: &str,
         body: &[u8],
     ) -> Result<(), TellError> {
-        while self.begun.front().is_some_and(|&then| now >= then + WINDOW) {
-            self.begun.pop_front();
+        while self.sent_at.front().is_some_and(|&then| now >= then + RATE_WINDOW) {
+            self.sent_at.pop_front();
         }
-        let hint = Hint::new(instance, self.count, topic, body)?;
-        if self.begun.len() >= BEGUN_MAX {
-            return Err(TellError::Rate { max: BEGUN_MAX });
+        let message = Hint::new(instance, self.count, topic, body)?;
+        if self.sent_at.len() >= RATE_MAX {
+            return Err(TellError::Rate { max: RATE_MAX });
         }
-        self.begun.push_back(now);
+        self.sent_at.push_back(now);
         self.count = self.count.wrapping_add(1);
-        self.disseminate(now, hint);
+        self.disseminate(now, message);
         Ok(())
     }
 
-    /// Takes a message that the member `from` has begun. Returns whether it is new here.
-    pub(crate) fn hear(&mut self, now: Duration, from: Key, hint: &Hint, members: &Members) -> bool {
-        if self.heard.len() > 64 + 2 * members.len() {
-            // Who comes back in the same life is new here. Nothing that it said before is still on its way then.
-            self.heard.retain(|key, _| members.of(*key).is_some());
+    /// Handles a message that the member `from` originated. Returns whether it is new.
+    pub(crate) fn hear(&mut self, now: Duration, from: Key, message: &Hint, members: &Members) -> bool {
+        if self.seen.len() > 64 + 2 * members.len() {
+            // Forget former members. If one returns in the same incarnation, its old messages have expired by then.
+            self.seen.retain(|key, _| members.of(*key).is_some());
         }
-        let (instance, number) = (hint.instance_id(), hint.number());
-        let known = self.heard.get(&from).filter(|heard| heard.instance == instance);
-        let heard = match known {
-            None => PeerClock { instance, highest: number, before: 0 },
-            Some(heard) => match heard.with(number) {
-                Some(heard) => heard,
+        let (instance, number) = (message.instance_id(), message.number());
+        let known = self.seen.get(&from).filter(|seen| seen.instance == instance);
+        let seen = match known {
+            None => SeenWindow { instance, highest: number, before: 0 },
+            Some(seen) => match seen.with(number) {
+                Some(seen) => seen,
                 None => return false,
             },
         };
-        self.heard.insert(from, heard);
-        self.disseminate(now, hint.clone());
+        self.seen.insert(from, seen);
+        self.disseminate(now, message.clone());
         true
     }
 
-    fn disseminate(&mut self, now: Duration, hint: Hint) {
-        if self.passing.len() >= PASSING_MAX {
-            let most = self
-                .passing
-                .iter()
-                .enumerate()
-                .max_by_key(|(at, passing)| (passing.told, std::cmp::Reverse(*at)));
+    fn disseminate(&mut self, now: Duration, message: Hint) {
+        if self.queued.len() >= QUEUED_MAX {
+            let entries = self.queued.iter().enumerate();
+            let most = entries.max_by_key(|(at, queued)| (queued.transmits, std::cmp::Reverse(*at)));
             if let Some((at, _)) = most {
-                self.passing.remove(at);
+                self.queued.remove(at);
             }
         }
-        self.passing.push_back(Passing { item: Item::More(More::Hint(hint)), told: 0, since: now });
+        self.queued.push_back(Queued { item: Item::More(More::Hint(message)), transmits: 0, since: now });
     }
 
-    /// Whether there is anything to pass on.
+    /// Whether any message is queued.
     pub(crate) fn is_passing(&self) -> bool {
-        !self.passing.is_empty()
+        !self.queued.is_empty()
     }
 
-    /// Fills the heartbeat to one of so many peers. Each message goes to all of them equally often, or is forgotten after [`LASTS`]
-    /// intervals: whoever was cut off does not hear of it hours later.
+    /// Adds messages to the heartbeat for one of `peers` peers. Each message goes to all peers equally often. It
+    /// expires after [`TTL_INTERVALS`], so that a partitioned node does not receive it hours later.
     pub(crate) fn fill(
         &mut self,
         to: &mut Encoder<'_>,
         (now, interval): (Duration, Duration),
         peers: impl FnOnce() -> usize,
     ) {
-        if self.passing.is_empty() {
+        if self.queued.is_empty() {
             return;
         }
-        self.passing.retain(|passing| now < passing.since + LASTS * interval);
+        self.queued.retain(|queued| now < queued.since + TTL_INTERVALS * interval);
         let peers = peers();
         let copies = peers * COPIES_MIN.div_ceil(peers.max(1));
-        for passing in &mut self.passing {
-            // A smaller one may still fit.
-            passing.told += usize::from(to.push(&passing.item));
+        for queued in &mut self.queued {
+            // Continue after a message that does not fit: a smaller one may.
+            queued.transmits += usize::from(to.push(&queued.item));
         }
-        self.passing.retain(|passing| passing.told < copies);
+        self.queued.retain(|queued| queued.transmits < copies);
     }
 }
 
-impl PeerClock {
-    /// With another message. `None` if that one was here, or is too old to say.
+impl SeenWindow {
+    /// The window with `number` added. `None` if that is a duplicate, or too old to tell.
     fn with(self, number: u32) -> Option<Self> {
         let ahead = number.wrapping_sub(self.highest);
         if ahead == 0 {
             return None;
         }
         if ahead < 1 << 31 {
-            // The former highest is the first of those before the new one.
+            // The previous highest number moves into the bitmap.
             let before = self.before.checked_shl(ahead).unwrap_or(0);
-            let former = 1_u64.checked_shl(ahead - 1).unwrap_or(0);
-            return Some(Self { highest: number, before: before | former, ..self });
+            let previous = 1_u64.checked_shl(ahead - 1).unwrap_or(0);
+            return Some(Self { highest: number, before: before | previous, ..self });
         }
         let bit = 1_u64.checked_shl(self.highest.wrapping_sub(number) - 1)?;
         (self.before & bit == 0).then_some(Self { before: self.before | bit, ..self })
@@ -154,47 +146,43 @@ impl PeerClock {
 mod tests {
     use super::*;
 
-    fn hint(number: u32) -> Hint {
+    fn message(number: u32) -> Hint {
         Hint::new(InstanceId(1), number, "cache", b"drop 7").expect("short enough")
     }
 
     #[test]
-    fn each_message_is_taken_once_in_any_order() {
+    fn each_message_is_accepted_once_in_any_order() {
         let (mut broadcasts, members, key) = (Broadcasts::default(), Members::new(100), Key(5));
-        let mut hear = |number| broadcasts.hear(Duration::ZERO, key, &hint(number), &members);
+        let mut hear = |number| broadcasts.hear(Duration::ZERO, key, &message(number), &members);
         let numbers = [10, 12, 11, 75, 9, 13, 74, 12 + 64];
-        assert_eq!(
-            numbers.map(&mut hear),
-            [true, true, true, true, false, true, true, true],
-            "9 is too old to say"
-        );
-        assert!(numbers.into_iter().all(|number| !hear(number)), "no copy is taken");
+        assert_eq!(numbers.map(&mut hear), [true, true, true, true, false, true, true, true], "9 is too old");
+        assert!(numbers.into_iter().all(|number| !hear(number)), "duplicates are rejected");
         assert!(hear(u32::MAX / 2) && !hear(75));
     }
 
     #[test]
-    fn a_life_begins_eight_messages_a_second_and_no_more() {
+    fn a_node_sends_at_most_eight_messages_a_second() {
         let mut broadcasts = Broadcasts::default();
         let mut begin = |ms| broadcasts.begin(Duration::from_millis(ms), InstanceId(1), "t", b"");
-        for ms in 0..BEGUN_MAX as u64 {
+        for ms in 0..RATE_MAX as u64 {
             assert_eq!(begin(ms), Ok(()));
         }
-        assert_eq!(begin(999), Err(TellError::Rate { max: BEGUN_MAX }));
-        assert_eq!((begin(1_000), begin(1_000)), (Ok(()), Err(TellError::Rate { max: BEGUN_MAX })));
+        assert_eq!(begin(999), Err(TellError::Rate { max: RATE_MAX }));
+        assert_eq!((begin(1_000), begin(1_000)), (Ok(()), Err(TellError::Rate { max: RATE_MAX })));
     }
 
     #[test]
-    fn what_is_passed_on_is_bounded_and_the_newest_stays() {
+    fn the_queue_is_bounded_and_keeps_the_newest() {
         let (mut broadcasts, members) = (Broadcasts::default(), Members::new(100));
         for number in 0..200 {
-            assert!(broadcasts.hear(Duration::ZERO, Key(5), &hint(number), &members));
+            assert!(broadcasts.hear(Duration::ZERO, Key(5), &message(number), &members));
         }
-        assert_eq!(broadcasts.passing.len(), PASSING_MAX);
-        let newest = broadcasts.passing.back().map(|passing| passing.item.clone());
-        assert_eq!(newest, Some(Item::More(More::Hint(hint(199)))));
-        for stranger in 0..1_000 {
-            broadcasts.hear(Duration::ZERO, Key(stranger), &hint(0), &members);
+        assert_eq!(broadcasts.queued.len(), QUEUED_MAX);
+        let newest = broadcasts.queued.back().map(|queued| queued.item.clone());
+        assert_eq!(newest, Some(Item::More(More::Hint(message(199)))));
+        for unknown in 0..1_000 {
+            broadcasts.hear(Duration::ZERO, Key(unknown), &message(0), &members);
         }
-        assert!(broadcasts.heard.len() <= 65, "{} strangers are remembered", broadcasts.heard.len());
+        assert!(broadcasts.seen.len() <= 65, "{} senders are remembered", broadcasts.seen.len());
     }
 }

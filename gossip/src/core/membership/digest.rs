@@ -6,8 +6,7 @@ use super::trie::place;
 use crate::core::types::identity::Key;
 use crate::wire::Bucket;
 
-/// Sums of hashes over a tree of 64 × 64 parts of the key space. Copies share the parts that they have in common. A
-/// change costs three additions.
+/// Sums of hashes over a tree of 64 × 64 key ranges. Clones share unchanged parts. An update costs three additions.
 #[derive(Debug, Clone)]
 pub(super) struct Digest {
     leaves: Vec<Arc<[u64; 64]>>,
@@ -34,7 +33,6 @@ impl Digest {
         self.add(key, hash.wrapping_neg());
     }
 
-    /// The sum of the whole table.
     pub(super) fn root(&self) -> u64 {
         self.root
     }

@@ -1,14 +1,14 @@
-//! Whom something was learnt about since the last look.
+//! The members whose state has changed since the set was last drained.
 
 use std::collections::BTreeSet;
 
 use crate::core::types::identity::Key;
 
-/// Members, and former ones. However long nobody looks, there are at most as many as there may be members.
+/// Current and former members. The set never exceeds the member limit.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct DirtySet {
     pub(crate) keys: BTreeSet<Key>,
-    /// So many that they were not counted any more.
+    /// The set has overflowed, so every member counts as changed.
     pub(crate) all: bool,
 }
 

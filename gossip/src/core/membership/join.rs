@@ -1,4 +1,4 @@
-//! How nodes introduce themselves and each other.
+//! Join requests and their replies.
 
 use std::net::SocketAddr;
 
@@ -10,8 +10,7 @@ use crate::core::types::record::{Record, Status};
 use crate::wire::{Caller, DATAGRAM_MAX, Encoder, Head, History, Item, Minor, More, Padding, Tag};
 
 impl Membership {
-    /// Introduces this node. An introduction that asks for an answer is as long as any answer may be, so a forged
-    /// source address gains its sender nothing.
+    /// Sends a join request, padded to the size of the largest reply so that a forged source address amplifies nothing.
     pub(crate) fn call(&self, cx: &mut Context, to: SocketAddr) {
         let record = Item::Record(self.own().clone());
         cx.write(to, Tag::default(), Minor::FIRST, &Head::Hello { reply: true }, |encoder| {
@@ -21,12 +20,12 @@ impl Membership {
         });
     }
 
-    /// Introduces this node to an incarnation that has asked for it, and can read this minor version.
+    /// Sends this node's record to an incarnation that asked for it, in the minor version that the receiver supports.
     pub(crate) fn answer(&self, cx: &mut Context, to: SocketAddr, reader: (InstanceId, Minor)) {
         self.answer_for(cx, to, reader, None);
     }
 
-    /// The same, with the member that this node expects at that address.
+    /// Like [`answer`](Self::answer), and names the member that this node expects at that address.
     pub(crate) fn answer_for(
         &self,
         cx: &mut Context,
@@ -34,13 +33,13 @@ impl Membership {
         (instance, reads): (InstanceId, Minor),
         addressee: Option<Key>,
     ) {
-        let items = [Item::Record(self.own().clone()), self.follows(false), self.caller(cx, addressee)];
+        let items = [Item::Record(self.own().clone()), self.cluster_item(false), self.caller(cx, addressee)];
         cx.write(to, instance.tag(), reads, &Head::Hello { reply: false }, |encoder| {
             items.iter().all(|item| encoder.push(item))
         });
     }
 
-    /// Whether this node is new, and still waits for its own seeds to tell it which cluster it belongs to.
+    /// Whether this node is new, and still waits for its own seeds to determine its cluster.
     pub(crate) fn awaits_seeds(&self, cx: &Context) -> bool {
         self.history.is_none() && cx.now.boot < self.seeds_awaited_until
     }
@@ -49,25 +48,25 @@ impl Membership {
         Item::More(More::Caller(Caller { joined: !self.awaits_seeds(cx), addressee }))
     }
 
-    fn follows(&self, unknown: bool) -> Item {
+    fn cluster_item(&self, unknown: bool) -> Item {
         Item::More(More::History(History { genesis: self.history, unknown }))
     }
 
-    /// Tells a peer at which address it is seen.
+    /// Tells a peer the source address of its datagrams.
     pub(crate) fn send_observed_addr(
         &self,
         cx: &mut Context,
         to: SocketAddr,
         (instance, reads): (InstanceId, Minor),
     ) {
-        let items = [Item::Record(self.own().clone()), self.follows(false)];
+        let items = [Item::Record(self.own().clone()), self.cluster_item(false)];
         cx.write(to, instance.tag(), reads, &Head::Welcome { observed: to }, |encoder| {
             items.iter().all(|item| encoder.push(item))
         });
     }
 
-    /// Answers a call with this node's record and some others, in at most `len_max` bytes. A newcomer gets no more
-    /// bytes than it has sent. If it is `unknown`, it is asked to say which history it follows.
+    /// Answers a join request with this node's record and some others, in at most `len_max` bytes: a new node gets no
+    /// more than it sent. An `unknown` sender is asked for its cluster id.
     pub(crate) fn welcome(
         &self,
         cx: &mut Context,
@@ -83,7 +82,7 @@ impl Membership {
         if !encoder.push(&Item::Record(self.own().clone())) {
             return;
         }
-        encoder.push(&self.follows(unknown));
+        encoder.push(&self.cluster_item(unknown));
         if self.awaits_seeds(cx) {
             encoder.push(&self.caller(cx, None));
         }
@@ -98,35 +97,33 @@ impl Membership {
         let len = encoder.finish();
         cx.outbox.push(Outgoing::Written(to, buf[..len].into()));
     }
-}
 
-impl Membership {
-    /// Shows a process that was out of reach for long who bears its name now. It takes that from nodes that it knows, and
-    /// stops. A newcomer knows nobody, and goes on being refused.
+    /// Sends a long-partitioned process the record of its successor, which stops it if it knows this node. A new node
+    /// knows no members, so it keeps being refused instead.
     pub(crate) fn send_successor(
         &self,
         cx: &mut Context,
         to: SocketAddr,
         instance: InstanceId,
-        former: &Identity,
+        stale: &Identity,
     ) {
-        let known = self.members.record(former.id.key());
-        if let Some(known) = known.filter(|known| known.identity.incarnation > former.incarnation) {
+        let known = self.members.record(stale.id.key());
+        if let Some(known) = known.filter(|known| known.identity.incarnation > stale.incarnation) {
             cx.send(to, instance.tag(), &Head::Delta, &[Item::Record(known.clone())]);
         }
     }
 
-    /// Sends the farewell of a node that left to a sender that still takes it for a member. A farewell is never the
-    /// answer to a farewell: two nodes that both know that a life is over would answer each other for ever.
+    /// Sends the last record of a node that left to a sender that still lists it. A leave notice is never answered this
+    /// way, or two nodes that both know of the leave would reply to each other forever.
     pub(crate) fn answer_stale(&self, cx: &mut Context, to: SocketAddr, record: &Record) {
-        let farewell = self.members.farewell(record.identity.id.key());
-        if let Some(farewell) = farewell.filter(|_| record.status != Status::Left) {
-            cx.send(to, Tag::default(), &Head::Delta, &[Item::Record(farewell.clone())]);
+        let tombstone = self.members.leave_record(record.identity.id.key());
+        if let Some(tombstone) = tombstone.filter(|_| record.status != Status::Left) {
+            cx.send(to, Tag::default(), &Head::Delta, &[Item::Record(tombstone.clone())]);
         }
     }
 }
 
-/// Which history the sender of an introduction follows, if it says so.
+/// The cluster id item of a join request or reply, if it has one.
 pub(crate) fn history(items: &[Item]) -> Option<History> {
     items.iter().find_map(|item| match item {
         Item::More(More::History(history)) => Some(*history),
@@ -134,7 +131,7 @@ pub(crate) fn history(items: &[Item]) -> Option<History> {
     })
 }
 
-/// What the sender of an introduction says about itself. Earlier releases say nothing.
+/// The [`Caller`] item of a join request or reply. Earlier releases send none.
 pub(crate) fn caller(items: &[Item]) -> Option<Caller> {
     items.iter().find_map(|item| match item {
         Item::More(More::Caller(caller)) => Some(*caller),

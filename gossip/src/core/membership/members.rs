@@ -1,7 +1,6 @@
-//! All that is known about all members, and digests of it.
+//! The member table: each member's newest record and opinions, the last records of those that left, and digests.
 //!
-//! Lives here: the newest record and opinions of each member, and the last record of each that left. The owner's
-//! counters alone decide which record is newer. Never here: where a record came from, or what follows from it.
+//! Only the owner's incarnation and version decide which record is newer. The effects of a change are in `merge`.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::net::SocketAddr;
@@ -19,59 +18,59 @@ use crate::core::types::opinion::{Doubt, Opinion, Opinions};
 use crate::core::types::record::{Record, Status};
 use crate::wire::Minor;
 
-/// The members of the cluster, this node included. Unless a method says otherwise, it is about the reachable ones.
+/// The members of the cluster, including this node. Methods cover only reachable members unless they say otherwise.
 #[derive(Debug, Clone)]
 pub(crate) struct Members {
     slots: Trie<Slot>,
     unreachable: Unreachable,
-    /// Finds reachable and unreachable members alike.
-    lives: Trie<Key>,
+    /// The keys of reachable and unreachable members, by instance id.
+    instances: Trie<Key>,
     /// How many of the `slots` are [legacy](Slot::is_legacy).
     legacy: usize,
     left: BTreeMap<Key, Departed>,
-    /// When and who left, in the order in which this node learnt of it.
+    /// The members that left, in the order in which this node learnt of it.
     left_since: VecDeque<(Duration, Key)>,
-    /// Members that publish any doubts: few in a healthy cluster.
+    /// Members that publish doubts: few in a healthy cluster.
     doubters: BTreeSet<Key>,
-    /// Members whose present life anybody doubts.
+    /// Members whose current incarnation some observer doubts.
     doubted: BTreeSet<Key>,
-    /// Members whose life has changed, or somebody's doubts about them.
+    /// Members whose incarnation has changed, or the doubts about them.
     pub(crate) dirty: DirtySet,
     digest: Digest,
     max: usize,
 }
 
-/// The last record of a member that left. It protects against older news of that member.
+/// The tombstone of a member that left. It keeps stale updates from bringing the member back.
 #[derive(Debug, Clone)]
 struct Departed {
     record: Arc<Record>,
-    learnt: Duration,
+    since: Duration,
 }
 
-/// What a record turned out to be.
+/// The result of merging a record into the table.
 #[derive(Debug)]
 pub(crate) enum Merged {
-    /// A new member.
+    /// An unknown name.
     New,
-    /// A new life of a known member, whose former record is returned.
+    /// A new incarnation of a known member, with the previous record.
     Reborn(Arc<Record>),
-    /// Newer than the known record, which is returned.
+    /// A newer version, with the previous record.
     Newer(Arc<Record>),
-    /// The farewell of a known member, whose former record is returned.
+    /// A known member has left, with its previous record.
     Left(Arc<Record>),
-    /// Known already, or a farewell of an unknown node.
+    /// Already known, or the leave notice of an unknown node.
     Known,
-    /// Older than what is known.
+    /// Older than the known record.
     Older,
-    /// From a life that is over. The next life of that name must be above `highest`.
+    /// From an incarnation that has ended. The next one must be above `highest`.
     Over { highest: Incarnation },
     /// Another process with the same name and incarnation is known.
     Conflict { known: BootId },
-    /// The incarnation has been forgotten, and hearsay does not bring it back.
+    /// The incarnation has been forgotten, and a forwarded record does not restore it.
     Forgotten,
-    /// No room for another member.
+    /// The table is full.
     Full,
-    /// The record has another name than the known one with the same key.
+    /// The name has the same hash as that of another member.
     Collision,
 }
 
@@ -80,7 +79,7 @@ impl Members {
         Self {
             slots: Trie::default(),
             unreachable: Unreachable::default(),
-            lives: Trie::default(),
+            instances: Trie::default(),
             legacy: 0,
             left: BTreeMap::new(),
             left_since: VecDeque::new(),
@@ -92,10 +91,10 @@ impl Members {
         }
     }
 
-    /// Whether nothing has been learnt yet but this node's own record.
+    /// Whether the table has only ever held this node's own record.
     pub(crate) fn is_untouched(&self) -> bool {
-        let silent = || self.slots.iter().all(|(_, slot)| slot.opinions.is_none());
-        self.len() <= 1 && self.left_since.is_empty() && self.unreachable.newest().is_none() && silent()
+        let no_opinions = || self.slots.iter().all(|(_, slot)| slot.opinions.is_none());
+        self.len() <= 1 && self.left_since.is_empty() && self.unreachable.newest().is_none() && no_opinions()
     }
 
     /// Replaces this table with a copy of `known`, and this node's own record.
@@ -139,22 +138,22 @@ impl Members {
 
     /// The record of a member, reachable or not, or the last record of a node that left.
     pub(crate) fn record(&self, key: Key) -> Option<&Arc<Record>> {
-        let left = || self.left.get(&key).map(|farewell| &farewell.record);
+        let left = || self.left.get(&key).map(|left| &left.record);
         self.listed(key).map(|slot| &slot.record).or_else(left)
     }
 
-    pub(crate) fn farewell(&self, key: Key) -> Option<&Arc<Record>> {
-        self.left.get(&key).map(|farewell| &farewell.record)
+    pub(crate) fn leave_record(&self, key: Key) -> Option<&Arc<Record>> {
+        self.left.get(&key).map(|left| &left.record)
     }
 
-    /// Takes a record if it is newer than what is known.
+    /// Merges a record if it is newer than the known one.
     pub(crate) fn learn(&mut self, record: Arc<Record>, now: Duration) -> Merged {
         let key = record.identity.id.key();
-        if let Some(verdict) = self.judge(key, &record) {
-            return verdict;
+        if let Some(rejected) = self.rejection(key, &record) {
+            return rejected;
         }
         if record.status == Status::Left {
-            return self.retire(key, record, now);
+            return self.merge_leave(key, record, now);
         }
         let known = self.listed(key).map(|slot| slot.record.clone());
         if let Some(before) =
@@ -177,13 +176,13 @@ impl Members {
         self.remove(key);
         self.left.remove(&key);
         self.unreachable.lift(key);
-        self.lives.insert(record.identity.instance_id().0, key);
+        self.instances.insert(record.identity.instance_id().0, key);
         self.put(key, Slot::new(record));
         known.map_or(Merged::New, Merged::Reborn)
     }
 
-    /// Why a record is not taken. None if it is.
-    fn judge(&self, key: Key, record: &Record) -> Option<Merged> {
+    /// Why a record is rejected, or `None` if it is accepted.
+    fn rejection(&self, key: Key, record: &Record) -> Option<Merged> {
         let incarnation = record.identity.incarnation;
         if self.unreachable.tombstone(key).is_some_and(|forgotten| incarnation <= forgotten.incarnation) {
             return Some(if record.status == Status::Left { Merged::Known } else { Merged::Forgotten });
@@ -197,14 +196,10 @@ impl Members {
             }
             if incarnation == known.identity.incarnation {
                 if known.identity.boot != record.identity.boot {
-                    // The known life has ended, so this is no conflict: the newcomer's incarnation is merely too low.
+                    // If the known incarnation has left, this is no conflict: the new one is merely too low.
                     let over = known.status == Status::Left;
-                    let (highest, boot) = (incarnation, known.identity.boot);
-                    return Some(if over {
-                        Merged::Over { highest }
-                    } else {
-                        Merged::Conflict { known: boot }
-                    });
+                    let (highest, known) = (incarnation, known.identity.boot);
+                    return Some(if over { Merged::Over { highest } } else { Merged::Conflict { known } });
                 }
                 if record.version < known.version {
                     return Some(Merged::Older);
@@ -217,13 +212,13 @@ impl Members {
         None
     }
 
-    fn retire(&mut self, key: Key, record: Arc<Record>, now: Duration) -> Merged {
-        // A node that was never known was no member, so its farewell need not be kept.
+    fn merge_leave(&mut self, key: Key, record: Arc<Record>, now: Duration) -> Merged {
+        // An unknown node was never a member here, so it needs no tombstone.
         let Some(record_before) = self.remove(key) else { return Merged::Known };
         while self.left_since.len() >= self.max {
             self.forget_oldest();
         }
-        self.left.insert(key, Departed { record, learnt: now });
+        self.left.insert(key, Departed { record, since: now });
         self.left_since.push_back((now, key));
         Merged::Left(record_before)
     }
@@ -231,27 +226,27 @@ impl Members {
     /// Removes a member, reachable or not, together with its opinions.
     pub(crate) fn remove(&mut self, key: Key) -> Option<Arc<Record>> {
         let slot = self.take(key).or_else(|| self.unreachable.remove(key))?;
-        self.lives.remove(slot.record.identity.instance_id().0);
+        self.instances.remove(slot.record.identity.instance_id().0);
         Some(slot.record)
     }
 
-    /// Forgets nodes that left at least `kept` ago. Each is forgotten once, so a call costs next to nothing.
+    /// Drops the tombstones of nodes that left at least `kept` ago, in amortized constant time.
     pub(crate) fn forget_left(&mut self, now: Duration, kept: Duration) {
-        while self.left_since.front().is_some_and(|&(learnt, _)| now.saturating_sub(learnt) >= kept) {
+        while self.left_since.front().is_some_and(|&(since, _)| now.saturating_sub(since) >= kept) {
             self.forget_oldest();
         }
     }
 
     fn forget_oldest(&mut self) {
-        let Some((learnt, key)) = self.left_since.pop_front() else { return };
-        // The node may have come back and left again since.
-        if self.left.get(&key).is_some_and(|farewell| farewell.learnt == learnt) {
+        let Some((since, key)) = self.left_since.pop_front() else { return };
+        // The node may have rejoined and left again since.
+        if self.left.get(&key).is_some_and(|left| left.since == since) {
             self.left.remove(&key);
         }
     }
 
-    /// Takes a set of opinions if it is newer than the known one and comes from the observer's present life. Returns
-    /// `None` if it was not taken, else the set that it replaces, if any.
+    /// Merges a set of opinions if it is newer and from the observer's current incarnation. Returns `None` if it is
+    /// rejected, and otherwise the set that it replaces, if any.
     pub(crate) fn learn_opinions(&mut self, set: &Arc<Opinions>) -> Option<Option<Arc<Opinions>>> {
         let key = set.observer;
         if self.unreachable.slot(key).is_some_and(|slot| slot.lacks(set)) {
@@ -272,7 +267,7 @@ impl Members {
         before: Option<&Arc<Opinions>>,
         after: Option<&Arc<Opinions>>,
     ) {
-        // When thousands are doubted, each set mostly repeats the one before.
+        // Skip unchanged doubts: in a mass failure, each set mostly repeats the previous one.
         let is_in = |set: Option<&Arc<Opinions>>, doubt: &Doubt| {
             set.and_then(|set| set.of(doubt.target)).is_some_and(|same| same.counts_like(doubt))
         };
@@ -289,13 +284,13 @@ impl Members {
         }
     }
 
-    /// Counts anew how many observers doubt a member. Opinions may have arrived before the record they are about.
+    /// Recounts the observers that doubt a member, since opinions may arrive before the record of their target.
     fn recount(&mut self, key: Key) {
         let Some(slot) = self.slots.get(key.0) else { return };
         let incarnation = slot.record.identity.incarnation;
-        let said = self.doubters.iter().filter_map(|o| self.slots.get(o.0)?.opinions.as_ref()?.of(key));
+        let published = self.doubters.iter().filter_map(|o| self.slots.get(o.0)?.opinions.as_ref()?.of(key));
         let (mut doubters, mut accusers) = (0, 0);
-        for doubt in said.filter(|doubt| doubt.incarnation == incarnation) {
+        for doubt in published.filter(|doubt| doubt.incarnation == incarnation) {
             doubters += 1;
             accusers += u16::from(doubt.opinion == Opinion::Suspect);
         }
@@ -306,7 +301,7 @@ impl Members {
         self.note_doubted(key, doubters);
     }
 
-    /// Applies a change to the counters that a doubt affects, if it is about a present life.
+    /// Applies `change` to the counters of a doubt's target, if the doubt concerns its current incarnation.
     fn count(&mut self, doubt: &Doubt, change: impl Fn(u16) -> u16) {
         let slot = self.slots.get_mut(doubt.target.0);
         let Some(slot) = slot.filter(|slot| slot.record.identity.incarnation == doubt.incarnation) else {
@@ -332,55 +327,48 @@ impl Members {
         }
     }
 
-    /// The doubt that an observer publishes about a member's present life, if there is one.
+    /// The doubt that an observer publishes about a member's current incarnation, if any.
     pub(crate) fn doubt(&self, observer: Key, member: Key) -> Option<&Doubt> {
         let doubt = self.slots.get(observer.0)?.opinions.as_ref()?.of(member)?;
         let incarnation = self.listed(member)?.record.identity.incarnation;
         (doubt.incarnation == incarnation).then_some(doubt)
     }
 
-    /// Whether opinions that were just learnt accuse a member whom their observer did not accuse `before`, and nobody else
-    /// does.
+    /// Whether newly merged `opinions` contain the only suspicion of some member, and `before` did not contain it.
     pub(crate) fn accuses_first(&self, before: Option<&Opinions>, opinions: &Opinions) -> bool {
-        let told = |target| before.and_then(|before| before.of(target)).is_some_and(Doubt::is_suspicion);
+        let repeated = |target| before.and_then(|before| before.of(target)).is_some_and(Doubt::is_suspicion);
         let alone = |target: Key| self.slots.get(target.0).is_some_and(|slot| slot.accusers == 1);
         let accused = opinions.doubts.iter().filter(|doubt| doubt.is_suspicion());
-        accused.into_iter().any(|doubt| alone(doubt.target) && !told(doubt.target))
+        accused.into_iter().any(|doubt| alone(doubt.target) && !repeated(doubt.target))
     }
 
-    /// All published doubts about a member's present life. This takes as many steps as there are members that publish
-    /// doubts.
+    /// All published doubts about a member's current incarnation. Linear in the number of members that publish doubts.
     pub(crate) fn doubts_about(&self, member: Key) -> impl Iterator<Item = (Key, &Doubt)> {
         self.doubters.iter().filter_map(move |&observer| Some((observer, self.doubt(observer, member)?)))
     }
 
-    /// The members about whose present life anybody publishes a doubt, in order.
+    /// The members whose current incarnation some observer doubts, in key order.
     pub(crate) fn doubt_targets(&self) -> impl ExactSizeIterator<Item = Key> {
         self.doubted.iter().copied()
     }
 
-    /// The members about whose present life at least `by_at_least` observers publish a doubt, in order.
+    /// The members whose current incarnation at least `by_at_least` observers doubt, in key order.
     pub(crate) fn doubted(&self, by_at_least: usize) -> Vec<Key> {
-        let doubters = self.tally(|_| true, |_| true);
-        doubters
-            .into_iter()
-            .filter(|&(key, by)| by >= by_at_least && self.of(key).is_some())
-            .map(|(key, _)| key)
-            .collect()
+        let tally = self.tally(|_| true, |_| true).into_iter();
+        tally.filter(|&(key, by)| by >= by_at_least && self.of(key).is_some()).map(|(key, _)| key).collect()
     }
 
-    /// How many of the `credible` observers publish that they suspect the present life of each member. Members that none
-    /// of them suspects are left out.
-    pub(crate) fn accusers(&self, credible: impl Fn(Key) -> bool) -> BTreeMap<Key, usize> {
-        self.tally(credible, |doubt| doubt.opinion == Opinion::Suspect)
+    /// For each member, how many `counted` observers suspect its current incarnation. Zero counts are omitted.
+    pub(crate) fn accusers(&self, counted: impl Fn(Key) -> bool) -> BTreeMap<Key, usize> {
+        self.tally(counted, |doubt| doubt.opinion == Opinion::Suspect)
     }
 
     /// Counts published doubts by target, in one pass over all of them.
     fn tally(&self, by: impl Fn(Key) -> bool, wanted: impl Fn(&Doubt) -> bool) -> BTreeMap<Key, usize> {
         let mut tally: BTreeMap<Key, usize> = BTreeMap::new();
         let observers = self.doubters.iter().filter(|&&observer| by(observer));
-        let said = observers.filter_map(|observer| self.slots.get(observer.0)?.opinions.as_ref());
-        for doubt in said.flat_map(|opinions| opinions.doubts.iter()).filter(|doubt| wanted(doubt)) {
+        let published = observers.filter_map(|observer| self.slots.get(observer.0)?.opinions.as_ref());
+        for doubt in published.flat_map(|opinions| opinions.doubts.iter()).filter(|doubt| wanted(doubt)) {
             let known = self.listed(doubt.target).map(|slot| slot.record.identity.incarnation);
             if known == Some(doubt.incarnation) {
                 *tally.entry(doubt.target).or_default() += 1;
@@ -389,12 +377,11 @@ impl Members {
         tally
     }
 
-    /// The member that has this life.
     pub(crate) fn by_instance(&self, instance: InstanceId) -> Option<Key> {
-        self.lives.get(instance.0).copied()
+        self.instances.get(instance.0).copied()
     }
 
-    /// The members that a peer with this minor version compares with this node.
+    /// The part of the table that anti-entropy compares with a peer of this minor version.
     pub(crate) fn table_for(&self, reads: Minor) -> Table<'_> {
         let unreachable = (reads < Minor::REACHABILITY).then(|| self.unreachable.table());
         Table::new((&self.slots, &self.digest), unreachable)
@@ -417,12 +404,11 @@ impl Members {
         self.table_for(Minor::FIRST).range(Key(0), Key(u64::MAX))
     }
 
-    /// Whether there is no room for another member.
     fn is_full(&self) -> bool {
         self.slots.len() + self.unreachable.len() >= self.max
     }
 
-    /// Whether a reachable member runs a release that knows nothing of unreachable members.
+    /// Whether a reachable member runs a release that does not track unreachable members.
     pub(crate) fn has_legacy(&self) -> bool {
         self.legacy > 0
     }
@@ -440,7 +426,7 @@ impl Members {
     /// Replaces an unreachable member by a tombstone, and returns its last record.
     pub(super) fn forget(&mut self, key: Key) -> Option<Arc<Record>> {
         let record = self.unreachable.forget(key, self.max)?;
-        self.lives.remove(record.identity.instance_id().0);
+        self.instances.remove(record.identity.instance_id().0);
         Some(record)
     }
 

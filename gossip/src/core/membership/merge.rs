@@ -1,4 +1,4 @@
-//! What follows here from records and opinions of other nodes, wherever they come from.
+//! Merges other nodes' records and opinions, and emits the resulting events and updates.
 
 use std::sync::Arc;
 
@@ -13,24 +13,24 @@ use crate::core::types::record::Record;
 use crate::core::view::View;
 
 impl Membership {
-    /// Takes another node's record if it is newer than what is known, and reports what has changed.
+    /// Merges another node's record if it is newer than the known one, and reports the changes.
     pub(crate) fn learn(&mut self, cx: &mut Context, view: Option<&View>, record: &Arc<Record>) -> Merged {
         let key = record.identity.id.key();
-        let mut learnt = self.members.learn(record.clone(), cx.now.boot);
-        if let Some(oldest) = self.due_to_forget(cx, true).filter(|_| matches!(learnt, Merged::Full)) {
+        let mut merged = self.members.learn(record.clone(), cx.now.boot);
+        if let Some(oldest) = self.due_to_forget(cx, true).filter(|_| matches!(merged, Merged::Full)) {
             self.forget(cx, oldest, false);
-            learnt = self.members.learn(record.clone(), cx.now.boot);
+            merged = self.members.learn(record.clone(), cx.now.boot);
         }
-        match &learnt {
+        match &merged {
             Merged::New => self.on_joined(cx, key, record),
-            Merged::Reborn(former) => {
-                self.note_disk(view, &former.identity);
-                self.note_superseded(view, &former.identity);
+            Merged::Reborn(previous) => {
+                self.note_voter_storage(view, &previous.identity);
+                self.note_superseded(view, &previous.identity);
                 self.on_joined(cx, key, record);
             }
             Merged::Newer(before) => report_change(cx, before, record),
             Merged::Left(before) => {
-                self.note_disk(view, &before.identity);
+                self.note_voter_storage(view, &before.identity);
                 let identity = &before.identity;
                 cx.events.push(Event::Left { id: identity.id.clone(), incarnation: identity.incarnation });
                 self.leave_rings(key);
@@ -43,7 +43,7 @@ impl Membership {
             | Merged::Older
             | Merged::Over { .. } => {}
         }
-        learnt
+        merged
     }
 
     fn on_joined(&mut self, cx: &mut Context, key: Key, record: &Record) {
@@ -56,26 +56,28 @@ impl Membership {
         self.rings.add(key);
     }
 
-    /// Notes that a record has been learnt, and passes it on if `tell` is true.
-    pub(crate) fn disseminate(&mut self, cx: &mut Context, record: &Record, tell: bool) {
+    /// Notes that a record was merged, and queues it for dissemination if `forward` is set.
+    pub(crate) fn disseminate(&mut self, cx: &mut Context, record: &Record, forward: bool) {
         self.changed(cx);
-        if tell {
+        if forward {
             let key = record.identity.id.key();
             self.updates.push(Topic { key, kind: Kind::Record, stamp: record.stamp() });
         }
     }
 
-    /// Takes another observer's opinions if they are newer than what is known, reports what has changed, and passes them
-    /// on if `tell` is true. Returns whether they accuse somebody whom nobody else does.
-    pub(crate) fn learn_opinions(&mut self, cx: &mut Context, opinions: &Arc<Opinions>, tell: bool) -> bool {
+    /// Merges another observer's opinions if they are newer, reports the changes, and queues them for dissemination if
+    /// `forward` is set. Returns whether they contain the first suspicion of some member.
+    pub(crate) fn learn_opinions(
+        &mut self,
+        cx: &mut Context,
+        opinions: &Arc<Opinions>,
+        forward: bool,
+    ) -> bool {
         let Some(before) = self.members.learn_opinions(opinions) else { return false };
         self.changed(cx);
-        if tell {
-            self.updates.push(Topic {
-                key: opinions.observer,
-                kind: Kind::Opinions,
-                stamp: opinions.stamp(),
-            });
+        if forward {
+            let (key, stamp) = (opinions.observer, opinions.stamp());
+            self.updates.push(Topic { key, kind: Kind::Opinions, stamp });
         }
         let mut targets: Vec<Key> = opinions.doubts.iter().map(|doubt| doubt.target).collect();
         targets.extend(before.iter().flat_map(|set| set.doubts.iter()).map(|doubt| doubt.target));
@@ -87,12 +89,12 @@ impl Membership {
         self.members.accuses_first(before.as_deref(), opinions)
     }
 
-    /// Reports what has changed in another observer's opinion of one target.
+    /// Reports a change in another observer's opinion of one target.
     fn report_opinion(&self, cx: &mut Context, before: Option<&Opinions>, after: &Opinions, target: Key) {
         let before = before.and_then(|set| set.of(target));
         let after_doubt = after.of(target);
-        let said = |doubt: Option<&Doubt>| doubt.map(|d| (d.incarnation, d.opinion));
-        let (Some(subject), true) = (self.members.of(target), said(before) != said(after_doubt)) else {
+        let summary = |doubt: Option<&Doubt>| doubt.map(|d| (d.incarnation, d.opinion));
+        let (Some(subject), true) = (self.members.of(target), summary(before) != summary(after_doubt)) else {
             return;
         };
         let Some(observer) = self.members.of(after.observer) else { return };

@@ -1,9 +1,7 @@
-//! Who there is: all members and what they have said, the rings on which they observe each other, and how news of them
-//! spreads.
+//! Membership: the records and opinions of all members, the observer rings, dissemination and anti-entropy.
 //!
-//! Lives here: records and opinions of all members, this node's own among them. Flows in: items from any node, and what
-//! the voters have decided. Flows out: news, comparisons of tables, events about members. Never here: whether anybody is
-//! heard, or what a majority thinks.
+//! Its inputs are received items and decided views; its outputs are updates, anti-entropy messages and member events.
+//! Failure detection is in `detection`, and majority decisions are in `quorum`. See `docs/membership.md`.
 
 pub(crate) mod anti_entropy;
 pub(crate) mod broadcast;
@@ -48,20 +46,18 @@ pub(crate) struct Membership {
     rings: Rings,
     pub(crate) updates: UpdateQueue,
     pub(crate) anti_entropy: AntiEntropy,
-    /// What is remembered about disks, to detect those that have gone back in time.
     pub(crate) rollbacks: Rollbacks,
-    /// Former lives of nodes that have started again, until their end is on record.
+    /// Previous incarnations of restarted nodes, until a view has their tombstones.
     pub(crate) outlived: Vec<Subject>,
-    /// Where each voter's disk was last heard.
     pub(crate) voter_addrs: VoterAddrs,
-    /// The history that this node follows, or is about to follow because the first member that it met does.
+    /// This node's cluster id, which it may have adopted from the first member that it met.
     pub(crate) history: Option<GenesisId>,
-    /// Until when a new node joins no cluster but that of its seeds. Zero once it has met one of them.
+    /// Until when a new node joins only the cluster of its seeds. Zero once it has met one of them.
     pub(crate) seeds_awaited_until: Duration,
 }
 
 impl Membership {
-    /// A directory of one node, which is the owner of this record.
+    /// A member list that contains only this node.
     pub(crate) fn new(cx: &Context, own: Record) -> Self {
         let mut members = Members::new(cx.config.members_max);
         members.learn(Arc::new(own), cx.now.boot);
@@ -80,15 +76,14 @@ impl Membership {
         }
     }
 
-    /// This node's own record.
     pub(crate) fn own(&self) -> &Arc<Record> {
         let slot = self.members.of(self.own);
-        // A node is a member of its own table from `new` on; its slot is never removed, not even when it leaves.
+        // `new` inserts this node's slot, and nothing removes it, not even a leave.
         #[expect(clippy::expect_used, reason = "invariant: own slot")]
         slot.map(|slot| &slot.record).expect("a node knows itself")
     }
 
-    /// Changes this node's own record.
+    /// Changes this node's own record, and disseminates the new version.
     pub(crate) fn rewrite(&mut self, cx: &mut Context, change: impl FnOnce(&mut Record)) {
         let mut record = Record::clone(self.own());
         change(&mut record);
@@ -99,7 +94,7 @@ impl Membership {
         self.changed(cx);
     }
 
-    /// Publishes this node's own opinions.
+    /// Publishes this node's own opinions. Returns whether they contain the first suspicion of some member.
     pub(crate) fn publish(&mut self, cx: &mut Context, opinions: &Arc<Opinions>) -> bool {
         let before = self.members.learn_opinions(opinions).flatten();
         self.updates.push(Topic { key: self.own, kind: Kind::Opinions, stamp: opinions.stamp() });
@@ -107,12 +102,11 @@ impl Membership {
         self.members.accuses_first(before.as_deref(), opinions)
     }
 
-    /// The opinions that this node has published last.
     pub(crate) fn own_opinions(&self) -> Option<Arc<Opinions>> {
         self.members.of(self.own).and_then(|slot| slot.opinions.clone())
     }
 
-    /// Fills a heartbeat with news. Each piece is told so often that it reaches everybody.
+    /// Piggybacks updates on a heartbeat. Each is sent `retransmit` × ⌈log₂(members + 1)⌉ times, to reach all members.
     pub(crate) fn piggyback(&mut self, encoder: &mut Encoder<'_>, retransmit: u32, peers: usize) {
         if !self.updates.is_empty() {
             let rounds = (self.members.len() + 1).next_power_of_two().trailing_zeros();
@@ -121,19 +115,18 @@ impl Membership {
         }
     }
 
-    /// Notes a change that others can see, after which it may be worthwhile to compare tables again.
+    /// Notes a change of the table, and resets the anti-entropy backoff.
     pub(crate) fn changed(&mut self, cx: &mut Context) {
         cx.revision += 1;
-        self.anti_entropy.hurry();
+        self.anti_entropy.reset_backoff();
     }
 
-    /// Whether all nodes exchange heartbeats with each other. Otherwise each does so with its neighbours on the rings.
+    /// Whether all members exchange heartbeats with each other, rather than only with their ring neighbours.
     pub(crate) fn is_full_mesh(&self) -> bool {
         self.members.len() <= self.full_mesh_max
     }
 
-    /// The members that this node observes, sorted. In a large cluster that is its neighbours on the rings, and those
-    /// that it needs besides.
+    /// The members that this node observes, sorted: in a large cluster, its ring neighbours and the `needed` ones.
     pub(crate) fn neighbours(&self, needed: Vec<Key>) -> Vec<Key> {
         let mut neighbours = if self.is_full_mesh() {
             self.members.keys().filter(|&key| key != self.own).collect()
@@ -146,7 +139,6 @@ impl Membership {
         neighbours
     }
 
-    /// The nodes that observe a member.
     pub(crate) fn observers_of(&self, target: Key) -> Vec<Key> {
         if self.is_full_mesh() {
             self.members.keys().filter(|&key| key != target).collect()
@@ -155,12 +147,12 @@ impl Membership {
         }
     }
 
-    /// Whether a member runs from this disk, according to its own record.
+    /// Whether a member's record has this storage id.
     pub(crate) fn runs_from(&self, key: Key, storage: StorageId) -> bool {
         self.members.listed(key).is_some_and(|slot| slot.record.identity.storage == storage)
     }
 
-    /// Adds a member, but without news or an event. Returns whether it is new.
+    /// Adds a member without an update or an event. Returns whether it is new.
     pub(crate) fn introduce(&mut self, cx: &Context, record: Arc<Record>) -> bool {
         let key = record.identity.id.key();
         let new = matches!(self.members.learn(record, cx.now.boot), Merged::New);
@@ -170,10 +162,10 @@ impl Membership {
         new
     }
 
-    /// Removes a member whose life is over, and returns its last record.
+    /// Removes a member whose incarnation has ended, and returns its last record.
     pub(crate) fn remove_ended(&mut self, key: Key, view: Option<&View>) -> Option<Arc<Record>> {
         let record = self.members.remove(key)?;
-        self.note_disk(view, &record.identity);
+        self.note_voter_storage(view, &record.identity);
         self.leave_rings(key);
         Some(record)
     }
@@ -183,16 +175,14 @@ impl Membership {
         self.rings.remove(key, &self.members.keys().filter(move |&other| other != own));
     }
 
-    /// Notes that a node has started again, so that its former life is recorded as over.
-    pub(crate) fn note_superseded(&mut self, view: Option<&View>, former: &Identity) {
-        /// The most former lives that wait to be recorded as over.
+    /// Notes that a node has restarted, so that the voters can record the end of its previous incarnation.
+    pub(crate) fn note_superseded(&mut self, view: Option<&View>, previous: &Identity) {
         const SUPERSEDED_MAX: usize = 64;
-
-        let Identity { id, incarnation, .. } = former;
-        let votes = view.is_some_and(|view| !view.is_gone(id, *incarnation));
-        // The latest of its former lives stands for all of them.
-        self.outlived.retain(|former| former.id != *id);
-        if votes && self.outlived.len() < SUPERSEDED_MAX {
+        let Identity { id, incarnation, .. } = previous;
+        let unrecorded = view.is_some_and(|view| !view.is_gone(id, *incarnation));
+        // The latest previous incarnation covers all earlier ones.
+        self.outlived.retain(|previous| previous.id != *id);
+        if unrecorded && self.outlived.len() < SUPERSEDED_MAX {
             self.outlived.push(Subject { id: id.clone(), incarnation: *incarnation });
         }
     }

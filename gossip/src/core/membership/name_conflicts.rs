@@ -1,19 +1,18 @@
-//! Which lives are over: whose name has lived on, whose end is on record, whose disk has gone back in time.
+//! Detects incarnations that must not be admitted: superseded, evicted, or running on rolled-back storage.
 //!
-//! The owner of a lease counts as a known life of its name (rule I2 of `docs/protocol.md`). Another process of that
-//! name, in the owner's incarnation or a lower one, is outranked, also where members do not remember former lives.
+//! A lease holder counts as a known incarnation of its name (rule I2 of `docs/protocol.md`). It outranks any other
+//! process with that name and the same or a lower incarnation, even where members do not remember earlier incarnations.
 
 use std::sync::Arc;
 
 use super::Membership;
-use super::storage_rollback::{self, Disk};
+use super::storage_rollback::{self, KnownStorage};
 use crate::core::types::identity::{Identity, Incarnation, StorageId};
 use crate::core::types::record::Record;
 use crate::core::view::View;
 
 impl Membership {
-    /// The incarnation that the next life of a node must exceed, if this life is over. That is so if its end is on
-    /// record, or if another life of its name, and no earlier one, owns a lease.
+    /// The incarnation that the node must exceed, if this one has a tombstone or is outranked by a lease holder.
     pub(crate) fn gone_up_to(&self, view: Option<&View>, record: &Record) -> Option<Incarnation> {
         let view = view?;
         let Identity { id, incarnation, .. } = &record.identity;
@@ -21,17 +20,16 @@ impl Membership {
         gone.max(self.outranked_by(view, &record.identity))
     }
 
-    /// The incarnation of the lease owner that outranks the life `whom`, if there is one. None if the owner, or `whom`
-    /// itself, is a member here: then the ordinary checks apply.
-    fn outranked_by(&self, view: &View, whom: &Identity) -> Option<Incarnation> {
-        let known = self.members.listed(whom.id.key()).map(|slot| &slot.record.identity);
-        if known == Some(whom) {
+    /// The incarnation of a lease holder that outranks `claimed`, unless either is a member (the usual checks apply).
+    fn outranked_by(&self, view: &View, claimed: &Identity) -> Option<Incarnation> {
+        let known = self.members.listed(claimed.id.key()).map(|slot| &slot.record.identity);
+        if known == Some(claimed) {
             return None;
         }
-        view.outranks(whom).filter(|&owner| known != Some(owner)).map(|owner| owner.incarnation)
+        view.outranks(claimed).filter(|&owner| known != Some(owner)).map(|owner| owner.incarnation)
     }
 
-    /// The members that the owner of a lease outranks, with their owners. They were taken in before this view was known.
+    /// The members that a lease holder outranks, each with that holder. They were admitted before this view was known.
     pub(crate) fn outranked<'a>(&self, view: &'a View) -> Vec<(Identity, &'a Identity)> {
         let outranked = view.leases.iter().filter_map(|(_, grant)| {
             let key = grant.owner.id.key();
@@ -41,8 +39,7 @@ impl Membership {
         outranked.collect()
     }
 
-    /// The incarnation that a newcomer must exceed, if its name is unknown here and it is not above the floor. Its end
-    /// may have been recorded, and dropped from the record since.
+    /// The low-water mark, if an unknown node is not above it: its tombstone may have been dropped.
     pub(crate) fn below_floor(&self, view: Option<&View>, record: &Record) -> Option<Incarnation> {
         let view = view?;
         let known = self.members.listed(record.identity.id.key()).is_some()
@@ -50,20 +47,18 @@ impl Membership {
         view.floor.filter(|&floor| !known && record.identity.incarnation <= floor)
     }
 
-    /// The member of this name that is another process (I2). Two processes are two nodes, and one of them has the wrong
-    /// name, unless the known one has ended. A process from the same disk does not count: the disk is locked while the known
-    /// one lives.
+    /// The member with the same name, if it is another process (I2). Unless that one has ended, one of the two is
+    /// misnamed. A process with the same storage id does not count, because a running node locks its data directory.
     pub(crate) fn namesake(&self, record: &Record) -> Option<&Arc<Record>> {
         let Identity { id, storage, boot, .. } = &record.identity;
         let known = self.members.listed(id.key()).map(|slot| &slot.record)?;
-        let same_disk = *storage != StorageId::default() && known.identity.storage == *storage;
+        let same_storage = *storage != StorageId::default() && known.identity.storage == *storage;
         let other = known.identity.id == *id && known.identity.boot != *boot;
-        (other && !same_disk).then_some(known)
+        (other && !same_storage).then_some(known)
     }
 
-    /// The highest incarnation known of the disk that `claimed` runs from, if that disk has gone back since. The
-    /// evidence is remembered. An old copy of an introduction looks the same: unless this one is `fresh`, it takes no room from what
-    /// is known of voters' disks.
+    /// The highest known incarnation with `claimed`'s storage id, if that storage was rolled back. Stores the evidence.
+    /// A replayed join request looks the same, so only a `fresh` one may displace entries about voters.
     pub(crate) fn rewound(
         &mut self,
         view: Option<&View>,
@@ -72,12 +67,9 @@ impl Membership {
     ) -> Option<Incarnation> {
         let member = self.members.record(claimed.id.key()).map(|known| &known.identity);
         let owner = view.and_then(|view| view.outranks(claimed));
-        let known = member
-            .into_iter()
-            .chain(owner)
-            .filter(|known| storage_rollback::rewound(known, claimed).is_some())
-            .cloned();
-        let known = Vec::from_iter(known);
+        let known = member.into_iter().chain(owner);
+        let known = known.filter(|known| storage_rollback::rewound(known, claimed).is_some());
+        let known = Vec::from_iter(known.cloned());
         if !fresh && !view.is_some_and(|view| view.electorate.vouches(&claimed.storage)) {
             let highest = known.iter().map(|known| known.incarnation).max();
             return highest.max(self.rollbacks.rewound(claimed));
@@ -86,15 +78,15 @@ impl Membership {
             self.rollbacks.note(&last);
         }
         let highest = self.rollbacks.rewound(claimed)?;
-        let rewound = Some((claimed.boot, claimed.instance_id()));
-        self.rollbacks.keep(Disk { last: claimed.clone(), rewound });
+        let rolled_back = Some((claimed.boot, claimed.instance_id()));
+        self.rollbacks.keep(KnownStorage { last: claimed.clone(), rolled_back });
         Some(highest)
     }
 
-    /// Remembers the disk of a life that is over, if it is a voter's disk.
-    pub(super) fn note_disk(&mut self, view: Option<&View>, over: &Identity) {
-        if view.is_some_and(|view| view.electorate.vouches(&over.storage)) {
-            self.rollbacks.note(over);
+    /// Remembers the storage id of an incarnation that has ended, if it is a voter's.
+    pub(super) fn note_voter_storage(&mut self, view: Option<&View>, ended: &Identity) {
+        if view.is_some_and(|view| view.electorate.vouches(&ended.storage)) {
+            self.rollbacks.note(ended);
         }
     }
 }

@@ -30,18 +30,15 @@ impl Membership {
         moved
     }
 
-    /// Replaces an unreachable member by a tombstone. If an operator has `requested` that, the other members are told.
+    /// Replaces an unreachable member by a tombstone. If an operator `requested` that, the change is disseminated.
     pub(crate) fn forget(&mut self, cx: &mut Context, key: Key, requested: bool) {
         let Some(record) = self.members.forget(key) else { return };
         let Identity { id, incarnation, .. } = record.identity.clone();
         cx.events.push(Event::Forgotten { id, incarnation });
         cx.revision += 1;
         if requested {
-            self.updates.push(Topic {
-                key,
-                kind: Kind::Reach(Reach::Forgotten),
-                stamp: (incarnation, Version::FIRST),
-            });
+            let stamp = (incarnation, Version::FIRST);
+            self.updates.push(Topic { key, kind: Kind::Reach(Reach::Forgotten), stamp });
         }
     }
 
@@ -50,10 +47,10 @@ impl Membership {
         self.history.is_some() || !cx.config.founders.is_empty()
     }
 
-    /// The member that has been unreachable longest, if this node is to forget it now: its time is up, or its slot is `wanted`.
+    /// The member that has been unreachable longest, if `forget_after` has passed or its slot is `wanted`.
     pub(crate) fn due_to_forget(&self, cx: &Context, wanted: bool) -> Option<Key> {
         let oldest = self.members.unreachable().oldest_first().next().filter(|_| !self.has_voters(cx))?;
-        // A legacy member keeps the record, so its digest would differ from this node's for ever.
+        // A legacy member keeps the record, so its digest would differ from this node's forever.
         let expired =
             cx.now.boot.saturating_sub(oldest.since) >= cx.config.forget_after && !self.members.has_legacy();
         (expired || wanted).then_some(oldest.key)

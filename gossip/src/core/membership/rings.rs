@@ -1,13 +1,12 @@
-//! Who observes whom in a large cluster: each node observes its neighbours to both sides on several hash rings.
+//! Observer assignment in a large cluster: each node observes its two neighbours on each of several hash rings.
 //!
-//! All nodes that know the same members compute the same rings. So no node has to announce whom it observes, and the
-//! relation is symmetric. The union of a few random rings is an expander: no partition of a large graph is cheap, and
-//! news crosses it in O(log n) hops.
+//! Nodes with the same member list compute the same rings, so the relation is symmetric and needs no messages. The
+//! union of a few random rings is an expander: it has no small cut, and updates cross it in O(log n) hops.
 
 use crate::core::types::identity::Key;
 use crate::hash;
 
-/// This node's two neighbours on each ring, kept up to date as members come and go.
+/// This node's two neighbours on each ring, updated as members join and leave.
 #[derive(Debug, Clone)]
 pub(crate) struct Rings {
     rings: Vec<Ring>,
@@ -17,8 +16,7 @@ pub(crate) struct Rings {
 struct Ring {
     seed: u64,
     own: u64,
-    /// The clockwise distance and key of two members: the nearest one, and the farthest one, which is the nearest
-    /// anticlockwise.
+    /// The clockwise distance and key of the nearest member in each direction.
     next: Option<(u64, Key)>,
     previous: Option<(u64, Key)>,
 }
@@ -40,7 +38,6 @@ fn position(seed: u64, key: Key) -> u64 {
 }
 
 impl Rings {
-    /// The rings of a cluster, seen from `own`.
     pub(crate) fn new(cluster: u64, count: usize, own: Key) -> Self {
         let ring = |r: usize| {
             let seed = hash::words(&[cluster, r as u64]);
@@ -56,8 +53,7 @@ impl Rings {
         }
     }
 
-    /// Removes a member. `others` are the remaining members, without this node. They are gone through only if the
-    /// removed member was a neighbour.
+    /// Removes a member. `others`, the remaining members without this node, are scanned only if it was a neighbour.
     pub(crate) fn remove(&mut self, key: Key, others: &(impl Iterator<Item = Key> + Clone)) {
         for ring in &mut self.rings {
             let was_near = [ring.next, ring.previous].iter().flatten().any(|&(_, near)| near == key);
@@ -68,7 +64,7 @@ impl Rings {
         }
     }
 
-    /// The neighbours, sorted, each once.
+    /// The neighbours, sorted and deduplicated.
     pub(crate) fn neighbours(&self) -> Vec<Key> {
         let near = |ring: &Ring| [ring.next, ring.previous];
         let mut keys: Vec<Key> = self.rings.iter().flat_map(near).flatten().map(|(_, key)| key).collect();
@@ -77,13 +73,10 @@ impl Rings {
         keys
     }
 
-    /// The neighbours of another node. This goes through all members.
+    /// The neighbours of another node. Linear in the number of members.
     pub(crate) fn neighbours_of(&self, key: Key, members: impl Iterator<Item = Key>) -> Vec<Key> {
-        let mut seen_from: Vec<Ring> = self
-            .rings
-            .iter()
-            .map(|r| Ring { seed: r.seed, own: position(r.seed, key), next: None, previous: None })
-            .collect();
+        let empty = |r: &Ring| Ring { seed: r.seed, own: position(r.seed, key), next: None, previous: None };
+        let mut seen_from: Vec<Ring> = self.rings.iter().map(empty).collect();
         for other in members.filter(|&other| other != key) {
             seen_from.iter_mut().for_each(|ring| ring.add(other));
         }
@@ -118,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn removal_equals_never_having_known() {
+    fn removing_a_member_undoes_adding_it() {
         let all = keys(60);
         let (own, rest) = (all[0], &all[1..]);
         for gone in rest {
@@ -130,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn others_neighbours_are_what_they_compute_themselves() {
+    fn neighbours_of_agrees_with_the_other_node() {
         let all = keys(100);
         let rings = rings_of(all[0], &all);
         assert_eq!(rings.neighbours_of(all[9], all.iter().copied()), rings_of(all[9], &all).neighbours());

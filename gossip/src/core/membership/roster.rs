@@ -1,4 +1,4 @@
-//! Lists of members that many nodes share.
+//! An initial member list that many nodes share.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -9,8 +9,7 @@ use crate::core::context::Context;
 use crate::core::types::identity::Key;
 use crate::core::types::record::{Record, Status};
 
-/// A list of members that many nodes are to know from the start, such as the nodes of a deployment. All nodes that take
-/// it in share its memory.
+/// A list of members that many nodes know from the start, such as those of a deployment. The nodes share its memory.
 ///
 /// ```
 /// use gossip::core::Roster;
@@ -23,7 +22,7 @@ pub struct Roster {
 }
 
 impl Roster {
-    /// Creates a roster from records. If several records have the same name, the newest counts. Farewells are skipped.
+    /// Creates a roster from the newest record of each name. Records with [`Status::Left`] are skipped.
     pub fn new(records: impl IntoIterator<Item = Arc<Record>>) -> Self {
         let mut members = Members::new(usize::MAX);
         for record in records.into_iter().filter(|record| record.status != Status::Left) {
@@ -37,7 +36,6 @@ impl Roster {
         self.members.len()
     }
 
-    /// The records on the roster.
     pub(crate) fn records(&self) -> impl Iterator<Item = Arc<Record>> {
         self.members.iter().map(|(_, slot)| slot.record.clone())
     }
@@ -49,8 +47,7 @@ impl Roster {
 }
 
 impl Membership {
-    /// Takes over a whole roster, which costs no more than a few pointers until one of its entries changes. Returns false,
-    /// and changes nothing, if this node already knows others, or if the roster does not fit.
+    /// Adopts a roster, copy-on-write. Returns false and changes nothing if this node knows others, or it does not fit.
     pub(crate) fn take_over(&mut self, cx: &Context, roster: &Roster) -> bool {
         let known = roster.members.record(self.own).is_none_or(|record| record.identity == cx.identity);
         let fits = roster.members.len() < cx.config.members_max;

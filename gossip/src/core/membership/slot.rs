@@ -15,8 +15,7 @@ pub(crate) struct Slot {
     pub(crate) opinions: Option<Arc<Opinions>>,
     /// How many observers publish that they suspect this incarnation.
     pub(crate) accusers: u16,
-    /// How many observers publish a doubt about it: those that suspect it, and those that are unsure, for instance
-    /// because they should hear it and never have.
+    /// How many observers suspect it or are unsure of it, for instance because they have never heard from it.
     pub(crate) doubters: u16,
 }
 

@@ -1,67 +1,64 @@
-//! Detects disks that have gone back in time: rule I3 of `docs/protocol.md`, as far as other nodes can see it.
+//! Detects other nodes' rolled-back storage (rule I3 of `docs/protocol.md`).
 //!
-//! A disk counts each start before it begins. So if another process introduces itself in no higher incarnation than the
-//! same disk has been seen in, it runs from an old state of that disk: a backup, a snapshot or a copy. That state lacks
-//! whatever the disk has promised since. This remains true however high the process's incarnation rises later, so the
-//! process is remembered by its boot id.
+//! A node persists its incarnation before it starts. So a new process whose incarnation is not above one seen with the
+//! same storage id runs from a backup, snapshot or copy, which lacks later promises. Raising the incarnation does not
+//! repair that, so the process is remembered by its boot id.
 
 use crate::core::types::identity::{BootId, Identity, Incarnation, InstanceId, StorageId};
 use crate::core::view::VOTERS_MAX;
 
-/// What is remembered about a few disks: those of voters whose lives are over and whose records are gone, and those
-/// that were seen to have gone back.
+/// The storage ids of voters whose records are gone, and those with a detected rollback.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Rollbacks(Vec<Disk>);
+pub(crate) struct Rollbacks(Vec<KnownStorage>);
 
 #[derive(Debug, Clone)]
-pub(super) struct Disk {
-    /// The last life that is known to have run from this disk.
+pub(super) struct KnownStorage {
+    /// The last known incarnation with this storage id.
     pub(super) last: Identity,
-    /// The process that runs from an old state of this disk, and the life in which it last introduced itself.
-    pub(super) rewound: Option<(BootId, InstanceId)>,
+    /// The process that runs on the rolled-back storage, and the instance id of its last join request.
+    pub(super) rolled_back: Option<(BootId, InstanceId)>,
 }
 
 impl Rollbacks {
-    /// Enough for all voters before and after a change of voters.
-    const MAX: usize = 2 * VOTERS_MAX;
+    /// Enough for all voters before and after a reconfiguration.
+    const CAPACITY: usize = 2 * VOTERS_MAX;
 
-    /// Remembers the disk of a life that is over. If there are too many disks, the one noted longest ago is forgotten.
-    pub(super) fn note(&mut self, over: &Identity) {
-        self.keep(Disk { last: over.clone(), rewound: None });
+    /// Remembers the storage id of an incarnation that has ended. Beyond the capacity, the oldest entry is dropped.
+    pub(super) fn note(&mut self, ended: &Identity) {
+        self.keep(KnownStorage { last: ended.clone(), rolled_back: None });
     }
 
-    pub(super) fn keep(&mut self, mut disk: Disk) {
-        if let Some(index) = self.0.iter().position(|known| known.last.storage == disk.last.storage) {
+    pub(super) fn keep(&mut self, mut entry: KnownStorage) {
+        if let Some(index) = self.0.iter().position(|known| known.last.storage == entry.last.storage) {
             let known = self.0.remove(index);
-            disk.rewound = disk.rewound.or(known.rewound);
-            if known.last.incarnation > disk.last.incarnation {
-                disk.last = known.last;
+            entry.rolled_back = entry.rolled_back.or(known.rolled_back);
+            if known.last.incarnation > entry.last.incarnation {
+                entry.last = known.last;
             }
         }
-        self.0.push(disk);
-        if self.0.len() > Self::MAX {
+        self.0.push(entry);
+        if self.0.len() > Self::CAPACITY {
             self.0.remove(0);
         }
     }
 
-    /// The highest incarnation known of the disk that `claimed` runs from, if that disk has gone back.
+    /// The highest known incarnation with `claimed`'s storage id, if that storage was rolled back.
     pub(crate) fn rewound(&self, claimed: &Identity) -> Option<Incarnation> {
-        let disk = self.0.iter().find(|known| known.last.storage == claimed.storage)?;
-        let again = disk.rewound.is_some_and(|(boot, _)| boot == claimed.boot);
-        rewound(&disk.last, claimed).or(again.then(|| disk.last.incarnation.max(claimed.incarnation)))
+        let entry = self.0.iter().find(|known| known.last.storage == claimed.storage)?;
+        let again = entry.rolled_back.is_some_and(|(boot, _)| boot == claimed.boot);
+        rewound(&entry.last, claimed).or(again.then(|| entry.last.incarnation.max(claimed.incarnation)))
     }
 
-    /// Whether this life was refused because its disk has gone back.
+    /// Whether this instance was refused for rolled-back storage.
     pub(crate) fn refuses(&self, instance: InstanceId) -> bool {
-        self.0.iter().any(|disk| disk.rewound.is_some_and(|(_, refused)| refused == instance))
+        self.0.iter().any(|entry| entry.rolled_back.is_some_and(|(_, refused)| refused == instance))
     }
 }
 
-/// The incarnation of `known`, if the process that introduces itself as `claimed` must run from an older state of the
-/// same disk.
+/// The incarnation of `known`, if `claimed` must be running on an older state of the same storage.
 pub(crate) fn rewound(known: &Identity, claimed: &Identity) -> Option<Incarnation> {
     let same = known.storage == claimed.storage && known.storage != StorageId::default();
-    // One process may have several lives, and a message from an earlier one may arrive late.
+    // One process may have several incarnations, and a message from an earlier one may arrive late.
     let other = known.boot != claimed.boot;
     (same && other && known.incarnation >= claimed.incarnation).then_some(known.incarnation)
 }
@@ -69,56 +66,52 @@ pub(crate) fn rewound(known: &Identity, claimed: &Identity) -> Option<Incarnatio
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::core::types::identity::{BootId, NodeId};
+    use crate::core::types::identity::NodeId;
 
-    fn instance(disk: u8, incarnation: u64, boot: u8) -> Identity {
+    fn identity(storage: u8, incarnation: u64, boot: u8) -> Identity {
         Identity {
             id: NodeId::new("n1").expect("a name"),
-            storage: StorageId([disk; 16]),
+            storage: StorageId([storage; 16]),
             incarnation: Incarnation::new(incarnation).expect("in range"),
             boot: BootId([boot; 16]),
         }
     }
 
     #[test]
-    fn a_disk_that_counts_on_has_not_gone_back() {
+    fn only_a_repeated_incarnation_on_the_same_storage_is_a_rollback() {
         let seen = |known: &Identity, claimed: &Identity| rewound(known, claimed).map(Incarnation::get);
-        assert_eq!(seen(&instance(1, 5, 1), &instance(1, 4, 2)), Some(5), "an earlier state");
-        assert_eq!(seen(&instance(1, 5, 1), &instance(1, 5, 2)), Some(5), "the same state, used twice");
-        assert_eq!(
-            seen(&instance(1, 5, 1), &instance(1, 4, 1)),
-            None,
-            "the same process, in an earlier life"
-        );
-        assert_eq!(seen(&instance(1, 5, 1), &instance(1, 6, 2)), None, "the next start");
-        assert_eq!(seen(&instance(1, 5, 1), &instance(2, 4, 2)), None, "another disk");
-        assert_eq!(seen(&instance(0, 5, 1), &instance(0, 4, 2)), None, "no disk at all");
+        assert_eq!(seen(&identity(1, 5, 1), &identity(1, 4, 2)), Some(5), "an earlier state");
+        assert_eq!(seen(&identity(1, 5, 1), &identity(1, 5, 2)), Some(5), "the same state, used twice");
+        assert_eq!(seen(&identity(1, 5, 1), &identity(1, 4, 1)), None, "the same process");
+        assert_eq!(seen(&identity(1, 5, 1), &identity(1, 6, 2)), None, "the next start");
+        assert_eq!(seen(&identity(1, 5, 1), &identity(2, 4, 2)), None, "other storage");
+        assert_eq!(seen(&identity(0, 5, 1), &identity(0, 4, 2)), None, "no storage");
     }
 
     #[test]
-    fn the_newest_life_of_each_of_a_few_disks_is_remembered() {
-        let mut disks = Rollbacks::default();
-        disks.note(&instance(1, 7, 1));
-        disks.note(&instance(1, 3, 2));
-        assert_eq!(disks.rewound(&instance(1, 6, 3)).map(Incarnation::get), Some(7));
-        for disk in 2..=Rollbacks::MAX as u8 {
-            disks.note(&instance(disk, 1, 1));
+    fn the_newest_incarnation_of_each_recent_storage_id_is_remembered() {
+        let mut table = Rollbacks::default();
+        table.note(&identity(1, 7, 1));
+        table.note(&identity(1, 3, 2));
+        assert_eq!(table.rewound(&identity(1, 6, 3)).map(Incarnation::get), Some(7));
+        for storage in 2..=Rollbacks::CAPACITY as u8 {
+            table.note(&identity(storage, 1, 1));
         }
-        assert!(disks.rewound(&instance(1, 6, 3)).is_some() && disks.0.len() == Rollbacks::MAX);
-        disks.note(&instance(99, 1, 1));
-        assert!(disks.rewound(&instance(1, 6, 3)).is_none() && disks.0.len() == Rollbacks::MAX);
+        assert!(table.rewound(&identity(1, 6, 3)).is_some() && table.0.len() == Rollbacks::CAPACITY);
+        table.note(&identity(99, 1, 1));
+        assert!(table.rewound(&identity(1, 6, 3)).is_none() && table.0.len() == Rollbacks::CAPACITY);
     }
 
-    /// The process may have risen above the known incarnation, because a node that did not know why it was too low told
-    /// it to.
+    /// A node that is unaware of the rollback may have told the process to raise its incarnation.
     #[test]
-    fn a_process_that_runs_from_an_old_state_does_whatever_it_calls_itself() {
-        let mut disks = Rollbacks::default();
-        disks.note(&instance(1, 7, 1));
-        let refused = instance(1, 4, 2);
-        disks.keep(Disk { last: refused.clone(), rewound: Some((refused.boot, refused.instance_id())) });
-        assert_eq!(disks.rewound(&instance(1, 9, 2)).map(Incarnation::get), Some(9));
-        assert!(disks.refuses(refused.instance_id()) && !disks.refuses(instance(1, 7, 1).instance_id()));
-        assert_eq!(disks.rewound(&instance(1, 8, 3)), None, "the disk that goes on counting is another one");
+    fn a_rolled_back_process_stays_refused_in_higher_incarnations() {
+        let mut table = Rollbacks::default();
+        table.note(&identity(1, 7, 1));
+        let refused = identity(1, 4, 2);
+        let rolled_back = Some((refused.boot, refused.instance_id()));
+        table.keep(KnownStorage { last: refused.clone(), rolled_back });
+        assert_eq!(table.rewound(&identity(1, 9, 2)).map(Incarnation::get), Some(9));
+        assert!(table.refuses(refused.instance_id()) && !table.refuses(identity(1, 7, 1).instance_id()));
+        assert_eq!(table.rewound(&identity(1, 8, 3)), None, "the original storage");
     }
 }

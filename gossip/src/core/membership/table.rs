@@ -1,7 +1,7 @@
 //! The part of the member table that anti-entropy compares with one peer.
 //!
-//! Unreachable members are left out, so that crashed members cost no traffic and a newcomer never learns of them. Releases before
-//! wire minor 2 keep all members in their digests, so the unreachable ones are included when the peer runs such a release.
+//! It omits unreachable members, so that crashed members cost no traffic and a new node never learns of them. It
+//! includes them for a peer below wire minor version 2, which keeps all members in its digest.
 
 use super::digest::Digest;
 use super::slot::Slot;
@@ -9,7 +9,6 @@ use super::trie::Trie;
 use crate::core::types::identity::Key;
 use crate::wire::{Bucket, Stamp, Sums};
 
-/// Some slots, and their digest.
 pub(super) type Part<'a> = (&'a Trie<Slot>, &'a Digest);
 
 #[derive(Debug, Clone, Copy)]
@@ -27,8 +26,7 @@ impl<'a> Table<'a> {
         self.reachable.0.get(key.0).or_else(|| self.unreachable?.0.get(key.0))
     }
 
-    /// The upper half of the digest of everything. [`Self::sums`] gives lower halves, so that two tables that agree here by
-    /// accident do not agree there.
+    /// The upper half of the root digest. [`Self::sums`] uses lower halves, so that collisions are independent.
     pub(crate) fn digest(self) -> u32 {
         (self.add_up(Digest::root) >> 32) as u32
     }
@@ -54,7 +52,6 @@ impl<'a> Table<'a> {
         })
     }
 
-    /// The versions of the members in a range of keys.
     pub(crate) fn stamps(self, first: Key, last: Key) -> impl Iterator<Item = Stamp> {
         self.range(first, last).map(|(key, slot)| slot.stamp(key))
     }

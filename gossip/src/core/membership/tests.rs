@@ -10,7 +10,7 @@ use crate::core::types::opinion::{Doubt, Doubts, Level, Opinion};
 use crate::core::types::record::Status;
 use crate::wire::{Head, Minor, Tag, decode};
 
-fn rooms(number: u8, config: &crate::ConfigBuilder) -> (Context, Membership) {
+fn node(number: u8, config: &crate::ConfigBuilder) -> (Context, Membership) {
     let cx = context(number, config);
     let membership = Membership::new(&cx, Record::clone(&record(number)));
     (cx, membership)
@@ -21,8 +21,8 @@ fn events(cx: &mut Context) -> Vec<Event> {
 }
 
 #[test]
-fn a_record_is_taken_once_and_says_what_has_changed() {
-    let (mut cx, mut membership) = rooms(1, &Config::builder("directory"));
+fn a_record_is_merged_once_and_its_changes_are_reported() {
+    let (mut cx, mut membership) = node(1, &Config::builder("members"));
     let first = record(2);
     assert!(matches!(membership.learn(&mut cx, None, &first), Merged::New));
     assert!(matches!(membership.learn(&mut cx, None, &first), Merged::Known));
@@ -43,7 +43,7 @@ fn a_record_is_taken_once_and_says_what_has_changed() {
 
 #[test]
 fn in_a_large_cluster_neighbours_are_those_on_the_rings_and_those_needed() {
-    let (mut cx, mut membership) = rooms(0, &Config::builder("directory").full_mesh_max(8));
+    let (mut cx, mut membership) = node(0, &Config::builder("members").full_mesh_max(8));
     for number in 1..8 {
         membership.learn(&mut cx, None, &record(number));
     }
@@ -56,15 +56,13 @@ fn in_a_large_cluster_neighbours_are_those_on_the_rings_and_those_needed() {
     let far = (1..100).map(|number| identity(number).id.key()).find(|key| !near.contains(key));
     let far = far.expect("most are no neighbours");
     assert_eq!(membership.neighbours(vec![far]).len(), near.len() + 1);
-    assert!(
-        near.iter().all(|&key| membership.observers_of(key).contains(&cx.key)),
-        "neighbours observe each other"
-    );
+    let symmetric = near.iter().all(|&key| membership.observers_of(key).contains(&cx.key));
+    assert!(symmetric, "neighbours observe each other");
 }
 
 #[test]
-fn the_opinions_of_a_former_life_are_dropped_with_it() {
-    let (mut cx, mut membership) = rooms(1, &Config::builder("directory"));
+fn a_restart_drops_the_opinions_of_the_previous_incarnation() {
+    let (mut cx, mut membership) = node(1, &Config::builder("members"));
     membership.learn(&mut cx, None, &record(2));
     membership.learn(&mut cx, None, &record(3));
     events(&mut cx);
@@ -82,8 +80,9 @@ fn the_opinions_of_a_former_life_are_dropped_with_it() {
     };
     membership.learn_opinions(&mut cx, &opinions.clone().into(), true);
     membership.learn_opinions(&mut cx, &opinions.into(), true);
-    let said = events(&mut cx);
-    assert!(matches!(&said[..], [Event::Opinion { opinion: Opinion::Suspect, phi: 4.0, .. }]), "{said:?}");
+    let emitted = events(&mut cx);
+    let suspected = matches!(&emitted[..], [Event::Opinion { opinion: Opinion::Suspect, phi: 4.0, .. }]);
+    assert!(suspected, "{emitted:?}");
     assert_eq!(membership.members.of(identity(3).id.key()).map(|slot| slot.accusers), Some(1));
 
     let mut again = Record::clone(&record(2));
@@ -92,17 +91,17 @@ fn the_opinions_of_a_former_life_are_dropped_with_it() {
     assert_eq!(membership.members.of(identity(3).id.key()).map(|slot| slot.accusers), Some(0));
 }
 
-/// A forged source address gains its sender nothing.
+/// This prevents amplification with a forged source address.
 #[test]
-fn nobody_is_answered_with_more_bytes_than_he_has_sent() {
-    let (mut cx, mut membership) = rooms(1, &Config::builder("directory"));
+fn a_reply_is_no_longer_than_the_join_request() {
+    let (mut cx, mut membership) = node(1, &Config::builder("members"));
     (2..60).for_each(|number| drop(membership.learn(&mut cx, None, &record(number))));
     membership.call(&mut cx, addr(9));
-    let Some(Outgoing::Written(_, call)) = cx.outbox.pop() else { panic!("no call") };
-    for len in [call.len(), 300, 200, 40] {
+    let Some(Outgoing::Written(_, request)) = cx.outbox.pop() else { panic!("no request") };
+    for len in [request.len(), 300, 200, 40] {
         membership.welcome(&mut cx, addr(9), (identity(9).instance_id(), Minor::OURS), len, true);
         let Some(Outgoing::Written(_, answer)) = cx.outbox.pop() else {
-            assert_eq!(len, 40, "there is no room for this node's own record");
+            assert_eq!(len, 40, "this node's own record does not fit");
             continue;
         };
         assert!(answer.len() <= len, "{} to {len}", answer.len());
@@ -113,38 +112,25 @@ fn nobody_is_answered_with_more_bytes_than_he_has_sent() {
 }
 
 #[test]
-fn two_tables_agree_after_a_few_comparisons() {
-    let (mut one, mut other) =
-        (rooms(1, &Config::builder("directory")), rooms(2, &Config::builder("directory")));
+fn anti_entropy_converges_in_a_few_exchanges() {
+    let (mut one, mut other) = (node(1, &Config::builder("members")), node(2, &Config::builder("members")));
     (3..90).for_each(|number| drop(one.1.learn(&mut one.0, None, &record(number))));
     (80..200).for_each(|number| drop(other.1.learn(&mut other.0, None, &record(number))));
     one.0.now.boot = Duration::from_secs(60);
     for _ in 0..20 {
         let to = (addr(2), Tag::default());
         one.0.now.boot += Duration::from_secs(60);
-        one.1.anti_entropy.on_difference(
-            &mut one.0,
-            one.1.members.table_for(Minor::OURS),
-            to,
-            Duration::ZERO,
-            (true, false),
-        );
-        // The two answer each other until nothing is left to say.
-        loop {
-            let said = exchange(&mut one, &mut other) + exchange(&mut other, &mut one);
-            if said == 0 {
-                break;
-            }
-        }
+        let table = one.1.members.table_for(Minor::OURS);
+        one.1.anti_entropy.on_difference(&mut one.0, table, to, Duration::ZERO, (true, false));
+        // Exchange replies until neither node sends any.
+        while exchange(&mut one, &mut other) + exchange(&mut other, &mut one) > 0 {}
     }
     assert_eq!((one.1.members.len(), other.1.members.len()), (199, 199));
-    assert_eq!(
-        one.1.members.table_for(Minor::OURS).digest(),
-        other.1.members.table_for(Minor::OURS).digest()
-    );
+    let digest = |membership: &Membership| membership.members.table_for(Minor::OURS).digest();
+    assert_eq!(digest(&one.1), digest(&other.1));
 }
 
-/// Delivers all that one directory has to say to another. Returns how many datagrams that were.
+/// Delivers all queued datagrams of one node to another, and returns their number.
 fn exchange(from: &mut (Context, Membership), to: &mut (Context, Membership)) -> usize {
     let sent: Vec<_> = std::iter::from_fn(|| from.0.outbox.pop()).collect();
     let back = (addr(0), Tag::default());
@@ -152,20 +138,13 @@ fn exchange(from: &mut (Context, Membership), to: &mut (Context, Membership)) ->
         let Outgoing::Written(_, bytes) = outgoing else { panic!("a heartbeat") };
         let mut items = Vec::new();
         let (cx, membership) = to;
+        let table = membership.members.table_for(Minor::OURS);
         match decode(&cx.config, bytes, &mut items).expect("well formed").head {
-            Head::Summary { bucket, sums } => {
-                anti_entropy::on_summary(cx, membership.members.table_for(Minor::OURS), back, bucket, &sums)
-            }
+            Head::Summary { bucket, sums } => anti_entropy::on_summary(cx, table, back, bucket, &sums),
             Head::Versions { first, last } => {
-                anti_entropy::on_versions(
-                    cx,
-                    membership.members.table_for(Minor::OURS),
-                    back,
-                    (first, last),
-                    &items,
-                );
+                anti_entropy::on_versions(cx, table, back, (first, last), &items)
             }
-            Head::Want => anti_entropy::on_want(cx, membership.members.table_for(Minor::OURS), back, &items),
+            Head::Want => anti_entropy::on_want(cx, table, back, &items),
             Head::Delta => {
                 for item in items {
                     let crate::wire::Item::Record(record) = item else { panic!("{item:?}") };

@@ -1,15 +1,13 @@
-//! A sorted map from hashes. Its copies share whatever they have in common.
+//! A sorted copy-on-write map with hashes as keys.
 //!
-//! The map has the shape of the digest over it: 64 buckets of 64 leaves, by the upper twelve bits of the key. A leaf is
-//! found in two steps, and holds few entries as long as keys are hashes. A copy is cheap, and duplicates a leaf only
-//! when it changes it. So many simulated nodes that know the same members take little more memory than one.
+//! Like the digest, it has 64 buckets of 64 leaves, indexed by the upper twelve bits of the key, so leaves are small. A
+//! clone copies a leaf only to change it, so simulated nodes with the same members share most of their memory.
 
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 const BRANCHES: usize = 64;
 
-/// A map from 64-bit hashes.
 #[derive(Debug, Clone)]
 pub(super) struct Trie<V> {
     buckets: [Option<Arc<Bucket<V>>>; BRANCHES],
@@ -21,10 +19,10 @@ struct Bucket<V> {
     leaves: [Option<Arc<Leaf<V>>>; BRANCHES],
 }
 
-/// Entries in the order of their keys.
+/// Entries, sorted by key.
 type Leaf<V> = Vec<(u64, V)>;
 
-/// Which bucket a key is in, and which leaf of it.
+/// The indices of a key's bucket and leaf.
 pub(super) fn place(key: u64) -> (usize, usize) {
     ((key >> 58) as usize, (key >> 52) as usize % BRANCHES)
 }
@@ -54,18 +52,17 @@ impl<V> Trie<V> {
         self.buckets[bucket].as_ref()?.leaves[leaf].as_deref()
     }
 
-    /// All entries, in the order of their keys.
     pub(super) fn iter(&self) -> impl DoubleEndedIterator<Item = (u64, &V)> + Clone {
         self.buckets.iter().flatten().flat_map(|bucket| entries(&bucket.leaves))
     }
 
-    /// The entries in a range of keys, in their order.
+    /// The entries in a range of keys, sorted.
     pub(super) fn range(&self, keys: RangeInclusive<u64>) -> impl Iterator<Item = (u64, &V)> {
         let (first, last) = keys.into_inner();
         let (bucket, leaf) = place(first);
-        let begun = self.buckets[bucket].iter().flat_map(move |bucket| entries(&bucket.leaves[leaf..]));
+        let rest = self.buckets[bucket].iter().flat_map(move |bucket| entries(&bucket.leaves[leaf..]));
         let others = self.buckets[bucket + 1..].iter().flatten().flat_map(|bucket| entries(&bucket.leaves));
-        begun.skip_while(move |(key, _)| *key < first).chain(others).take_while(move |(key, _)| *key <= last)
+        rest.skip_while(move |(key, _)| *key < first).chain(others).take_while(move |(key, _)| *key <= last)
     }
 }
 
@@ -74,7 +71,7 @@ fn entries<V>(leaves: &[Option<Arc<Leaf<V>>>]) -> impl DoubleEndedIterator<Item 
 }
 
 impl<V: Clone> Trie<V> {
-    /// A mutable reference to an entry. Changes affect this copy alone.
+    /// A mutable reference to an entry. Changes do not affect clones.
     pub(super) fn get_mut(&mut self, key: u64) -> Option<&mut V> {
         let at = find(self.leaf(key)?, key).ok()?;
         let (bucket, leaf) = place(key);
@@ -92,7 +89,7 @@ impl<V: Clone> Trie<V> {
         match find(leaf, key) {
             Ok(at) => Some(std::mem::replace(&mut leaf[at].1, value)),
             Err(at) => {
-                // Most leaves have few entries, so no room is reserved for more.
+                // Most leaves have few entries, so reserve no spare capacity.
                 leaf.reserve_exact(1);
                 leaf.insert(at, (key, value));
                 self.len += 1;
@@ -101,7 +98,7 @@ impl<V: Clone> Trie<V> {
         }
     }
 
-    /// Removes an entry. Leaves and buckets that are empty then are freed.
+    /// Removes an entry, and frees its leaf and bucket if they become empty.
     pub(super) fn remove(&mut self, key: u64) -> Option<V> {
         let at = find(self.leaf(key)?, key).ok()?;
         let (in_root, in_bucket) = place(key);
@@ -126,7 +123,7 @@ mod tests {
     use super::*;
     use crate::core::context::rng::Rng;
 
-    /// Keys that often coincide: in the first leaves, in the last ones, and in between.
+    /// Keys that often collide: in the first leaves, in the last ones, and in between.
     fn key(rng: &mut Rng) -> u64 {
         let n = rng.below(8) as u64;
         match rng.below(5) {
@@ -158,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn it_is_a_sorted_map_and_its_copies_are_independent() {
+    fn behaves_like_a_btree_map_and_clones_are_independent() {
         for seed in 0..300 {
             let mut rng = Rng::new(seed);
             let (mut trie, mut model) = (Trie::default(), BTreeMap::new());
@@ -182,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_empty_takes_no_room() {
+    fn empty_buckets_are_freed() {
         let mut trie = Trie::default();
         (0..100_u64).for_each(|n| {
             trie.insert(crate::hash::mix(n), ());

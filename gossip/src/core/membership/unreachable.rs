@@ -1,6 +1,6 @@
 //! Members that answer no probe, and tombstones of those that have been forgotten.
 //!
-//! An unreachable member is still listed, but has no place on the rings, gets no heartbeats, and its opinions do not count.
+//! An unreachable member is still listed, but is not on the rings, gets no heartbeats, and its opinions do not count.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::net::SocketAddr;
@@ -99,14 +99,8 @@ impl Unreachable {
     }
 
     pub(super) fn insert(&mut self, key: Key, slot: Slot, addr: SocketAddr, since: Duration) {
-        let identity = &slot.record.identity;
-        self.listed.insert(Mark {
-            key,
-            instance: identity.instance_id(),
-            incarnation: identity.incarnation,
-            addr,
-            since,
-        });
+        let (instance, incarnation) = (slot.record.identity.instance_id(), slot.record.identity.incarnation);
+        self.listed.insert(Mark { key, instance, incarnation, addr, since });
         self.digest.add(key, slot.hash(key));
         self.slots.insert(key.0, slot);
     }

@@ -1,8 +1,7 @@
-//! What has changed lately and is still being passed on.
+//! The dissemination queue: recent updates, piggybacked on a bounded number of heartbeats, the least sent first.
 //!
-//! Each piece of news is sent with heartbeats a bounded number of times, those told least often first. A piece of news
-//! names what has changed, not how: what is sent is always the newest version. Only one kind of news does not wait for
-//! heartbeats that are far apart: a node that suspects another tells its neighbours at once.
+//! An entry names what changed, and the item is read from the member table when it is sent. The first suspicion of a
+//! member does not wait for a heartbeat: `detection` sends it to all neighbours at once.
 
 use std::collections::VecDeque;
 
@@ -10,15 +9,14 @@ use super::members::Members;
 use crate::core::types::identity::{Incarnation, Key, Version};
 use crate::wire::{Encoder, Item, More, Reach, Reachability};
 
-/// About so many opinions fit into one heartbeat.
-const FLOOD: usize = 32;
+/// About this many sets of opinions fit into one heartbeat.
+const FLOOD_OPINIONS: usize = 32;
 
-/// One thing that changed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Topic {
     pub(crate) key: Key,
     pub(crate) kind: Kind,
-    /// The version that made it news. A newer version is news of its own.
+    /// The version that was queued. A newer version gets its own entry.
     pub(crate) stamp: (Incarnation, Version),
 }
 
@@ -26,89 +24,85 @@ pub(crate) struct Topic {
 pub(crate) enum Kind {
     Record,
     Opinions,
-    /// What this node has found out about a member's reachability. Only the incarnation of the stamp counts.
+    /// A change of a member's reachability, as this node sees it. Only the incarnation of the stamp is used.
     Reach(Reach),
 }
 
-/// Topics, sorted by how often they have been told.
+/// Topics, grouped by how often they have been sent.
 #[derive(Debug, Clone)]
 pub(crate) struct UpdateQueue {
-    told: Vec<VecDeque<Topic>>,
+    by_transmits: Vec<VecDeque<Topic>>,
     len: usize,
-    /// How many of them are records.
-    records: usize,
+    record_count: usize,
     max: usize,
-    /// How many topics were dropped because there was too much news at once. Other nodes learn them when they compare
-    /// digests.
+    /// How many topics were dropped because the queue was full. Anti-entropy repairs the loss.
     pub(crate) dropped: u64,
 }
 
 impl UpdateQueue {
     pub(crate) fn new(max: usize) -> Self {
-        Self { told: Vec::new(), len: 0, records: 0, max, dropped: 0 }
+        Self { by_transmits: Vec::new(), len: 0, record_count: 0, max, dropped: 0 }
     }
 
     pub(crate) fn is_empty(&self) -> bool {
         self.len == 0
     }
 
-    /// Whether it is worth sending heartbeats that would be left out, because some of so many peers have yet to be told something. A
-    /// flood of opinions is not: the first accusations have gone ahead.
+    /// Whether some of `peers` peers still lack an update that justifies the full heartbeat rate. A flood of opinions
+    /// does not, because the first suspicions have already been broadcast.
     pub(crate) fn is_urgent(&self, peers: usize) -> bool {
-        let fresh = self.told.iter().take(peers).any(|topics| !topics.is_empty());
-        fresh && (self.records > 0 || !self.is_flood())
+        let fresh = self.by_transmits.iter().take(peers).any(|topics| !topics.is_empty());
+        fresh && (self.record_count > 0 || !self.is_flood())
     }
 
-    /// Whether there are more opinions to tell than a heartbeat has room for.
+    /// Whether more opinions are queued than fit into one heartbeat.
     pub(crate) fn is_flood(&self) -> bool {
-        self.len - self.records > FLOOD
+        self.len - self.record_count > FLOOD_OPINIONS
     }
 
     pub(crate) fn push(&mut self, topic: Topic) {
         if self.len >= self.max {
-            // What has been told most often is missed least.
-            if let Some(times) = self.told.iter().rposition(|topics| !topics.is_empty()) {
-                self.remove_first(times);
+            // Drop the topic that has been sent most often.
+            if let Some(transmits) = self.by_transmits.iter().rposition(|topics| !topics.is_empty()) {
+                self.remove_first(transmits);
             }
             self.dropped += 1;
         }
         self.insert(0, topic);
     }
 
-    fn insert(&mut self, times: usize, topic: Topic) {
-        if self.told.len() <= times {
-            self.told.resize_with(times + 1, VecDeque::new);
+    fn insert(&mut self, transmits: usize, topic: Topic) {
+        if self.by_transmits.len() <= transmits {
+            self.by_transmits.resize_with(transmits + 1, VecDeque::new);
         }
-        self.told[times].push_back(topic);
+        self.by_transmits[transmits].push_back(topic);
         self.len += 1;
-        self.records += usize::from(topic.kind == Kind::Record);
+        self.record_count += usize::from(topic.kind == Kind::Record);
     }
 
-    fn remove_first(&mut self, times: usize) {
-        if let Some(topic) = self.told[times].pop_front() {
+    fn remove_first(&mut self, transmits: usize) {
+        if let Some(topic) = self.by_transmits[transmits].pop_front() {
             self.len -= 1;
-            self.records -= usize::from(topic.kind == Kind::Record);
+            self.record_count -= usize::from(topic.kind == Kind::Record);
         }
     }
 
-    /// Fills a datagram with news. Each topic is told at most `limit` times in all, and never twice in one datagram. In a flood,
-    /// opinions are told only as often as there are `peers`.
+    /// Adds updates to a datagram, each at most once, and `limit` times in total (opinions in a flood: `peers` times).
     pub(crate) fn fill(&mut self, to: &mut Encoder<'_>, members: &Members, limit: usize, peers: usize) {
         let of_opinions = if self.is_flood() { limit.min(peers) } else { limit };
-        let mut waiting = self.told.first().map_or(0, VecDeque::len);
-        for times in 0..self.told.len() {
-            // A topic that is told now moves to the end of the next queue, behind those that were already waiting
-            // there.
-            let waiting_next = self.told.get(times + 1).map_or(0, VecDeque::len);
+        let mut waiting = self.by_transmits.first().map_or(0, VecDeque::len);
+        for transmits in 0..self.by_transmits.len() {
+            // A sent topic moves to the end of the next queue, so count that queue's entries first.
+            let waiting_next = self.by_transmits.get(transmits + 1).map_or(0, VecDeque::len);
             for _ in 0..waiting {
-                let Some(&topic) = self.told[times].front() else { break };
+                let Some(&topic) = self.by_transmits[transmits].front() else { break };
                 let limit = if topic.kind == Kind::Opinions { of_opinions } else { limit };
-                match current(topic, members).filter(|_| times < limit) {
+                match current(topic, members).filter(|_| transmits < limit) {
                     Some(item) if !to.push(&item) => return,
                     item => {
-                        self.remove_first(times);
-                        if item.is_some() && times + 1 < limit {
-                            self.insert(times + 1, topic);
+                        self.remove_first(transmits);
+                        if item.is_some() && transmits + 1 < limit {
+                            self.insert(transmits + 1, topic);
                         }
                     }
                 }
@@ -118,7 +112,7 @@ impl UpdateQueue {
     }
 }
 
-/// The item that a topic stands for. None if there is a newer version.
+/// The item for a topic, or `None` if a newer version exists.
 fn current(topic: Topic, members: &Members) -> Option<Item> {
     match topic.kind {
         Kind::Record => {
@@ -136,11 +130,8 @@ fn current(topic: Topic, members: &Members) -> Option<Item> {
                 Reach::Unreachable => unreachable.mark(key)?.incarnation,
                 Reach::Forgotten => unreachable.tombstone(key)?.incarnation,
             };
-            (incarnation == topic.stamp.0).then_some(Item::More(More::Reachability(Reachability {
-                key,
-                incarnation,
-                reach,
-            })))
+            let report = Reachability { key, incarnation, reach };
+            (incarnation == topic.stamp.0).then_some(Item::More(More::Reachability(report)))
         }
     }
 }

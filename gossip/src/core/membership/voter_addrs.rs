@@ -1,16 +1,15 @@
-//! Where voters were last heard. A voter must be reachable even when its life is over and it is no longer a member.
+//! The voters' last known addresses. A voter must stay reachable even after its incarnation has been evicted.
 
 use std::net::SocketAddr;
 
 use crate::core::types::identity::StorageId;
 use crate::core::view::{VOTERS_MAX, View};
 
-/// The address at which each voter's disk was last heard.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct VoterAddrs(Vec<(StorageId, SocketAddr)>);
 
 impl VoterAddrs {
-    /// Remembers an address if the disk is a voter's.
+    /// Remembers an address if the storage id is a voter's.
     pub(crate) fn note(&mut self, view: Option<&View>, storage: StorageId, from: SocketAddr) {
         if !view.is_some_and(|view| view.electorate.vouches(&storage)) {
             return;

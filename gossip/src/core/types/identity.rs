@@ -1,4 +1,4 @@
-//! Who a node is: a name that lasts, and three numbers that tell its lives apart.
+//! A node's identity: its name, storage id, incarnation and boot id.
 
 use std::fmt;
 use std::sync::Arc;
@@ -9,8 +9,7 @@ use crate::error::IdError;
 use crate::hash;
 use crate::wire::Tag;
 
-/// A node's name: 1 to 64 bytes of UTF-8 without control characters. It is unique in the cluster and stays the same
-/// after a restart.
+/// A node's name: 1 to 64 bytes of UTF-8 without control characters, unique in the cluster and stable across restarts.
 ///
 /// ```
 /// use gossip::NodeId;
@@ -27,7 +26,7 @@ impl NodeId {
     /// The longest name, in bytes.
     pub const LEN_MAX: usize = 64;
 
-    /// Checks a name and makes it a `NodeId`.
+    /// Validates a name.
     ///
     /// # Errors
     ///
@@ -90,7 +89,7 @@ impl<'de> Deserialize<'de> for NodeId {
                 f.write_str("a node's name")
             }
 
-            // The string is borrowed from the datagram: nothing is allocated before its length has been checked.
+            // The string is borrowed from the datagram, so its length is checked before any allocation.
             fn visit_str<E: de::Error>(self, name: &str) -> Result<NodeId, E> {
                 NodeId::new(name).map_err(E::custom)
             }
@@ -99,10 +98,8 @@ impl<'de> Deserialize<'de> for NodeId {
     }
 }
 
-/// A counter that only its owner advances, from 1 to [`Self::MAX`].
-///
-/// The bound is far above any honest value. So an absurd number from the network can be recognised, and cannot push a
-/// counter to where it can no longer grow.
+/// Defines a counter that only its owner increments. The upper bound is far above any legitimate value, so a corrupt
+/// number from the network is rejected and cannot exhaust the counter.
 macro_rules! counter {
     ($(#[$doc:meta])* $name:ident) => {
         $(#[$doc])*
@@ -113,10 +110,10 @@ macro_rules! counter {
         impl $name {
             /// The first value.
             pub const FIRST: Self = Self(1);
-            /// The largest value that is accepted from anyone.
+            /// The largest valid value.
             pub const MAX: Self = Self(1 << 48);
 
-            /// Checks a number and makes it a counter.
+            /// Validates a number.
             ///
             /// # Errors
             ///
@@ -130,7 +127,7 @@ macro_rules! counter {
                 self.0
             }
 
-            /// The next higher value. [`Self::MAX`], which no honest counter reaches, stays as it is.
+            /// The next value. Saturates at [`Self::MAX`], which normal operation never reaches.
             #[must_use]
             pub fn next(self) -> Self {
                 Self((self.0 + 1).min(Self::MAX.0))
@@ -160,21 +157,19 @@ macro_rules! counter {
 }
 
 counter! {
-    /// The number of one life of a node. It comes from stable storage and is higher after every start.
+    /// The number of one run of a node. It comes from stable storage and increases at every start or rejoin.
     Incarnation
 }
 counter! {
-    /// The version of something that a node owns, such as its record. It counts the owner's changes within one
-    /// incarnation.
+    /// The version of a node's record or opinions. It counts the owner's changes within one incarnation.
     Version
 }
 
-/// 128 random bits, drawn at every start. They tell apart two processes that claim the same name and incarnation.
+/// 128 random bits, drawn at every start, that distinguish two processes with the same name and incarnation.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct BootId(pub [u8; 16]);
 
-/// 128 random bits, drawn when a node's stable storage was created. They identify the disk. All zero for a node without
-/// one.
+/// 128 random bits that identify a node's data directory, drawn at its creation. All zero for a node without one.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize)]
 pub struct StorageId(pub [u8; 16]);
 
@@ -190,21 +185,21 @@ impl fmt::Debug for StorageId {
     }
 }
 
-/// The whole identity of one running process.
+/// The full identity of one running process.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Identity {
-    /// The name.
+    /// The node's name.
     pub id: NodeId,
-    /// The disk that the process runs from.
+    /// Identifies the node's data directory.
     pub storage: StorageId,
-    /// The number of this life, as the disk counts them.
+    /// The number of this run of the node.
     pub incarnation: Incarnation,
-    /// The process, as distinct from any other start.
+    /// Identifies this start of the process.
     pub boot: BootId,
 }
 
 impl Identity {
-    /// The fingerprint that stands for this identity in every datagram.
+    /// The hash that represents this identity in datagrams.
     pub fn instance_id(&self) -> InstanceId {
         let half = |b: &[u8; 16], at: usize| {
             let mut word = [0; 8];
@@ -227,28 +222,27 @@ impl Identity {
     }
 }
 
-/// The hash of a node's name. Members are ordered by it, referred to by it, and placed on the rings by it.
+/// The hash of a node's name. It identifies a member in messages, orders the members and places them on the rings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Key(pub u64);
 
-/// A fingerprint of (name, storage, incarnation, boot id).
+/// An instance id: the hash of a node's name, storage id, incarnation and boot id. Also named [`InstanceId`].
 ///
-/// A heartbeat names its sender by these eight bytes instead of some sixty. The boot id makes them random, so any two
-/// lives in a cluster have the same fingerprint with probability 2⁻⁶⁴. A node that does not know a fingerprint asks the
-/// sender for its whole identity.
+/// A heartbeat names its sender by these 8 bytes instead of about 60. The boot id makes them random, so two ids collide
+/// with probability 2⁻⁶⁴. A node that receives an unknown id asks the sender for its full identity.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Life(pub u64);
 
 pub use Life as InstanceId;
 
 impl Life {
-    /// The half that says which life a datagram is meant for.
+    /// The upper half of the id, which names the intended receiver of a datagram.
     pub fn tag(self) -> Tag {
         Tag((self.0 >> 32) as u32)
     }
 }
 
-/// Encodes random words in a fixed width: as varints they would only be longer.
+/// Encodes random numbers with a fixed width, because varints would be longer.
 macro_rules! fixed_width {
     ($($name:ident),*) => {$(
         impl Serialize for $name {

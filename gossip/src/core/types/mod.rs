@@ -1,4 +1,4 @@
-//! Plain data that all parts of a node share. Nothing here decides anything.
+//! Plain data types that all modules of a node share.
 
 pub(crate) mod identity;
 pub(crate) mod opinion;

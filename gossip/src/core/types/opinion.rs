@@ -1,8 +1,7 @@
-//! What an observer thinks of the nodes that it observes.
+//! An observer's opinions of the nodes that it observes.
 //!
-//! Opinions are owned like records: only the observer writes its set and counts its changes. The set lists only what is
-//! not trust. So a healthy cluster publishes nothing, and one set of a few dozen bytes carries all that a node has to
-//! say about its neighbours.
+//! Only the observer writes and versions its set of opinions. The set omits trusted nodes, so a healthy cluster
+//! publishes nothing, and a few dozen bytes describe all of a node's neighbours.
 
 use std::fmt;
 
@@ -15,50 +14,48 @@ use super::identity::{Incarnation, Key, NodeId, Version};
 pub enum Opinion {
     /// The node's heartbeats arrive.
     Trust,
-    /// The node has been silent for longer than a live one would be, and no other node that was asked could reach it
-    /// either.
+    /// The node has been silent for improbably long, and indirect probes have failed too.
     Suspect,
-    /// The node is not heard, but that says little: it has never been heard yet, others reach it, or the observer may
-    /// be cut off itself.
+    /// The node is silent, but the evidence is weak: the observer has never heard from it, other nodes reach it, or the
+    /// observer itself may be cut off.
     Unsure,
 }
 
-/// An opinion together with the suspicion level behind it, as [`Node::suspicion`](crate::core::Node::suspicion) lists them.
+/// An opinion with its suspicion level, as returned by [`Node::suspicion`](crate::core::Node::suspicion).
 #[derive(Debug, Clone, PartialEq)]
 pub struct Suspicion {
     /// The node that holds the opinion.
     pub observer: NodeId,
     /// The opinion itself.
     pub opinion: Opinion,
-    /// The suspicion level, in decades of improbability. For this node's own opinion, it is the level at the time of
-    /// the query. For another observer's, it is the level when that observer last changed its opinion, or 0 if it
-    /// trusts the node.
+    /// The suspicion level φ. For this node's own opinion, it is the level at the time of the query. For another
+    /// observer's, it is the level when that observer last changed its opinion, or 0 if it trusts the node.
     pub phi: f64,
 }
 
-/// A suspicion level on the wire, in tenths of a decade, at most 6,553.5.
+/// A suspicion level φ as encoded on the wire: in steps of 0.1, up to 6,553.5.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Level(u16);
 
 impl Level {
-    /// Rounds a level down to tenths, and cuts it to the range.
+    /// Rounds φ down to a multiple of 0.1 and clamps it to the range.
     pub fn of(phi: f64) -> Self {
         // `as` saturates, and turns a NaN into zero.
         Self((phi * 10.0) as u16)
     }
 
-    /// The level in decades.
+    /// The level as φ.
     pub fn phi(self) -> f64 {
         f64::from(self.0) / 10.0
     }
 }
 
-/// What an observer publishes about a node that it does not trust.
+/// A published opinion of *suspect* or *unsure*.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Doubt {
-    /// The node that the doubt is about.
+    /// The observed node.
     pub target: Key,
-    /// The life of that node.
+    /// The incarnation of the observed node.
     pub incarnation: Incarnation,
     /// Suspect or unsure.
     pub opinion: Opinion,
@@ -67,52 +64,51 @@ pub struct Doubt {
 }
 
 impl Doubt {
-    /// Whether the observer suspects the node, and is not merely unsure.
     pub(crate) fn is_suspicion(&self) -> bool {
         self.opinion == Opinion::Suspect
     }
 
-    /// Whether both say the same of the same life, at whatever level.
+    /// Whether both have the same target, incarnation and opinion. The level may differ.
     pub(crate) fn counts_like(&self, other: &Self) -> bool {
         (self.target, self.incarnation, self.opinion) == (other.target, other.incarnation, other.opinion)
     }
 }
 
-/// All that one observer publishes, sorted by target.
+/// The set of opinions that one observer publishes, sorted by target.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Opinions {
     /// The observer.
     pub observer: Key,
-    /// The life in which the observer publishes them.
+    /// The observer's incarnation.
     pub incarnation: Incarnation,
     /// Counts the observer's changes to this set.
     pub version: Version,
-    /// The opinions that are not trust.
+    /// The opinions other than *trust*.
     pub doubts: Doubts,
 }
 
 impl Opinions {
-    /// Orders the opinions of one observer by age.
+    /// The sort key for one observer's sets: a higher stamp is newer.
     pub fn stamp(&self) -> (Incarnation, Version) {
         (self.incarnation, self.version)
     }
 
-    /// What the observer says about a node, if it does not trust it.
+    /// The observer's opinion of `target`, unless it is *trust*.
     pub fn of(&self, target: Key) -> Option<&Doubt> {
         let at = self.doubts.0.binary_search_by_key(&target, |d| d.target).ok()?;
         self.doubts.0.get(at)
     }
 }
 
-/// At most [`Doubts::COUNT_MAX`] doubts, sorted by target, none twice.
+/// At most [`Doubts::COUNT_MAX`] opinions of *suspect* or *unsure*, sorted by target, without duplicates.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Doubts(Vec<Doubt>);
 
 impl Doubts {
-    /// As many as the largest full mesh has members.
+    /// The maximum number of entries, which equals the size of the largest full mesh.
     pub const COUNT_MAX: usize = 48;
 
-    /// Takes doubts in any order. Beyond the limit, those are dropped that say least: who is merely unsure, and at the lowest level.
+    /// Sorts `doubts`. Beyond the limit, it drops *unsure* opinions first, and lower levels before higher ones.
     pub fn sorted(mut doubts: Vec<Doubt>) -> Self {
         doubts.sort_unstable_by_key(|d| d.target);
         doubts.dedup_by_key(|d| d.target);
@@ -124,7 +120,7 @@ impl Doubts {
         Self(doubts)
     }
 
-    /// The doubts, in the order of their targets.
+    /// Iterates in the order of the targets.
     pub fn iter(&self) -> std::slice::Iter<'_, Doubt> {
         self.0.iter()
     }

@@ -1,4 +1,4 @@
-//! What a node says about itself. Only the owner writes its record. Everybody else passes it on unchanged.
+//! A member's record and metadata. Only the owner writes its record; other nodes forward it unchanged.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -10,10 +10,9 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use super::identity::{Identity, Incarnation, Version};
 use crate::error::MetadataError;
 
-/// A node's record: its identity, its address, what it is doing, and what it wants others to know.
+/// A node's identity, address, status and metadata.
 ///
-/// Of two records of one name, the one with the higher (incarnation, version) is newer. These count the owner's own
-/// starts and changes; no clock is involved.
+/// Of two records with the same name, the one with the higher (incarnation, version) is newer. No clock is involved.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Record {
     /// The identity of the owner.
@@ -22,31 +21,31 @@ pub struct Record {
     pub version: Version,
     /// The address at which the owner receives datagrams.
     pub addr: SocketAddr,
-    /// What the owner is doing.
+    /// Whether the owner is running, is pausing or has left.
     pub status: Status,
-    /// Key/value pairs that the owner wants everybody to know.
+    /// The application's key/value pairs.
     pub metadata: Metadata,
 }
 
 impl Record {
-    /// Orders the records of one name by age.
+    /// The sort key for records with the same name: a higher stamp is newer.
     pub fn stamp(&self) -> (Incarnation, Version) {
         (self.identity.incarnation, self.version)
     }
 }
 
-/// What a node says it is doing.
+/// The status that a node announces in its record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Status {
-    /// The node is working.
+    /// The node is running normally.
     Running,
-    /// The node is about to pause on purpose. Until `max` has passed, its silence means nothing.
+    /// The node has announced a pause. Observers do not suspect it until `max` has passed.
     Pausing {
-        /// How long the pause takes at most. Each observer counts from when it first learns of the pause.
+        /// The maximum length of the pause. Each observer counts from the moment it learns of the pause.
         max: Pause,
     },
-    /// The node has left for good, on purpose. An incarnation never says anything after this.
+    /// The node has left gracefully. This is the last record of the incarnation.
     Left,
 }
 
@@ -58,7 +57,7 @@ pub struct Pause(u32);
 impl Pause {
     const MILLIS_MAX: u32 = 3_600_000;
 
-    /// Rounds up to milliseconds and cuts at the ends of the range.
+    /// Rounds up to milliseconds and clamps to the range.
     pub fn clamped(length: Duration) -> Self {
         let ms = length.as_micros().div_ceil(1000).clamp(1, u128::from(Self::MILLIS_MAX));
         // The clamp keeps it far below u32::MAX.
@@ -102,13 +101,13 @@ pub struct Metadata {
 }
 
 impl Metadata {
-    /// The most pairs.
+    /// The maximum number of pairs.
     pub const COUNT_MAX: usize = 16;
     /// The longest key, in bytes.
     pub const KEY_LEN_MAX: usize = 32;
     /// The longest value, in bytes.
     pub const VALUE_LEN_MAX: usize = 256;
-    /// The most bytes of all keys and values together.
+    /// The maximum total length of all keys and values, in bytes.
     pub const TOTAL_LEN_MAX: usize = 512;
 
     /// The value of `key`.
@@ -125,7 +124,7 @@ impl Metadata {
     ///
     /// # Errors
     ///
-    /// [`MetadataError`] if that would break a limit. Nothing is changed then.
+    /// [`MetadataError`] if that would exceed a limit. The metadata is then unchanged.
     pub fn set(&mut self, key: &str, value: &str) -> Result<bool, MetadataError> {
         check_pair(key, value)?;
         let at = self.position(key);
@@ -148,7 +147,7 @@ impl Metadata {
         self.position(key).map(|at| self.entries.remove(at)).is_ok()
     }
 
-    /// What is different in `after`, sorted by key.
+    /// The differences between this metadata and `after`, sorted by key.
     ///
     /// ```
     /// use gossip::Metadata;
@@ -184,9 +183,9 @@ impl Metadata {
 pub struct MetadataChange {
     /// The key.
     pub key: Box<str>,
-    /// The value before, if there was one.
+    /// The previous value, or `None` if the key was added.
     pub before: Option<Box<str>>,
-    /// The value now, if there is one.
+    /// The new value, or `None` if the key was removed.
     pub after: Option<Box<str>>,
 }
 
@@ -227,7 +226,7 @@ impl<'de> Deserialize<'de> for Metadata {
                     return Err(de::Error::custom(MetadataError::Count));
                 }
                 let mut metadata = Metadata::default();
-                // The pairs are borrowed from the datagram, and copied only after they have passed the limits.
+                // The pairs are borrowed from the datagram, and copied only after the limit checks.
                 while let Some((key, value)) = pairs.next_element::<(&str, &str)>()? {
                     if metadata.entries.last().is_some_and(|(last, _)| **last >= *key) {
                         return Err(de::Error::custom(MetadataError::Order));

@@ -1,65 +1,60 @@
-//! What the voters' word means for one node: where it stands, and how its leases do. Heartbeats, events and the quorum
-//! share these words.
+//! A node's quorum status and the states of its leases, as used in heartbeats, events and the quorum.
 
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-/// Where a node stands: whether a majority of voters vouches for it, as far as it knows.
+/// A node's quorum status: whether it has vouchers from a majority of the voters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default, Serialize, Deserialize)]
 pub enum Standing {
-    /// No majority vouches for the node, and that means nothing.
-    ///
-    /// Either there are no voters, or the node exchanges heartbeats with none of them. In a cluster larger than a full
-    /// mesh, this is the standing of every node that does not vote and neither holds nor wants a lease.
+    /// The node has no majority of vouchers, and does not expect one: there are no voters, or it exchanges heartbeats
+    /// with none. Beyond a full mesh, this applies to every non-voter that neither holds nor requests a lease.
     #[default]
     Unvoted,
-    /// A majority of voters vouches for the node.
+    /// The node has unexpired vouchers from a majority of the voters.
     InQuorum,
-    /// No majority vouches for the node any more. Whatever it was trusted with may belong to another node at any
-    /// moment: step down.
+    /// The node has lost its majority and must step down: another node may take over its leases at any moment.
     Isolated,
-    /// A decided view says that this life of the node is over. Step down for good.
+    /// A decided view has ended this incarnation. The node must step down permanently.
     Evicted,
 }
 
 /// The state of one of this node's leases.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum LeaseState {
-    /// A view grants the lease, and this node is in quorum: the handle is alive.
+    /// A view grants the lease and this node is in quorum, so the lease handle is valid.
     Granted,
-    /// The lease runs out soon, unless a majority is heard again.
+    /// The lease will expire soon, unless a majority of the voters renews its vouchers.
     Endangered {
-        /// How long the lease still lasts.
+        /// The time until the lease expires.
         remaining: Duration,
     },
-    /// The handle has run out. The lease is given back as soon as a voter can be reached.
+    /// The lease handle has expired. The node releases the lease as soon as it reaches a voter.
     Expired,
-    /// A view says that the lease is no longer this node's.
+    /// A view no longer grants the lease to this node.
     Lost,
-    /// The lease was given back, and that has been decided.
-    ///
-    /// This state also comes when the lease was granted while nobody vouched for this node any more. Such a lease was
-    /// never [`Granted`](Self::Granted), and the node asks for it anew.
+    /// The voters have decided the release of the lease. This also applies to a lease granted after this node's
+    /// vouchers had expired. Such a lease was never [`Granted`](Self::Granted), and the node requests it again.
     Released,
     /// The voters denied the lease.
     Denied(Denial),
 }
 
-/// Why a request was denied.
+/// Why the voters denied a request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Denial {
-    /// There is no room for another lease.
+    /// The lease table is full.
     Full,
-    /// An earlier life of the node that wants to leave still owns a lease.
+    /// An earlier incarnation of the node that wants to leave still holds a lease.
+    #[doc(alias = "EarlierIncarnation")]
     EarlierLife,
     /// The list of voters is empty.
     Voters,
-    /// What was asked for is so already: these nodes are the voters, with the same disks, or leases are as long.
+    /// The request changes nothing: the voters (with their storage ids) or the lease length are already as requested.
     Unchanged,
-    /// The voters have changed in another way since the request was made. Ask again if it is still wanted.
+    /// Another reconfiguration was decided after the request was made. Repeat the request if it is still needed.
     Overtaken,
-    /// The voters that were asked for could not be had for a minute: some of them were not there. Ask again when all are.
+    /// Timeout: some of the proposed voters were unavailable for a minute. Repeat it when all are running.
     Lapsed,
 }

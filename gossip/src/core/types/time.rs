@@ -1,21 +1,19 @@
-//! Readings of the host's clocks. The core never reads a clock itself: its caller passes the readings in.
+//! Clock readings. The core never reads a clock: the driver passes the readings in.
 
 use std::time::Duration;
 
-/// Readings of all the host's clocks, taken at the same moment.
+/// Simultaneous readings of the host's clocks.
 ///
-/// For a datagram, take them after the receive has returned (once per batch, after the batch). For a timeout, take them
-/// right before the call. `boot` and `raw` are measured from any origin that stays the same while the node lives. If
-/// one of these two goes back, its highest reading so far is used.
+/// Take them after each receive call (once per batch), and just before handling a timeout. `boot` and `raw` may have
+/// any origin that is fixed while the node runs. If either goes back, the node uses its highest reading.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Now {
     /// The monotonic clock that keeps running while the host is suspended (`CLOCK_BOOTTIME`). All timers run on it.
     pub boot: Duration,
-    /// The monotonic clock that is never slewed (`CLOCK_MONOTONIC_RAW`). A lease ends when the first of the two clocks
-    /// says so, a promise when the last one does.
+    /// The monotonic clock that is never slewed (`CLOCK_MONOTONIC_RAW`). A lease expires as soon as either monotonic
+    /// clock passes its deadline; a voter considers its voucher expired only when both have.
     pub raw: Duration,
-    /// The wall clock, as the time since the Unix epoch, if there is one. It is only reported and compared: nothing is
-    /// ordered by it, and nothing expires by it.
+    /// The wall clock since the Unix epoch, if available. It is only reported and compared: no order or expiry uses it.
     pub wall: Option<Duration>,
 }
 
@@ -26,8 +24,7 @@ impl From<Duration> for Now {
     }
 }
 
-/// A moment, on both clocks of a node. A promise ends for its holder when the first clock says so, and for its giver when the
-/// last one does (V6).
+/// A point in time on both monotonic clocks of a node, such as the expiry of a voucher (rule V6).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Moment {
     /// The moment on the clock that keeps running while the host is suspended.
@@ -49,12 +46,12 @@ impl Moment {
         Self { boot: self.boot.max(other.boot), raw: self.raw.max(other.raw) }
     }
 
-    /// Whether this moment has passed on at least one clock. This is the test for a node that relies on a promise.
+    /// Whether this moment has passed on at least one clock: the expiry test for the receiver of a voucher.
     pub fn passed_on_either(self, now: Self) -> bool {
         now.boot >= self.boot || now.raw >= self.raw
     }
 
-    /// Whether this moment has passed on both clocks. This is the test for the node that gave the promise.
+    /// Whether this moment has passed on both clocks: the expiry test for the voter that gave the voucher.
     pub fn passed_on_both(self, now: Self) -> bool {
         now.boot > self.boot && now.raw > self.raw
     }
