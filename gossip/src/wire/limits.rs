@@ -5,6 +5,8 @@ use std::time::Duration;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
+use crate::core::types::identity::InstanceId;
+
 /// Microseconds on some node's clock, below 2⁴⁸ (nine years), in six bytes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Micros(u64);
@@ -40,6 +42,13 @@ impl<'de> Deserialize<'de> for Micros {
 /// Half of a hash, in four bytes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Tag(pub u32);
+
+impl InstanceId {
+    /// The upper half of the id, which names the intended receiver of a datagram.
+    pub fn tag(self) -> Tag {
+        Tag((self.0 >> 32) as u32)
+    }
+}
 
 impl Serialize for Tag {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {

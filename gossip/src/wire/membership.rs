@@ -1,6 +1,9 @@
-//! The kinds of [`More`](super::More) that minor version 2 adds for membership.
+//! Refusals of join requests, and the kinds of [`More`](super::More) that minor version 2 adds for membership.
+
+use serde::{Deserialize, Serialize};
 
 use crate::core::types::identity::{Incarnation, Key};
+use crate::core::view::GenesisId;
 
 /// The sender's report on one member. The receiver treats it as a reason to probe the member, not as a fact.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -73,5 +76,53 @@ impl Caller {
             joined: flags & 1 != 0,
             addressee: (flags & 2 != 0).then(|| Key(u64::from_le_bytes(*key))),
         })
+    }
+}
+
+/// Why a node is refused as a member.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum Refusal {
+    /// This name has already been used with the same or a higher incarnation. Restart above `highest`.
+    Incarnation {
+        /// The highest known incarnation of this name.
+        highest: Incarnation,
+    },
+    /// Another live process has this name and incarnation.
+    NameConflict,
+    /// The refusing node's member table has reached its configured limit.
+    Full,
+    /// Rolled-back storage: the data directory is a copy or a restored backup (rule I3 of `docs/protocol.md`).
+    ///
+    /// It lacks the promises made up to incarnation `highest`, so the current incarnation has ended and neither votes
+    /// nor vouches. Restart above `highest` with a new storage id. To vote again, the node must be made a voter again.
+    #[doc(alias = "RolledBack")]
+    Rewound {
+        /// The highest known incarnation with this storage id.
+        highest: Incarnation,
+    },
+    /// The name is unknown, and the incarnation is not above the low-water mark of the tombstones. The tombstone table
+    /// has overflowed, so every such node counts as dead. Restart above `highest`.
+    BelowFloor {
+        /// The low-water mark: the highest incarnation dropped from the tombstone table.
+        highest: Incarnation,
+    },
+    /// The two nodes have different cluster ids: two clusters share a name, or a cluster was bootstrapped again while
+    /// some nodes kept running. Both nodes report this.
+    OtherCluster {
+        /// The other node's cluster id.
+        genesis: GenesisId,
+    },
+}
+
+impl Refusal {
+    /// The incarnation above which the node must restart, if the refusal asks for that.
+    pub fn highest(&self) -> Option<Incarnation> {
+        match self {
+            Self::Incarnation { highest } | Self::Rewound { highest } | Self::BelowFloor { highest } => {
+                Some(*highest)
+            }
+            Self::NameConflict | Self::Full | Self::OtherCluster { .. } => None,
+        }
     }
 }

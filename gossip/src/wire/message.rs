@@ -6,8 +6,8 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::limits::{Age, Count, HeartbeatInterval, Micros, Padding, Tag};
+use super::membership::Refusal;
 use super::minor::Minor;
-use crate::core::events::event::Refusal;
 use crate::core::quorum::{Envelope, Epoch, Standing, VOTERS_MAX, VouchFor};
 use crate::core::types::identity::{Incarnation, InstanceId, Key, Version};
 use crate::core::types::opinion::Opinions;

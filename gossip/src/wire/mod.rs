@@ -23,7 +23,7 @@ pub(crate) mod classify;
 mod extensions;
 pub(crate) mod frame;
 mod limits;
-mod membership;
+pub(crate) mod membership;
 mod message;
 mod minor;
 mod pack;

@@ -3,17 +3,7 @@
 use std::fmt;
 use std::time::Duration;
 
-use serde::{Deserialize, Serialize};
-
-/// A clock offset: guaranteed bounds, in microseconds, on how far one clock is ahead of another (behind, if negative).
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[doc(alias = "ClockOffset")]
-pub struct Ahead {
-    /// The lower bound.
-    pub at_least: i64,
-    /// The upper bound.
-    pub at_most: i64,
-}
+pub use crate::core::types::time::Ahead;
 
 impl Ahead {
     /// The uncertainty: the distance between the bounds.

@@ -7,7 +7,6 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 use crate::error::IdError;
 use crate::hash;
-use crate::wire::Tag;
 
 /// A node's name: 1 to 64 bytes of UTF-8 without control characters, unique in the cluster and stable across restarts.
 ///
@@ -234,13 +233,6 @@ pub struct Key(pub u64);
 pub struct Life(pub u64);
 
 pub use Life as InstanceId;
-
-impl Life {
-    /// The upper half of the id, which names the intended receiver of a datagram.
-    pub fn tag(self) -> Tag {
-        Tag((self.0 >> 32) as u32)
-    }
-}
 
 /// Encodes random numbers with a fixed width, because varints would be longer.
 macro_rules! fixed_width {

@@ -2,6 +2,8 @@
 
 use std::time::Duration;
 
+use serde::{Deserialize, Serialize};
+
 /// Simultaneous readings of the host's clocks.
 ///
 /// Take them after each receive call (once per batch), and just before handling a timeout. `boot` and `raw` may have
@@ -61,4 +63,14 @@ impl From<Now> for Moment {
     fn from(now: Now) -> Self {
         Self { boot: now.boot, raw: now.raw }
     }
+}
+
+/// A clock offset: guaranteed bounds, in microseconds, on how far one clock is ahead of another (behind, if negative).
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[doc(alias = "ClockOffset")]
+pub struct Ahead {
+    /// The lower bound.
+    pub at_least: i64,
+    /// The upper bound.
+    pub at_most: i64,
 }
