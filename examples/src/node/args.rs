@@ -21,6 +21,7 @@ use crate::list::{List, parse_list};
     version,
     after_help = "Commands on standard input, one per line:\n  \
     members, suspicions, counters    print the members, all opinions, or traffic counts\n  \
+    workers                          print the members that may be sent work\n  \
     view, standing                   print what the voters have decided, or whether this node may use leases\n  \
     votes                            print how the voters are, and how many more may fail\n  \
     keys                             print who uses which of the cluster's keys\n  \

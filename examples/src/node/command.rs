@@ -15,6 +15,7 @@ use crate::list::parse_list;
 #[derive(Debug)]
 pub(crate) enum Command {
     Members,
+    Workers,
     Suspicions,
     Counters,
     Set {
@@ -62,6 +63,7 @@ pub(crate) enum Command {
 impl Command {
     pub(crate) const HELP: &[&str] = &[
         "members",
+        "workers",
         "suspicions",
         "counters",
         "set KEY VALUE",
@@ -102,6 +104,7 @@ impl FromStr for Command {
         let command = match verb {
             "" => Self::Nothing,
             "members" => Self::Members,
+            "workers" => Self::Workers,
             "suspicions" => Self::Suspicions,
             "counters" => Self::Counters,
             "resume" => Self::Resume,

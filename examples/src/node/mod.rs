@@ -237,6 +237,10 @@ impl Session {
                 let members = self.node.members().await?;
                 self.printer.print(Report::members(&members));
             }
+            Command::Workers => {
+                let workers = self.node.workers().await?;
+                self.printer.print(Report::members(&workers));
+            }
             Command::Suspicions => {
                 let matrix = self.node.matrix().await?;
                 self.printer.print(Report::suspicions(&matrix));

@@ -6,6 +6,7 @@ mod calm;
 mod clock;
 mod cost;
 mod lease;
+mod offer;
 mod suspicion;
 mod verdict;
 

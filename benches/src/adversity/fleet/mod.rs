@@ -44,8 +44,9 @@ use wall_clock::WallClocks;
 #[derive(Debug, Clone)]
 pub(crate) struct Call {
     pub(crate) nodes: usize,
-    /// How many nodes, from the first on, are seeds for all others.
-    pub(crate) seeds: usize,
+    pub(crate) seeds: Seeds,
+    /// Whether our nodes have a data directory.
+    pub(crate) disks: bool,
     /// How many nodes, from the first on, are voters, if the system has verdicts.
     pub(crate) voters: usize,
     /// The nice value, 0 to 19. A higher value means a lower priority.
@@ -58,10 +59,28 @@ pub(crate) struct Call {
     pub(crate) own_clocks: Vec<usize>,
 }
 
+/// The nodes through which a starting node joins.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum Seeds {
+    /// So many nodes, from the first on, whether they run or not.
+    First(usize),
+    /// So many running nodes with the highest numbers, as service discovery would name them.
+    Newest(usize),
+}
+
 impl Call {
     /// The usual way to start nodes.
     pub(crate) fn plain(nodes: usize, seeds: usize, voters: usize) -> Self {
-        Self { nodes, seeds, voters, nice: 0, writes: false, data: None, own_clocks: Vec::new() }
+        Self {
+            nodes,
+            seeds: Seeds::First(seeds),
+            disks: true,
+            voters,
+            nice: 0,
+            writes: false,
+            data: None,
+            own_clocks: Vec::new(),
+        }
     }
 }
 
@@ -131,7 +150,12 @@ impl Fleet {
 
     /// Starts a node that is down.
     pub(crate) fn start(&mut self, node: usize) -> anyhow::Result<()> {
-        let seeds: Vec<String> = (0..self.call.seeds.min(self.call.nodes))
+        let seeds: Vec<usize> = match self.call.seeds {
+            Seeds::First(count) => (0..count.min(self.call.nodes)).collect(),
+            Seeds::Newest(count) => self.in_state(State::Running).into_iter().rev().take(count).collect(),
+        };
+        let seeds: Vec<String> = seeds
+            .into_iter()
             .filter(|seed| *seed != node)
             .map(|seed| self.network.addr(seed).to_string())
             .collect();
@@ -140,8 +164,14 @@ impl Fleet {
             words.extend(["nice".into(), "-n".into(), self.call.nice.to_string()]);
         }
         words.extend(self.clocks.iter().flat_map(|clocks| clocks.enter(node)));
-        let data = self.data_of(node);
-        words.extend(self.system.command(node, self.network.addr(node), &seeds, &data, self.voters()));
+        let data = self.call.disks.then(|| self.data_of(node));
+        words.extend(self.system.command(
+            node,
+            self.network.addr(node),
+            &seeds,
+            data.as_deref(),
+            self.voters(),
+        ));
         if let Some(storage) = &self.storage {
             words.extend(["--write-to".into(), storage.path().to_string_lossy().into_owned()]);
         }

@@ -142,7 +142,7 @@ impl System {
         node: usize,
         addr: SocketAddr,
         seeds: &[String],
-        data: &Path,
+        data: Option<&Path>,
         voters: usize,
     ) -> Vec<String> {
         let mut command: Vec<String> = vec![self.program.to_string_lossy().into_owned()];
@@ -158,7 +158,10 @@ impl System {
                 push(&["--profile", profile, "--quarters", &quarters.to_string()]);
             }
             kind => {
-                push(&["--data", &data.to_string_lossy(), "--opinions"]);
+                push(&["--opinions"]);
+                if let Some(data) = data {
+                    push(&["--data", &data.to_string_lossy()]);
+                }
                 match kind {
                     Kind::Economy => push(&["--economy"]),
                     Kind::Fast => push(&["--fast"]),

@@ -25,6 +25,8 @@ pub(crate) enum Line {
     Unobserved(usize),
     /// The process has been told that another node suspects it.
     ToldOf(usize),
+    /// The members that the process has listed when asked.
+    Members(Vec<usize>),
     /// The process did not run for this long.
     Paused {
         seconds: f64,
@@ -116,6 +118,9 @@ pub(crate) fn parse(text: &str, nodes: usize) -> Line {
         Report::Unsure { node, .. } => about(&node, Line::Unsure),
         Report::Unobserved { node, .. } => about(&node, Line::Unobserved),
         Report::Opinion { node, opinion: Opinion::Suspect, .. } => about(&node, Line::ToldOf),
+        Report::Members { members, .. } => {
+            Line::Members(members.iter().filter_map(|member| index(&member.node)).collect())
+        }
         Report::Paused { seconds, .. } => Line::Paused { seconds },
         Report::Counters(report::Counters { sent_bytes, sent, rejected, paused_us, .. }) => {
             Line::Counters { sent_bytes, sent, rejected, paused_us }

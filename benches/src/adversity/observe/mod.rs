@@ -8,6 +8,7 @@ mod lease;
 mod line;
 mod log;
 mod metrics;
+mod offers;
 mod presence;
 mod quorum;
 mod recovery;
@@ -21,6 +22,7 @@ pub(crate) use log::{
     BareLoops, Deed, Fault, LINKS_ARE_SET, LINKS_CHANGE, Log, OVERSLEPT_S, Sample, What, name,
 };
 pub(crate) use metrics::{Cost, Detection, accusations, burials, costs, detections, mistakes, notices};
+pub(crate) use offers::{OFFERS_WATCHED, Offers};
 pub(crate) use presence::Presence;
 pub(crate) use quorum::{Quorum, deaths};
 pub(crate) use recovery::{known_by_all, recoveries};

@@ -38,7 +38,14 @@ struct Panel {
     count: Option<(&'static str, &'static str)>,
 }
 
-const PANELS: [Panel; 6] = [
+const PANELS: [Panel; 7] = [
+    Panel {
+        title: "killed: on offer for, s",
+        unit: 1.0,
+        marked: "dead on offer median",
+        line: Some(("dead on offer median", "dead on offer longest")),
+        count: Some(("dead on offer at the end", "remain")),
+    },
     Panel {
         title: "killed: suspected after, s",
         unit: 1.0,

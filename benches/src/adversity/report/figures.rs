@@ -2,7 +2,7 @@
 
 use crate::adversity::claim::{median, quantile};
 use crate::adversity::observe::{
-    Cost, Detection, Log, accusations, burials, costs, detections, known_by_all, mistakes, notices,
+    Cost, Detection, Log, Offers, accusations, burials, costs, detections, known_by_all, mistakes, notices,
     recoveries,
 };
 
@@ -45,6 +45,16 @@ pub(super) fn of(log: &Log) -> Vec<Figure> {
         push("dead last", after.last().copied(), "s");
         push("dead reports", (!after.is_empty()).then_some(after.len() as f64), "");
     }
+
+    let offers = Offers::of(log);
+    let dead = offers.of_dead();
+    let mut seconds: Vec<f64> = dead.iter().map(|dead| dead.seconds).collect();
+    let count = |count: usize| (!dead.is_empty()).then_some(count as f64);
+    push("dead on offer median", median(&mut seconds), "s");
+    push("dead on offer longest", seconds.last().copied(), "s");
+    push("dead offered again", count(dead.iter().map(|dead| dead.returns).sum()), "times");
+    push("dead on offer at the end", count(dead.iter().filter(|dead| dead.remains).count()), "members");
+    push("running off offer longest", offers.longest_gap().map(|gap| gap.seconds), "s");
 
     let notices = notices(log);
     let mut after: Vec<f64> = notices.iter().filter_map(|n| n.after).collect();

@@ -3,6 +3,7 @@
 //! A [`Scenario`] names its claims before it runs. Its script only does things and waits; it never judges. Scripts use a
 //! [`Stage`], which records every deed in the log.
 
+mod churn;
 mod clock;
 mod contest;
 mod crash;
@@ -161,6 +162,7 @@ pub(crate) fn all() -> Vec<Scenario> {
         quota::scenarios(),
         restart::scenarios(),
         join::scenarios(),
+        churn::scenarios(),
         quorum::scenarios(),
         idle::scenarios(),
         economy::scenarios(),
@@ -191,6 +193,7 @@ mod tests {
             "clock-step",
             "clock-second",
             "cpu-quota",
+            "churn",
             "verdict",
             "lease",
             "lease-cut",

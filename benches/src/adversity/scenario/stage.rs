@@ -12,8 +12,8 @@ use super::contest::Contest;
 use crate::adversity::fleet::{Fleet, Heard, Printed, State, Throttling, Trouble, interrupt};
 use crate::adversity::network::{Backend, Links};
 use crate::adversity::observe::{
-    BareLoops, Beliefs, Deed, Fault, LINKS_ARE_SET, LINKS_CHANGE, LeaseState, Line, Log, What, parse,
-    parse_of_peer,
+    BareLoops, Beliefs, Deed, Fault, LINKS_ARE_SET, LINKS_CHANGE, LeaseState, Line, Log, OFFERS_WATCHED,
+    What, parse, parse_of_peer,
 };
 
 /// The settings of a run that do not depend on the scenario.
@@ -42,6 +42,8 @@ const REVIVALS_MAX: usize = 3;
 const BARE_LOOPS_SETTLE_S: f64 = 3.0;
 /// How often a waiting script checks its condition.
 const GLANCE: Duration = Duration::from_millis(20);
+/// How often our nodes are asked for their workers, while offers are watched.
+const ASK_WORKERS_S: f64 = 0.05;
 
 /// The processes, their network and the log of one scenario.
 pub(crate) struct Stage {
@@ -61,6 +63,10 @@ pub(crate) struct Stage {
     speaking: BTreeSet<usize>,
     /// Nodes that have ended by themselves, as an evicted node may.
     ended: BTreeSet<usize>,
+    /// When our nodes are next asked for their workers.
+    ask_workers_at: f64,
+    /// The last list of members from each node. Only a different one is logged.
+    listed: BTreeMap<usize, Vec<usize>>,
     /// After this moment every wait returns immediately, so that no loop runs longer.
     deadline: Instant,
 }
@@ -83,6 +89,8 @@ impl Stage {
             contest: Contest::default(),
             speaking: BTreeSet::new(),
             ended: BTreeSet::new(),
+            ask_workers_at: f64::INFINITY,
+            listed: BTreeMap::new(),
             deadline,
         }
     }
@@ -181,6 +189,23 @@ impl Stage {
     pub(crate) fn contest(&mut self) {
         if self.setting.contested {
             self.contest.begin(self.nodes());
+        }
+    }
+
+    /// From now on the log has the members that each node offers for work. Peers report them unasked.
+    pub(crate) fn watch_offers(&mut self) {
+        self.did(Deed::Mark(OFFERS_WATCHED));
+        if self.fleet.system().is_ours() {
+            self.ask_workers_at = self.now();
+        }
+    }
+
+    fn ask_for_workers(&mut self) {
+        if self.now() >= self.ask_workers_at {
+            self.ask_workers_at = self.now() + ASK_WORKERS_S;
+            for node in self.fleet.in_state(State::Running) {
+                self.fleet.tell(node, "workers");
+            }
         }
     }
 
@@ -466,6 +491,7 @@ impl Stage {
                 return false;
             }
             self.contend();
+            self.ask_for_workers();
             self.listen(left.min(GLANCE));
         }
     }
@@ -555,6 +581,11 @@ impl Stage {
                 return;
             }
         };
+        if let Line::Members(members) = &line
+            && self.listed.insert(by, members.clone()).as_ref() == Some(members)
+        {
+            return;
+        }
         self.beliefs.hear(at, by, &line);
         match line {
             // This may be a later life of the same process, which continues to ask for what the former life asked for.
