@@ -135,7 +135,7 @@ fn parse_body(body: &[u8]) -> Option<State> {
     };
     // A later release may decide by other rules although it stores the same.
     let level = state.durable.view.as_ref().map_or(Minor::FIRST, |view| view.level());
-    (body.0.is_empty() && level <= Minor::OURS).then_some(state)
+    (body.0.is_empty() && level <= Minor::LEVEL).then_some(state)
 }
 
 /// The bytes that are left to read.

@@ -182,7 +182,7 @@ fn a_whole_file_that_cannot_be_read_is_from_another_release_and_is_not_to_be_rem
 fn a_file_with_views_of_a_higher_level_is_refused() {
     let (dir, _) = lived_in();
     let mut durable = promised();
-    let level = u32::from(Minor::OURS.get() + 1) << 24;
+    let level = u32::from(Minor::LEVEL.get() + 1) << 24;
     let higher = Delta::SetVouch(wire::unpack(&wire::pack(&(level | 1_000))).expect("in range"));
     durable.view = durable.view.map(|view| view.after(&higher).expect("it follows"));
     open(dir.path()).expect("opens").keep(durable).expect("writes");
