@@ -8,9 +8,10 @@ use std::time::Duration;
 
 use gossip::mix::Version::{Today, V0_1, V0_2};
 use gossip::mix::{self, Version};
+use gossip_sim::campaign::{Batch, run_seeds};
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::pools::pools_are_exact;
-use gossip_sim::run::{Batch, env, run, run_seeds};
+use gossip_sim::run::{env, run};
 use gossip_sim::world::{World, config};
 
 fn random_schedules(versions: &'static [Version]) {

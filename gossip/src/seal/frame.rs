@@ -1,16 +1,13 @@
 //! Converts between plaintext and encrypted datagrams. The [module](super) documents the layout.
 
 use super::entry::Entry;
-use super::key::Key;
+use super::key::{HEADER_LEN, Key, TAG_LEN};
 use crate::DATAGRAM_MAX;
 use crate::config::Cluster;
 use crate::core::types::identity::InstanceId;
 use crate::wire::frame::{NAMES, SEALED, TRAILER_LEN, checksum};
 use crate::wire::{Minor, Reject, SEAL_LEN, Tag};
 
-/// The length of the unencrypted header.
-pub(super) const HEADER_LEN: usize = 22;
-pub(super) const TAG_LEN: usize = 16;
 const ADVERT_LEN: usize = 4;
 /// The length of a plaintext datagram up to the receiver's tag.
 const PLAIN_HEADER_LEN: usize = 16;

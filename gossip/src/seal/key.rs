@@ -6,8 +6,11 @@ use aes::Aes256;
 use aes_gcm_siv::aead::{AeadInOut, KeyInit};
 use aes_gcm_siv::{Aes256GcmSiv, Nonce};
 
-use super::frame::{HEADER_LEN, TAG_LEN};
 use crate::core::types::identity::NodeId;
+
+/// The length of the unencrypted header.
+pub(super) const HEADER_LEN: usize = 22;
+pub(super) const TAG_LEN: usize = 16;
 
 /// A key of one cluster. Its memory is zeroed when it is dropped.
 #[derive(Clone)]

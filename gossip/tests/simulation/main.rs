@@ -49,13 +49,14 @@ mod work;
 
 use gossip::wire::Head;
 use gossip::{Event, Opinion, Verdict};
+use gossip_sim::campaign::{Batch, Outcome, run_seeds, shrink};
 use gossip_sim::check::Check as _;
 use gossip_sim::decided::OneHistory;
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::mutant;
 use gossip_sim::network::Rule;
 use gossip_sim::observed::SuspectedByObservers;
-use gossip_sim::run::{Batch, Mutation, Outcome, Run, env, run, run_seeds, shrink};
+use gossip_sim::run::{Mutation, Run, env, run};
 use gossip_sim::told::SameOrder;
 use gossip_sim::world::World;
 use gossip_sim::writes::{choose, crash_at_writes};

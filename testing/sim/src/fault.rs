@@ -9,7 +9,7 @@ use super::Nanos;
 use super::network::Rule;
 use super::record::Record;
 use super::rng::Rng;
-use super::world::World;
+use super::world::{Kept, World};
 
 #[derive(Debug, Clone, PartialEq)]
 pub enum Fault {
@@ -55,15 +55,6 @@ pub enum Fault {
     Voters(Vec<usize>),
     /// An operator asks this node for a higher level of views.
     Raise(usize),
-}
-
-/// What a wiped disk keeps.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Kept {
-    Nothing,
-    Id,
-    /// Its id, and how often the host was started with it.
-    IdAndCount,
 }
 
 /// A fault with its beginning and end.

@@ -7,8 +7,6 @@ use gossip::core::quorum::Durable;
 use gossip::wire::pack;
 
 use super::Nanos;
-use super::fault::Scenario;
-use super::run::Run;
 
 /// A hash over every datagram that the nodes of a run send, every state that they write and every event that they report,
 /// in order, each with its true time and its host.
@@ -19,14 +17,6 @@ use super::run::Run;
 pub struct Fingerprint(u64);
 
 impl Fingerprint {
-    /// The fingerprint of a whole run, which is not checked for anything.
-    pub fn of(scenario: &Scenario) -> Self {
-        let mut run = Run::new(scenario, false, &|world| world.fingerprint = Some(Self::default()));
-        run.unchecked = true;
-        while run.step().expect("nothing is checked") {}
-        run.world.fingerprint.expect("it was set above")
-    }
-
     /// Of several runs: one for all, in this order.
     pub fn joined(all: impl IntoIterator<Item = Self>) -> Self {
         all.into_iter().fold(Self::default(), |mut joined, Self(one)| {

@@ -17,6 +17,7 @@
 pub mod addrs;
 mod agenda;
 pub mod bounds;
+pub mod campaign;
 pub mod check;
 pub mod checks;
 pub mod clocks;
@@ -33,6 +34,7 @@ pub mod network;
 pub mod observed;
 pub mod pools;
 pub mod record;
+mod recorder;
 pub mod rng;
 pub mod run;
 pub mod scale;

@@ -4,9 +4,8 @@ use gossip::core::quorum::{Delta, Envelope, Message, VouchFor, Wish};
 use gossip::wire::{Frame, Head, Item, RegisterMessage};
 use gossip::{Epoch, NodeId, Opinion};
 
-use super::fault::Kept;
 use super::mutant::forge;
-use super::world::World;
+use super::world::{Kept, World};
 
 /// Changes the messages about views that nodes send. `change` gets the sender's index.
 fn forge_message(world: &mut World, mut change: impl FnMut(usize, &mut Message) + Clone + Send + 'static) {

@@ -1,6 +1,7 @@
 //! The world: the hosts, the network between them, and the schedule.
 
 mod disks;
+mod encryption;
 pub mod snapshot;
 
 use std::collections::BTreeMap;
@@ -14,12 +15,11 @@ use gossip::{Config, DATAGRAM_MAX, Event, NodeId, Refusal, Standing, StorageId};
 
 use super::addrs::Addrs;
 use super::agenda::Agenda;
-use super::fault::Kept;
 use super::fingerprint::Fingerprint;
 use super::host::{Host, Packet, SOCKET_BUFFER};
 use super::network::Network;
+use super::recorder::Recorder;
 use super::rng::Rng;
-use super::sealed::Recorder;
 use super::tamper::Tamper;
 use super::{MS, Nanos};
 
@@ -38,6 +38,15 @@ pub enum Next {
     Comeback(usize, u64, u64),
     /// A number whose meaning is up to the caller of `World::step`.
     Mark(usize),
+}
+
+/// What a wiped disk keeps.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Kept {
+    Nothing,
+    Id,
+    /// Its id, and how often the host was started with it.
+    IdAndCount,
 }
 
 /// The result of a step.

@@ -5,10 +5,8 @@ use gossip::core::Roster;
 
 use super::super::world::{World, config};
 use super::super::{MS, Nanos};
+pub use super::watch::INTERVAL;
 use super::watch::{INTRODUCTION, Watch};
-
-/// The heartbeat interval.
-pub const INTERVAL: Nanos = 100 * MS;
 
 /// Starts nodes that know each other from a list, as after a deployment, so that only what happens from then on is
 /// measured. There is one more host, which has not been started. The first five vote.

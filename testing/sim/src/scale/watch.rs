@@ -4,7 +4,9 @@ use std::time::Duration;
 
 use super::super::world::World;
 use super::super::{MS, Nanos};
-use super::acquainted::INTERVAL;
+
+/// The heartbeat interval.
+pub const INTERVAL: Nanos = 100 * MS;
 
 /// A callback that is told, now and then, what is being done and how far the measurement is, as virtual time.
 pub type Watch<'a> = &'a mut dyn FnMut(&'static str, Nanos);

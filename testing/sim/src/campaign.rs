@@ -1,0 +1,149 @@
+//! Runs many random scenarios, and shrinks and explains those that fail.
+
+use super::fault::Scenario;
+use super::run::{Failure, Mutation, Run, run};
+use super::writes::{Crashed, choose, crash_at_writes};
+
+/// Runs a random scenario, then continues from copies with a crash at each of up to `writes` of its writes. Returns the
+/// number of writes that were tried. If something fails, it shrinks the faults and explains the failure.
+pub fn run_seed(scenario: &Scenario, writes: u64) -> Result<u64, String> {
+    let mut whole = Run::new(scenario, false, &|_| {});
+    whole.finish().map_err(|failure| explain(scenario, &failure, &|_| {}))?;
+    let chosen = choose(&whole.writes, writes, scenario.seed);
+    crash_at_writes(scenario, &chosen).map_err(|Crashed { write, after, end, failure }| {
+        let longer = Scenario { end, ..scenario.clone() };
+        let story = explain(&longer, &failure, &|world| world.crash_at = Some((write, after)));
+        let when = if after { "after" } else { "before" };
+        format!("with a crash at write {write}, {when} (SIM_WRITES=all to replay): {story}")
+    })?;
+    Ok(chosen.len() as u64)
+}
+
+/// Explains a failure by the shortest schedule found that still fails, and its log.
+fn explain(scenario: &Scenario, failure: &Failure, mutation: Mutation<'_>) -> String {
+    let small = shrink(scenario, mutation);
+    let (small_what, log) = match run(&small, true, mutation) {
+        Err(failure) => (failure.what, failure.log.unwrap_or_default()),
+        Ok(_) => (String::from("nothing"), String::new()),
+    };
+    if let Ok(file) = std::env::var("SIM_LOG") {
+        std::fs::write(&file, &log).unwrap_or_else(|why| eprintln!("cannot write {file}: {why}"));
+    }
+    let tail: Vec<&str> = log.lines().rev().take(120).collect();
+    let tail: Vec<&str> = tail.into_iter().rev().collect();
+    format!(
+        "seed {} failed at {:.3} s: {}\nreplay: SIM_FIRST={} SIM_SEEDS=1 cargo test -p gossip --test simulation seeds\n\
+         or, if it was .ci/mixed, with the same SIM_FIRST: .ci/mixed 1\n\
+         {} hosts, {:?}, interval {} ms, mesh up to {}, resting: {}; {} of {} faults are enough:\n{:#?}\nfor: {}\nthe log ends:\n{}",
+        scenario.seed,
+        failure.at as f64 / 1e9,
+        failure.what,
+        scenario.seed,
+        small.hosts,
+        small.record,
+        small.interval_ms,
+        small.full_mesh_max,
+        small.rests,
+        small.faults.len(),
+        scenario.faults.len(),
+        small.faults,
+        small_what,
+        tail.join("\n"),
+    )
+}
+
+/// The kind of a failure: the rule that it names first.
+fn kind(failure: &Failure) -> String {
+    failure.what.split([':', ' ']).next().unwrap_or_default().to_owned()
+}
+
+/// Leaves out faults, one at a time, as long as the run fails in the same way.
+pub fn shrink(scenario: &Scenario, mutation: Mutation<'_>) -> Scenario {
+    let mut small = scenario.clone();
+    let Err(failure) = run(scenario, false, mutation) else { return small };
+    let wanted = kind(&failure);
+    let mut at = 0;
+    while at < small.faults.len() {
+        let mut candidate = small.clone();
+        candidate.faults.remove(at);
+        if run(&candidate, false, mutation).is_err_and(|failure| kind(&failure) == wanted) {
+            small = candidate;
+        } else {
+            at += 1;
+        }
+    }
+    small
+}
+
+/// Which seeds to run, and how.
+#[derive(Debug, Clone, Copy)]
+pub struct Batch {
+    pub first: u64,
+    pub count: u64,
+    /// Leave out seeds with more hosts.
+    pub hosts_max: u64,
+    /// Leave out seeds that begin without a record of the dead.
+    pub recorded: bool,
+    /// At how many of its writes each seed is to crash.
+    pub writes: u64,
+    pub threads: u64,
+}
+
+impl Batch {
+    fn leaves_out(&self, scenario: &Scenario) -> bool {
+        scenario.hosts as u64 > self.hosts_max || (self.recorded && scenario.record.is_none())
+    }
+}
+
+/// The outcome of a batch.
+#[derive(Debug, Default)]
+pub struct Outcome {
+    pub seeds: u64,
+    /// At how many writes there were crashes: one before the disk had the write, one after.
+    pub writes: u64,
+    /// An explanation of each failed seed.
+    pub failures: Vec<String>,
+}
+
+/// Runs many seeds on as many threads, until three have failed.
+pub fn run_seeds(batch: Batch) -> Outcome {
+    let next = std::sync::atomic::AtomicU64::new(batch.first);
+    let outcome = std::sync::Mutex::new(Outcome::default());
+    std::thread::scope(|scope| {
+        for _ in 0..batch.threads {
+            scope.spawn(|| {
+                loop {
+                    let seed = next.fetch_add(1, std::sync::atomic::Ordering::Relaxed);
+                    let done = seed - batch.first;
+                    if done >= batch.count || outcome.lock().is_ok_and(|o| o.failures.len() >= 3) {
+                        return;
+                    }
+                    if done.is_multiple_of(1000) && done > 0 {
+                        progress(done, batch.count);
+                    }
+                    let scenario = Scenario::random(seed);
+                    if batch.leaves_out(&scenario) {
+                        continue;
+                    }
+                    let result = run_seed(&scenario, batch.writes);
+                    let mut outcome = outcome.lock().expect("not poisoned");
+                    outcome.seeds += 1;
+                    match result {
+                        Ok(writes) => outcome.writes += writes,
+                        Err(failure) => {
+                            eprintln!("{failure}");
+                            outcome.failures.push(failure);
+                        }
+                    }
+                }
+            });
+        }
+    });
+    outcome.into_inner().expect("not poisoned")
+}
+
+/// Reports progress. It writes directly to stderr, since the test harness captures `eprintln!`.
+fn progress(done: u64, of: u64) {
+    use std::io::Write as _;
+    let _ = writeln!(std::io::stderr(), "{done} of {of} seeds");
+}
