@@ -9,8 +9,8 @@ use tokio::sync::{OnceCell, watch};
 use crate::answer::Problem;
 use crate::event_log::EventLog;
 use crate::holds::Holds;
+use crate::liveness::Liveness;
 use crate::metadata::OwnMetadata;
-use crate::pulse::Pulse;
 use crate::settings::Settings;
 
 /// A running agent. Clones are handles to the same one.
@@ -28,7 +28,7 @@ struct Parts {
     metadata: OwnMetadata,
     pool: OnceCell<Pool>,
     holds: Holds,
-    pulse: Pulse,
+    liveness: Liveness,
     leaving: watch::Sender<bool>,
 }
 
@@ -42,7 +42,7 @@ impl Agent {
             metadata,
             pool: OnceCell::new(),
             holds: Holds::default(),
-            pulse: Pulse::default(),
+            liveness: Liveness::default(),
             leaving: watch::Sender::new(false),
         }));
         // The data directory is locked now, so changes that the options have replaced can be deleted.
@@ -92,8 +92,8 @@ impl Agent {
     }
 
     /// Whether the member still answers.
-    pub(crate) fn pulse(&self) -> &Pulse {
-        &self.0.pulse
+    pub(crate) fn liveness(&self) -> &Liveness {
+        &self.0.liveness
     }
 
     /// Asks the agent to give back its leases, leave the cluster, and end.

@@ -40,11 +40,11 @@ mod holds;
 #[cfg(unix)]
 mod http;
 #[cfg(unix)]
+mod liveness;
+#[cfg(unix)]
 mod metadata;
 #[cfg(unix)]
 mod print;
-#[cfg(unix)]
-mod pulse;
 #[cfg(unix)]
 mod run;
 #[cfg(unix)]

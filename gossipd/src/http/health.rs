@@ -21,7 +21,7 @@ pub(super) async fn metrics(ToProbe(agent): ToProbe) -> Result<impl IntoResponse
 pub(super) async fn live(agent: Result<ToProbe, Problem>) -> Result<&'static str, Problem> {
     // A member that waits for DNS is healthy.
     let Ok(ToProbe(agent)) = agent else { return Ok("starting\n") };
-    if agent.pulse().beats(agent.node()).await {
+    if agent.liveness().check(agent.node()).await {
         return Ok("alive\n");
     }
     let message = "the member does not answer: restart its process";

@@ -13,12 +13,12 @@ const ANSWER_WAIT: Duration = Duration::from_millis(500);
 
 /// The question that waits for an answer, if there is one.
 #[derive(Debug, Default)]
-pub(crate) struct Pulse {
+pub(crate) struct Liveness {
     asked: watch::Sender<Option<Instant>>,
 }
 
-impl Pulse {
-    pub(crate) async fn beats(&self, node: &Node) -> bool {
+impl Liveness {
+    pub(crate) async fn check(&self, node: &Node) -> bool {
         let node = node.clone();
         self.answers(async move { _ = node.counters().await }).await
     }
@@ -47,13 +47,13 @@ mod tests {
 
     #[tokio::test]
     async fn only_a_long_silence_fails_the_check() {
-        let pulse = Pulse::default();
-        assert!(pulse.answers(ready(())).await);
-        assert!(pulse.answers(pending()).await, "it may still answer");
+        let check = Liveness::default();
+        assert!(check.answers(ready(())).await);
+        assert!(check.answers(pending()).await, "it may still answer");
         let long_ago = Instant::now().checked_sub(SILENCE_MAX).expect("the host has been up for longer");
-        pulse.asked.send_replace(Some(long_ago));
-        assert!(!pulse.answers(ready(())).await, "the first question still waits");
-        pulse.asked.send_replace(None);
-        assert!(pulse.answers(ready(())).await);
+        check.asked.send_replace(Some(long_ago));
+        assert!(!check.answers(ready(())).await, "the first question still waits");
+        check.asked.send_replace(None);
+        assert!(check.answers(ready(())).await);
     }
 }
