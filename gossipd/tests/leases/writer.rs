@@ -32,7 +32,9 @@ async fn writes_under_a_lease() {
 /// Appends the command to that of its guard. Unless it is `alone`, it starts all that a guard may fail to find or to end: a daemon in a
 /// session of its own, and programs that fill the output.
 pub(crate) fn append(guard: &mut Command, storage: &Path, alone: bool) {
-    let script = r#"yes & yes >&2 & setsid "$0" "$@" >/dev/null 2>&1 & exec "$0" "$@" >/dev/null 2>&1"#;
+    // On a busy host SIGTERM may come before a writer has its handlers, and the round would wait for that writer for ever.
+    let script =
+        r#"trap "" TERM; yes & yes >&2 & setsid "$0" "$@" >/dev/null 2>&1 & exec "$0" "$@" >/dev/null 2>&1"#;
     if !alone {
         guard.args(["sh", "-c", script]);
     }
