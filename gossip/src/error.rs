@@ -1,10 +1,10 @@
-//! What can go wrong, with one enum per area. Every error says what was given and what would have been accepted.
+//! The errors that do not depend on a runtime, one enum per area. Each message states the given value and the accepted ones.
 
 use std::error::Error;
 use std::fmt;
 use std::time::Duration;
 
-/// A name or a counter that cannot be used.
+/// An invalid name, cluster id or counter.
 #[derive(Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum IdError {
@@ -17,10 +17,10 @@ pub enum IdError {
     /// The name has control characters, which would garble a log.
     #[error("a name must not hold control characters")]
     Control,
-    /// This is not the number of a history.
-    #[error("a history is 16 hexadecimal digits, as `genesis` in a view, not \"{text}\"")]
+    /// The text is not a cluster id.
+    #[error("a cluster id is 16 hexadecimal digits, as `genesis` in a view, not \"{text}\"")]
     History {
-        /// What was given.
+        /// The text that was given.
         text: String,
     },
     /// The number is outside its range.
@@ -31,7 +31,7 @@ pub enum IdError {
     },
 }
 
-/// Metadata that breaks a limit. Nothing was changed.
+/// Metadata exceeds a limit. Nothing was changed.
 #[derive(Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum MetadataError {
@@ -56,20 +56,19 @@ pub enum MetadataError {
         /// The size that all keys and values would have had, in bytes.
         len: usize,
     },
-    /// The keys are not sorted, or one is there twice. Only metadata from the network can have this error.
+    /// The keys are unsorted or duplicated. This occurs only in metadata received from the network.
     #[error("metadata keys must be sorted and unique")]
     Order,
 }
 
-/// A configuration that was refused by [`ConfigBuilder::build`](crate::ConfigBuilder::build), or a lease length that
-/// does not fit one.
+/// A configuration that [`ConfigBuilder::build`](crate::ConfigBuilder::build) rejected, or a lease length that does not fit one.
 #[derive(Clone, PartialEq, thiserror::Error)]
 #[non_exhaustive]
 pub enum ConfigError {
-    /// The name of the cluster cannot be used.
+    /// The cluster name is invalid.
     #[error("cluster: {0}")]
     Cluster(#[from] IdError),
-    /// The name of a voter cannot be used.
+    /// A voter's name is invalid.
     #[error("voters: {0}")]
     Voter(#[source] IdError),
     /// A voter is listed twice.
@@ -123,23 +122,23 @@ pub enum ConfigError {
     },
 }
 
-/// A command that the node cannot obey.
+/// Why the node rejected a command.
 #[derive(Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum CommandError {
     /// The node has left the cluster, or is leaving it.
-    #[error("the node has left the cluster, or is leaving: start it again if it is to come back")]
+    #[error("the node has left the cluster, or is leaving: start it again to rejoin")]
     Left,
-    /// A node of the same name with a higher incarnation has taken its place.
+    /// A higher incarnation of the same node has superseded this one.
     #[error("a later start of this node has taken its place: this process must stop")]
     Superseded,
-    /// The list of voters cannot be used.
+    /// The list of voters is invalid.
     #[error("a list of voters has 1 to 9 different names")]
     Voters,
-    /// The level of views cannot be raised yet.
+    /// The cluster version cannot be raised yet.
     #[error(
-        "a voter runs an earlier release, or is away, or there are no voters yet: the level can be raised once all are there with a \
-         release that follows it (`level` names those that are in the way)"
+        "cannot raise the cluster version: a voter runs an earlier release or is unreachable, or there are no voters yet. Start or \
+         upgrade the voters that `level` lists"
     )]
     Behind,
     /// No other member has this name.
@@ -150,37 +149,31 @@ pub enum CommandError {
         "this cluster has voters, and only they remove a crashed member: start a majority of them, and they will"
     )]
     HasVoters,
-    /// A member cannot be forgotten, because another one runs a release that would keep it.
+    /// A member cannot be forgotten, because another member runs a release that would keep it.
     #[error("a running member has a release before 0.3.0, which cannot forget members: upgrade it first")]
     LegacyMember,
 }
 
-/// A message to all members that was not sent.
+/// Why a broadcast was not sent.
 #[derive(Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum TellError {
-    /// The topic cannot be used.
-    #[error(
-        "the topic of a message must have 1 to 32 bytes without control characters, this one has {len} bytes"
-    )]
+    /// The topic is invalid.
+    #[error("a broadcast topic must have 1 to 32 bytes and no control characters, this one has {len} bytes")]
     Topic {
         /// The length of the topic, in bytes.
         len: usize,
     },
     /// The message is too long.
-    #[error(
-        "a message to all members may have 256 bytes with its topic, this one has {len}: say in it where the rest is"
-    )]
+    #[error("a broadcast may have 256 bytes with its topic, this one has {len}: send a reference instead")]
     Length {
         /// The length of the topic and the body, in bytes.
         len: usize,
     },
     /// The node has sent too many messages within a second.
-    #[error(
-        "a node may send {max} messages a second to all members: collect several in one, or put state into metadata"
-    )]
+    #[error("a node may send {max} broadcasts per second: batch them, or put state into metadata")]
     Rate {
-        /// How many messages it may send.
+        /// The maximum number per second.
         max: usize,
     },
     /// The node has stopped.
@@ -188,11 +181,11 @@ pub enum TellError {
     Command(#[from] CommandError),
 }
 
-/// Why something could not be set. Nothing was changed.
+/// Why a value could not be set. Nothing was changed.
 #[derive(Clone, PartialEq, thiserror::Error)]
 #[non_exhaustive]
 pub enum SetError {
-    /// The metadata breaks a limit.
+    /// The metadata exceeds a limit.
     #[error(transparent)]
     Metadata(#[from] MetadataError),
     /// The lease length does not fit this node's configuration.
@@ -203,10 +196,10 @@ pub enum SetError {
     Command(#[from] CommandError),
 }
 
-/// Gives errors their message as `Debug` form. That is what a `main` prints that returns one, and what `unwrap` says.
+/// Implements `Debug` as the error's message, because `unwrap` and a `main` that returns an error print the `Debug` form.
 macro_rules! shown_as_messages {
     ($($error:ty),* $(,)?) => {$(
-        /// The message, with what lies behind it.
+        /// The message, followed by its sources.
         impl std::fmt::Debug for $error {
             fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
                 crate::error::write_message(self, f)
@@ -219,16 +212,16 @@ pub(crate) use shown_as_messages;
 
 shown_as_messages!(IdError, MetadataError, ConfigError, CommandError, TellError, SetError);
 
-/// Writes the message of an error, and those of its sources that it does not repeat itself.
+/// Writes an error's message, followed by the messages of its sources that it does not already contain.
 pub(crate) fn write_message(error: &dyn Error, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-    let mut said = error.to_string();
+    let mut text = error.to_string();
     let mut source = error.source();
     while let Some(error) = source {
         let message = error.to_string();
-        if !said.contains(&message) {
-            said = format!("{said}: {message}");
+        if !text.contains(&message) {
+            text = format!("{text}: {message}");
         }
         source = error.source();
     }
-    f.write_str(&said)
+    f.write_str(&text)
 }

@@ -1,7 +1,6 @@
-//! Loss, delay, duplicates and wrong order on a link. **For tests and demonstrations only.**
+//! Loss, delay, duplication and reordering on a link. **For tests and demonstrations only.**
 //!
-//! Flows in: what is wrong with a link ([`Fault`]), and what is sent over it, with the time. Flows out: what arrives,
-//! when it does ([`FaultyLink`]). Never here: sockets and clocks. The caller, such as a node's driver, has these.
+//! A [`FaultyLink`] applies a [`Fault`] to datagrams. It has no socket and reads no clock: the caller supplies the time.
 
 use std::fmt;
 use std::time::{Duration, Instant};
@@ -11,7 +10,7 @@ use str0m_netem::{GilbertElliot, Input, Netem, NetemConfig, Output, Probability,
 #[cfg(feature = "faults")]
 pub use crate::driver::net::faults::{Direction, LinkFaults};
 
-/// What is wrong with a link.
+/// The faults of a link.
 ///
 /// ```
 /// use gossip::faults::Fault;
@@ -21,24 +20,23 @@ pub use crate::driver::net::faults::{Direction, LinkFaults};
 /// ```
 #[derive(Debug, Clone, Copy, PartialEq, Default)]
 pub struct Fault {
-    /// Probability that a datagram is lost, 0 to 1. Values outside this range are cut to it.
+    /// Probability that a datagram is lost, clamped to 0 to 1.
     pub loss: f64,
-    /// Mean number of datagrams lost in a row, if losses come in bursts (the model of Gilbert and Elliott: a good state
-    /// that loses nothing, a bad one that loses everything). Up to 1, each datagram is lost independently.
+    /// Mean number of consecutive losses, in a Gilbert-Elliott model whose good state loses nothing and whose bad state loses
+    /// everything. At 1 or below, losses are independent.
     pub burst: f64,
     /// Probability that a datagram arrives twice, 0 to 1.
     pub duplicate: f64,
-    /// How long every datagram takes, at most a day.
+    /// The delay of every datagram, at most a day.
     pub delay: Duration,
     /// By how much `delay` varies, up and down, at most a day. Datagrams stay in order.
     pub jitter: Duration,
-    /// One datagram in this many overtakes the one before it, if that is still on its way: `delay` has to be longer
-    /// than the time between two datagrams. With 0, none does.
+    /// Every nth datagram overtakes its predecessor, provided that `delay` exceeds the gap between them. 0 disables reordering.
     pub overtake: u32,
 }
 
 impl Fault {
-    /// Nothing gets through.
+    /// Drops every datagram.
     pub const CUT: Self = Self {
         loss: 1.0,
         burst: 0.0,
@@ -49,7 +47,7 @@ impl Fault {
     };
 }
 
-/// One direction of a faulty link. What is put in comes out late, twice, in another order, or not at all.
+/// One direction of a faulty link, which delays, duplicates, reorders or drops datagrams.
 ///
 /// ```
 /// use std::time::{Duration, Instant};
@@ -74,12 +72,12 @@ impl<T> fmt::Debug for FaultyLink<T> {
 }
 
 impl<T: Clone + AsRef<[u8]>> FaultyLink<T> {
-    /// Creates a link with nothing under way. Links with equal seeds lose the same datagrams of equal streams.
+    /// Creates an empty link. Links with the same seed and the same input drop the same datagrams.
     pub fn new(fault: &Fault, seed: u64) -> Self {
         Self { netem: Netem::new(netem_config(fault, seed)) }
     }
 
-    /// Sends a datagram over the link. There is no limit on how many are under way.
+    /// Sends a datagram over the link. The number in flight is unlimited.
     pub fn put(&mut self, now: Instant, datagram: T) {
         self.netem.handle_input(Input::Packet(now, datagram));
     }
@@ -98,13 +96,13 @@ impl<T: Clone + AsRef<[u8]>> FaultyLink<T> {
         (!self.netem.is_empty()).then(|| self.netem.poll_timeout())
     }
 
-    /// How many datagrams are under way. One that will arrive twice counts as two.
+    /// How many datagrams are in flight, including duplicates.
     pub fn under_way(&self) -> usize {
         self.netem.queue_len()
     }
 }
 
-/// The longest delay. Added to an [`Instant`], it still gives a valid one.
+/// The longest delay, small enough not to overflow an [`Instant`].
 pub(crate) const DELAY_MAX: Duration = Duration::from_secs(24 * 3600);
 
 fn netem_config(fault: &Fault, seed: u64) -> NetemConfig {
@@ -118,11 +116,10 @@ fn netem_config(fault: &Fault, seed: u64) -> NetemConfig {
         0 => config,
         every => config.reorder_gap(every),
     };
-    // A link that loses everything has no good state to come back to.
+    // A link that loses everything has no good state.
     if fault.burst > 1.0 && fault.loss > 0.0 && fault.loss < 1.0 {
         let good = fault.burst * (1.0 - fault.loss) / fault.loss;
-        // A good state lasts for at least one datagram. If it would have to be shorter, the bad state gets longer than
-        // asked.
+        // The good state lasts at least one datagram. To keep the loss rate, bursts may then be longer than requested.
         let (good, bad) = (good.max(1.0), fault.burst.max(fault.loss / (1.0 - fault.loss)));
         return config.loss(GilbertElliot::new().good_duration(good as f32).bad_duration(bad as f32));
     }

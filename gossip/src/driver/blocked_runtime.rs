@@ -1,49 +1,48 @@
-//! Notices that the program has blocked the runtime that its node runs on. Otherwise its operator would look for the reason on the
-//! host or in the network.
+//! Detects that the application has blocked the node's runtime, so that operators do not blame the host or the network.
 
 use std::thread::{self, ThreadId};
 use std::time::Duration;
 
-use super::clock::busy;
+use super::clock::thread_cpu_time;
 
-/// How often this is logged at most. A program that blocks once does so again.
-const LOG_EVERY: Duration = Duration::from_secs(60);
+/// The minimum time between warnings, since a program that blocks once usually does so again.
+const LOG_INTERVAL: Duration = Duration::from_secs(60);
 
-/// Compares how late the task is woken with how long its thread was busy meanwhile.
+/// Compares the task's wake-up delay with the CPU time that its thread used meanwhile.
 #[derive(Debug)]
-pub(super) struct Blocked {
-    /// A later wake-up than this matters to leases and to other nodes' opinions.
+pub(super) struct BlockDetector {
+    /// A longer delay than this affects leases and other nodes' opinions.
     late: Duration,
-    /// The thread that the task waits on, and for how long that had been busy by then.
-    waits: Option<(ThreadId, Duration)>,
+    /// The thread on which the task began to wait, and its CPU time at that moment.
+    wait_start: Option<(ThreadId, Duration)>,
     logged: Option<Duration>,
 }
 
-impl Blocked {
+impl BlockDetector {
     pub(super) fn new(interval: Duration) -> Self {
-        Self { late: interval / 2, waits: None, logged: None }
+        Self { late: interval / 2, wait_start: None, logged: None }
     }
 
-    /// Notes that the task begins to wait.
-    pub(super) fn waits(&mut self) {
-        self.waits = busy().map(|busy| (thread::current().id(), busy));
+    pub(super) fn begin_wait(&mut self) {
+        self.wait_start = thread_cpu_time().map(|busy| (thread::current().id(), busy));
     }
 
-    /// Logs that the runtime was blocked, if it was. The task was to be woken at `due`, and was woken `now`.
+    /// Logs a warning if the runtime was blocked. The task was due to wake at `due`, and woke at `now`.
     pub(super) fn woken(&mut self, due: Duration, now: Duration) {
         let late = now.saturating_sub(due);
-        let Some((thread, before)) = self.waits.take().filter(|_| late > self.late) else { return };
-        // On another thread there is nothing to compare with.
-        let busy =
-            busy().filter(|_| thread == thread::current().id()).map(|busy| busy.saturating_sub(before));
-        if busy.is_some_and(|busy| is_own_doing(late, busy)) && self.may_log(now) {
+        let Some((thread, before)) = self.wait_start.take().filter(|_| late > self.late) else { return };
+        // The CPU times of different threads are not comparable.
+        let busy = thread_cpu_time()
+            .filter(|_| thread == thread::current().id())
+            .map(|busy| busy.saturating_sub(before));
+        if busy.is_some_and(|busy| caused_delay(late, busy)) && self.may_log(now) {
             let advice = "this runtime was blocked by its own program: see `start_on_thread`";
             tracing::warn!(?late, ?busy, advice, "gossip.runtime_blocked");
         }
     }
 
     fn may_log(&mut self, now: Duration) -> bool {
-        let may = self.logged.is_none_or(|at| now >= at + LOG_EVERY);
+        let may = self.logged.is_none_or(|at| now >= at + LOG_INTERVAL);
         if may {
             self.logged = Some(now);
         }
@@ -51,9 +50,9 @@ impl Blocked {
     }
 }
 
-/// Whether a thread that was busy for so long has caused a delay itself. On a crowded machine, it gets only a part of the time. A
-/// thread that was stopped or starved uses none, nor does one that sleeps: that cannot be told from a stopped process.
-fn is_own_doing(late: Duration, busy: Duration) -> bool {
+/// Whether a thread that used `busy` of CPU time caused the delay itself. On a loaded machine it gets only a share of the CPU. A
+/// stopped or starved thread uses none; neither does a sleeping one, which is therefore not detected.
+fn caused_delay(late: Duration, busy: Duration) -> bool {
     busy >= late / 4
 }
 
@@ -65,13 +64,13 @@ mod tests {
 
     #[test]
     fn only_a_busy_thread_has_blocked_itself() {
-        assert!(is_own_doing(SECOND, SECOND) && is_own_doing(SECOND, SECOND / 3));
-        assert!(!is_own_doing(SECOND, SECOND / 10) && !is_own_doing(SECOND, Duration::ZERO));
+        assert!(caused_delay(SECOND, SECOND) && caused_delay(SECOND, SECOND / 3));
+        assert!(!caused_delay(SECOND, SECOND / 10) && !caused_delay(SECOND, Duration::ZERO));
     }
 
     #[test]
     fn it_is_logged_once_in_a_while() {
-        let mut blocked = Blocked::new(SECOND / 10);
+        let mut blocked = BlockDetector::new(SECOND / 10);
         let logged = (0..150).filter(|&second| blocked.may_log(second * SECOND));
         assert!(logged.eq([0, 60, 120]));
     }

@@ -9,18 +9,15 @@ use crate::Now;
 use crate::core::clock_offset;
 use crate::core::types::time::Moment;
 
-/// For how long this thread has used a processor since it began. `None` where the system does not say.
-pub(super) fn busy() -> Option<Duration> {
+/// The CPU time that this thread has used. `None` except on Linux.
+pub(super) fn thread_cpu_time() -> Option<Duration> {
     #[cfg(target_os = "linux")]
     return Duration::try_from(clock_gettime(ClockId::ThreadCPUTime)).ok();
     #[cfg(not(target_os = "linux"))]
     None
 }
 
-/// Reads the clocks, counted from the moment at which this value was made. So the numbers in datagrams are smaller, and
-/// the host's uptime stays private.
-///
-/// Copies count from the same moment.
+/// Reads the clocks relative to an origin, which clones share. This keeps datagrams small, and hides the host's uptime.
 #[derive(Debug, Clone)]
 pub(crate) struct Clocks {
     origin: Reading,
@@ -29,7 +26,7 @@ pub(crate) struct Clocks {
 }
 
 impl Clocks {
-    /// A reading of several clocks is given up after so many attempts.
+    /// How often `now` tries to read all clocks without being interrupted.
     const ATTEMPTS: u32 = 8;
 
     pub(crate) fn start() -> Self {
@@ -46,12 +43,12 @@ impl Clocks {
         }
     }
 
-    /// The moment from which these clocks count, where other processes read the same clocks.
+    /// The origin of these clocks, on systems where other processes can read the same clocks.
     pub(super) fn origin(&self) -> Option<Moment> {
         cfg!(target_os = "linux").then_some(Moment { boot: self.origin.boot, raw: self.origin.raw })
     }
 
-    /// Sets the wall clock wrong whenever these faults say so.
+    /// Applies the wall clock offset that these faults inject.
     #[cfg(feature = "faults")]
     pub(crate) fn set_faults(&mut self, faults: Option<crate::driver::net::faults::LinkFaults>) {
         self.faults = faults;
@@ -79,17 +76,17 @@ impl Clocks {
 
     /// Reads all clocks. Call this after receiving a datagram, and before sending one (V6).
     ///
-    /// They are read together, although there is no way to do that: if the process was interrupted in between, they are read again.
-    /// The wall clock comes first, so that nothing seems to have arrived earlier than it did.
+    /// The reads cannot be atomic, so they are repeated if the process was interrupted between them. The wall clock is read
+    /// first, so that no datagram appears to have arrived earlier than it did.
     pub(crate) fn now(&self) -> Now {
         let mut before = Reading::boot();
         for _ in 0..Self::ATTEMPTS {
             let wall = SystemTime::now();
             let raw = Reading::raw();
             let boot = Reading::boot();
-            if boot.saturating_sub(before) <= READING {
+            if boot.saturating_sub(before) <= READ_TIME_MAX {
                 let Moment { boot, raw } = self.since_start(Reading { boot, raw });
-                return Now { boot, raw, wall: self.wrongly(wall).duration_since(UNIX_EPOCH).ok() };
+                return Now { boot, raw, wall: self.with_fault(wall).duration_since(UNIX_EPOCH).ok() };
             }
             before = boot;
         }
@@ -100,7 +97,7 @@ impl Clocks {
     /// How long before `now` the system's wall clock showed `stamp`.
     pub(super) fn ago(&self, now: Now, stamp: Duration) -> Option<Duration> {
         let wall = UNIX_EPOCH + now.wall?;
-        // The system's clock is right, whatever the faults say.
+        // Kernel timestamps do not include the injected offset.
         #[cfg(feature = "faults")]
         let wall =
             shifted(wall, -self.faults.as_ref().map_or(0, crate::driver::net::faults::LinkFaults::clock));
@@ -108,18 +105,18 @@ impl Clocks {
     }
 
     #[cfg(feature = "faults")]
-    fn wrongly(&self, wall: SystemTime) -> SystemTime {
+    fn with_fault(&self, wall: SystemTime) -> SystemTime {
         shifted(wall, self.faults.as_ref().map_or(0, crate::driver::net::faults::LinkFaults::clock))
     }
 
     #[cfg(not(feature = "faults"))]
     #[expect(clippy::unused_self, reason = "only faults use it")]
-    fn wrongly(&self, wall: SystemTime) -> SystemTime {
+    fn with_fault(&self, wall: SystemTime) -> SystemTime {
         wall
     }
 }
 
-/// So many microseconds later, or earlier.
+/// Shifts a time by a signed number of microseconds.
 #[cfg(feature = "faults")]
 fn shifted(wall: SystemTime, by: i64) -> SystemTime {
     let length = Duration::from_micros(by.unsigned_abs());
@@ -127,7 +124,7 @@ fn shifted(wall: SystemTime, by: i64) -> SystemTime {
 }
 
 /// The longest that reading the clocks may take.
-const READING: Duration = Duration::from_micros(clock_offset::READING as u64);
+const READ_TIME_MAX: Duration = Duration::from_micros(clock_offset::READING as u64);
 
 #[derive(Debug, Clone, Copy)]
 struct Reading {
@@ -156,8 +153,8 @@ impl Reading {
     }
 }
 
-/// On other systems, the standard library's monotonic clock stands in for both. Whether it runs while the host is
-/// suspended depends on the system. On macOS it stops, so a lease does not run out meanwhile.
+/// Other systems use [`std::time::Instant`] for both clocks. It may stop while the host sleeps, as on macOS, and leases then do
+/// not expire during the sleep.
 #[cfg(not(target_os = "linux"))]
 impl Reading {
     fn boot() -> Duration {

@@ -1,41 +1,134 @@
-//! What handles ask of the task, and how they wait for the answer.
+//! The commands that handles send to the task, and their replies.
 
 use std::net::SocketAddr;
+use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::sync::{mpsc, oneshot};
 
+use super::error::KeyFileError;
+use super::feeds;
 use super::handover::Handover;
-use super::leases::{Answer, Owned};
-use super::{encryption, feeds};
+use super::shared_status::LeaseCell;
 use crate::core::Node as Core;
-use crate::{CommandError, LeaseName, Now};
+use crate::seal::{Entry, Keys};
+use crate::{CommandError, Denial, LeaseName, NodeId, Now};
 
-/// A question to the core.
+/// A closure to run on the core.
 pub(crate) type Call = Box<dyn FnOnce(&mut Core, Now) + Send>;
 
 /// What a handle asks the task to do.
 pub(crate) enum Command {
-    /// Run this on the core, with a reading of the clocks.
+    /// Run this on the core, with the current time.
     Call(Call),
-    /// Ask for a lease until it is granted, or until nobody waits for the answer any more.
-    Acquire(LeaseName, Answer),
-    /// Give a lease back, or stop asking for it.
+    /// Request a lease until it is granted or the caller stops waiting.
+    Acquire(LeaseName, LeaseReply),
+    /// Release a lease, or withdraw the request for it.
     Release(LeaseName, oneshot::Sender<Result<bool, CommandError>>),
-    /// Call these addresses, to which the names of the seeds have just been resolved.
+    /// The seeds now resolve to these addresses.
     Seeds(Vec<SocketAddr>),
-    /// Look at the handles of leases, because one has died, and say when that is done.
-    Settle(Option<oneshot::Sender<()>>),
-    /// Something about keys.
-    Keys(encryption::Ask),
-    /// Something about pools or watches on lease holders.
+    /// Reconcile the lease handles with the core, because one has changed, and reply when done.
+    Reconcile(Option<oneshot::Sender<()>>),
+    /// A request about keys.
+    Keys(KeyRequest),
+    /// A request about pools or watches on lease holders.
     Feeds(feeds::Request),
     /// Announce a pause of this length, and stop so that another process can continue.
     HandOver(Duration, oneshot::Sender<Option<Handover>>),
-    /// Hand out the leases that were taken over from the previous process.
-    Inherited(oneshot::Sender<Vec<Owned>>),
-    /// Stop at once. `Handles::ending` says the same at times when commands are not read.
+    /// Return the leases inherited from the previous process.
+    Inherited(oneshot::Sender<Vec<OwnedLease>>),
+    /// Stop immediately. `Handles::shutdown` signals the same while the task is not reading commands.
     Shutdown,
+}
+
+/// The owner's end of a granted lease. Dropping it releases the lease.
+#[derive(Debug)]
+pub(crate) struct OwnedLease {
+    pub(super) cell: Arc<LeaseCell>,
+    /// Weak, because a lease does not keep the node running.
+    pub(super) commands: mpsc::WeakSender<Command>,
+}
+
+impl OwnedLease {
+    pub(crate) fn cell(&self) -> &LeaseCell {
+        &self.cell
+    }
+
+    /// From now on, releases the lease if its owner does not check it at least once every `within`.
+    pub(crate) fn end_unless_checked(&self, within: Duration) {
+        self.cell.end_unless_checked(within);
+        self.wake_task();
+    }
+
+    /// Wakes the task to reconcile the handles. If the queue is full, the task is about to run and does so anyway.
+    fn wake_task(&self) {
+        if let Some(commands) = self.commands.upgrade() {
+            _ = commands.try_send(Command::Reconcile(None));
+        }
+    }
+
+    /// Invalidates the handle immediately, and returns once the task has processed that.
+    pub(crate) async fn release(self) {
+        self.cell.invalidate();
+        if let Some(commands) = self.commands.upgrade() {
+            // No reply means that the task has ended, and all leases with it.
+            _ = ask(&commands, |done| Command::Reconcile(Some(done))).await;
+        }
+    }
+}
+
+impl Drop for OwnedLease {
+    fn drop(&mut self) {
+        self.cell.invalidate();
+        self.wake_task();
+    }
+}
+
+/// Why a lease was not granted.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum AcquireError {
+    /// This node already holds or requests the lease.
+    Busy,
+    /// This node has too many leases.
+    TooMany,
+    /// A voter has refused the request.
+    Denied(Denial),
+    /// The lease was released by name before it was granted.
+    Released,
+    /// The node has left.
+    Command(CommandError),
+}
+
+pub(crate) type LeaseReply = oneshot::Sender<Result<OwnedLease, AcquireError>>;
+
+/// The result of reading the key file.
+pub(crate) type KeyFileResult = Result<Keys, KeyFileError>;
+
+/// The reply to a reload: whether the key file was accepted.
+pub(crate) type ReloadReply = oneshot::Sender<Result<(), KeyFileError>>;
+
+/// A request from a handle or from the key file's reader.
+#[derive(Debug)]
+pub(crate) enum KeyRequest {
+    /// Report which members use which key.
+    InUse(oneshot::Sender<Option<KeysInUse>>),
+    /// Read the file now.
+    Reload(ReloadReply),
+    /// Apply what was read, and reply if a handle requested the reload.
+    Apply(KeyFileResult, Option<ReloadReply>),
+}
+
+/// A node's keys, and the members that use each. See [`Node::keys`](crate::Node::keys).
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct KeysInUse {
+    /// The node's key list, newest first. Each entry has the members whose latest datagram to this node used it. A removed entry
+    /// is listed last for as long as that is true of any member.
+    pub entries: Vec<(Entry, Vec<NodeId>)>,
+    /// Members whose current incarnation has sent nothing to this node's current incarnation.
+    pub unheard: Vec<NodeId>,
+    /// Why the current key file was rejected. The node keeps its previous list.
+    pub problem: Option<KeyFileError>,
 }
 
 /// Sends a command to the task, and waits for the answer. `None` means that the task has ended, or is about to.
@@ -48,13 +141,13 @@ pub(crate) async fn ask<R>(
     wait(commands, answered).await
 }
 
-/// Waits for an answer for as long as the task listens. A command that was sent while the task ended may stay in the channel
-/// until the last sender is gone, so its answer alone would be waited for for ever.
+/// Waits for a reply until the channel closes. A command sent while the task ends may stay in the channel until the last sender
+/// is dropped, so waiting only for the reply could hang.
 async fn wait<R>(commands: &mpsc::Sender<Command>, mut answered: oneshot::Receiver<R>) -> Option<R> {
     tokio::select! {
         biased;
         answer = &mut answered => answer.ok(),
-        // The answer may have come right before the end.
+        // The reply may have arrived just before the channel closed.
         () = commands.closed() => answered.try_recv().ok(),
     }
 }
@@ -63,15 +156,14 @@ async fn wait<R>(commands: &mpsc::Sender<Command>, mut answered: oneshot::Receiv
 mod tests {
     use super::*;
 
-    /// The task may close the channel between the moment at which a handle gets a place in it and the moment at which its
-    /// command is there.
+    /// The task may close the channel after a handle has reserved a slot, but before it has sent its command.
     #[tokio::test]
-    async fn a_command_that_nobody_will_read_is_not_waited_for() {
+    async fn a_command_sent_while_the_task_ends_does_not_hang() {
         let (commands, read) = mpsc::channel(1);
         let place = commands.reserve().await.expect("open");
         drop(read);
         let (answer, answered) = oneshot::channel();
-        place.send(Command::Settle(Some(answer)));
+        place.send(Command::Reconcile(Some(answer)));
         let waited = tokio::time::timeout(Duration::from_secs(5), wait(&commands, answered)).await;
         assert_eq!(waited, Ok(None));
     }
@@ -80,12 +172,12 @@ mod tests {
     async fn an_answer_counts_even_if_the_task_has_ended_since() {
         let (commands, mut read) = mpsc::channel(1);
         let task = async {
-            if let Some(Command::Settle(Some(done))) = read.recv().await {
+            if let Some(Command::Reconcile(Some(done))) = read.recv().await {
                 done.send(()).expect("somebody waits");
             }
             drop(read);
         };
-        let (answer, ()) = tokio::join!(ask(&commands, |done| Command::Settle(Some(done))), task);
+        let (answer, ()) = tokio::join!(ask(&commands, |done| Command::Reconcile(Some(done))), task);
         assert_eq!(answer, Some(()));
     }
 }

@@ -1,7 +1,6 @@
-//! A thread for work that waits for the disk, kept for as long as the storage is open.
+//! A thread for blocking disk I/O, which exists for as long as the storage is open.
 //!
-//! tokio starts a thread for such work when there is some, and panics if the system refuses it. A node that has started must
-//! not depend on that.
+//! tokio's blocking pool spawns threads on demand and panics if that fails. A running node must not depend on it.
 
 use std::io;
 use std::sync::mpsc;
@@ -11,14 +10,13 @@ use tokio::sync::oneshot;
 
 type Work = Box<dyn FnOnce() + Send>;
 
-/// A thread that does one thing after another. It ends by itself once this is dropped and all is done.
+/// A thread that runs jobs in order. It exits once this is dropped and all jobs are done.
 #[derive(Debug)]
 pub(crate) struct Worker {
     work: mpsc::Sender<Work>,
 }
 
 impl Worker {
-    /// Starts the thread, or says why the system refuses it.
     pub(crate) fn start() -> io::Result<Self> {
         let (work, all) = mpsc::channel::<Work>();
         let name = "gossip-disk".to_owned();
@@ -26,13 +24,13 @@ impl Worker {
         Ok(Self { work })
     }
 
-    /// Has the thread do something. The outcome never comes if that panics. If nobody waits for it any more, the thread drops it.
+    /// Runs a job on the thread. The receiver fails if the job panics. If the receiver is dropped, the thread drops the result.
     pub(crate) fn run<T: Send + 'static>(
         &self,
         work: impl FnOnce() -> T + Send + 'static,
     ) -> oneshot::Receiver<T> {
         let (done, outcome) = oneshot::channel();
-        // This fails only if earlier work has panicked. Then the outcome never comes either.
+        // This fails only if an earlier job panicked, and then the receiver fails too.
         _ = self.work.send(Box::new(move || _ = done.send(work())));
         outcome
     }
@@ -43,7 +41,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn it_works_in_order_and_a_panic_is_no_outcome() {
+    async fn jobs_run_on_one_thread_and_a_panic_yields_no_result() {
         let worker = Worker::start().expect("a thread");
         let (first, second) = (worker.run(|| thread::current().id()), worker.run(|| thread::current().id()));
         assert_eq!(first.await.expect("done"), second.await.expect("done"), "one thread for all");
@@ -51,9 +49,8 @@ mod tests {
         assert!(worker.run(|| ()).await.is_err(), "and no later one");
     }
 
-    /// What nobody waits for is dropped, and the thread ends.
     #[tokio::test]
-    async fn nothing_is_left_of_it() {
+    async fn unclaimed_results_are_dropped() {
         let worker = Worker::start().expect("a thread");
         let (held, gone) = oneshot::channel::<()>();
         drop(worker.run(|| held));

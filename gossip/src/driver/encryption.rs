@@ -1,67 +1,40 @@
-//! What the task does with the cluster's keys: it seals and opens datagrams, takes new keys over, and tells who uses which.
+//! The task's use of the cluster's keys: it encrypts and decrypts datagrams, applies new keys, and reports which are in use.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use tokio::sync::oneshot;
-
+use super::command::{KeyRequest, KeysInUse};
 use super::error::KeyFileError;
-use super::key_file::{Outcome, Reader};
+use super::key_file::Reader;
 use crate::core::Node as Core;
 use crate::seal::{Counts, Entry, Keys, Sealer};
 use crate::wire::{InstanceId, Reject};
-use crate::{Config, Event, Identity, NodeId, Now};
+use crate::{Config, Event, Identity, Now};
 
-/// Says whether a file has been taken over.
-pub(crate) type Answer = oneshot::Sender<Result<(), KeyFileError>>;
-
-/// What handles and the reader of the file ask.
-#[derive(Debug)]
-pub(crate) enum Ask {
-    /// Who uses which key?
-    Use(oneshot::Sender<Option<KeysInUse>>),
-    /// Read the file now.
-    Reload(Answer),
-    /// Use what was read, and answer whoever has asked for it.
-    Take(Outcome, Option<Answer>),
-}
-
-/// The keys of a node, and who speaks to it in which. See [`Node::keys`](crate::Node::keys).
-#[derive(Debug, Clone)]
-#[non_exhaustive]
-pub struct KeysInUse {
-    /// The entries of the list that the node uses, the newest first, each with the members whose latest datagram to this node was
-    /// spoken in it. An entry that is no longer on the list comes last, as long as a member was not heard in another one since.
-    pub entries: Vec<(Entry, Vec<NodeId>)>,
-    /// Members that have not spoken to this node in their present life, or not in a present life of this node.
-    pub unheard: Vec<NodeId>,
-    /// Why the file, as it is now, was not taken over. The node goes on with the list that it had.
-    pub problem: Option<KeyFileError>,
-}
-
-/// Answers for a node without keys.
-pub(super) fn refuse(ask: Ask) {
-    match ask {
+pub(super) fn reply_without_keys(request: KeyRequest) {
+    match request {
         // Callers may have stopped waiting.
-        Ask::Use(answer) => _ = answer.send(None),
-        Ask::Reload(answer) | Ask::Take(_, Some(answer)) => _ = answer.send(Err(KeyFileError::None)),
-        Ask::Take(_, None) => {}
+        KeyRequest::InUse(answer) => _ = answer.send(None),
+        KeyRequest::Reload(answer) | KeyRequest::Apply(_, Some(answer)) => {
+            _ = answer.send(Err(KeyFileError::None))
+        }
+        KeyRequest::Apply(_, None) => {}
     }
 }
 
 /// The keys of a running node.
 #[derive(Debug)]
-pub(super) struct Sealing {
+pub(super) struct Encryption {
     sealer: Sealer,
     reader: Reader,
     problem: Option<KeyFileError>,
-    /// When strangers were last reported.
+    /// When an unknown key was last reported.
     reported: Option<Duration>,
 }
 
-impl Sealing {
-    const REPORT_EVERY: Duration = Duration::from_secs(60);
+impl Encryption {
+    const REPORT_INTERVAL: Duration = Duration::from_secs(60);
 
     pub(super) fn new(config: &Config, keys: Keys, identity: &Identity, reader: Reader) -> Self {
         Self { sealer: Sealer::new(config, keys, identity), reader, problem: None, reported: None }
@@ -79,8 +52,7 @@ impl Sealing {
         self.sealer.continue_after(counts);
     }
 
-    /// Opens a datagram in place, and returns the plain one. What is refused is counted, and reported now and then if it is spoken in
-    /// something that this node does not hear.
+    /// Decrypts a datagram in place. A rejected datagram is counted, and an unknown key is also reported, with a rate limit.
     pub(super) fn open<'a>(
         &mut self,
         core: &mut Core,
@@ -98,7 +70,7 @@ impl Sealing {
                 counters.received += 1;
                 counters.received_bytes += sealed_len;
                 counters.reject(reason);
-                let due = self.reported.is_none_or(|at| now.boot >= at + Self::REPORT_EVERY);
+                let due = self.reported.is_none_or(|at| now.boot >= at + Self::REPORT_INTERVAL);
                 if reason != Reject::Key || !due {
                     return Err(None);
                 }
@@ -108,7 +80,7 @@ impl Sealing {
         }
     }
 
-    /// Seals a datagram of the core, and hands `send` what carries it.
+    /// Encrypts a datagram from the core, and calls `send` for each resulting datagram.
     pub(super) fn seal(&mut self, core: &mut Core, plain: &[u8], mut send: impl FnMut(&[u8])) {
         let (mut sent, mut sent_bytes) = (0, 0);
         self.sealer.seal(plain, |datagram| {
@@ -116,26 +88,26 @@ impl Sealing {
             sent_bytes += datagram.len() as u64;
             send(datagram);
         });
-        // The core has counted the plain one.
+        // The core has already counted the plain datagram.
         let counters = core.counters_mut();
         counters.sent = counters.sent + sent - 1;
         counters.sent_bytes = counters.sent_bytes + sent_bytes - plain.len() as u64;
     }
 
-    /// All answers to what was opened have been sealed.
+    /// Notes that all replies to the decrypted datagrams have been encrypted.
     pub(super) fn answered(&mut self) {
         self.sealer.answered();
     }
 
-    pub(super) fn obey(&mut self, core: &Core, ask: Ask) {
-        match ask {
+    pub(super) fn handle(&mut self, core: &Core, request: KeyRequest) {
+        match request {
             // Callers may have stopped waiting.
-            Ask::Use(answer) => _ = answer.send(Some(self.in_use(core))),
-            Ask::Reload(answer) => self.reader.ask(answer),
-            Ask::Take(outcome, answer) => {
+            KeyRequest::InUse(answer) => _ = answer.send(Some(self.in_use(core))),
+            KeyRequest::Reload(answer) => self.reader.reload(answer),
+            KeyRequest::Apply(outcome, answer) => {
                 let taken = outcome.map(|keys| self.take(keys));
                 if let Err(error) = &taken {
-                    let advice = "the node goes on with the keys that it has";
+                    let advice = "the node keeps its current keys";
                     tracing::warn!(error = error.in_full(), advice, "gossip.key_file_refused");
                 }
                 self.problem = taken.as_ref().err().cloned();

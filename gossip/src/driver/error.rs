@@ -1,5 +1,4 @@
-//! What can go wrong between a node and its host. Each message names the thing and says what to do; the error's
-//! `source` holds what the system said.
+//! The errors of a running or starting node. Each message says what failed and what to do, and `source` holds the OS error.
 
 use std::io;
 use std::net::SocketAddr;
@@ -17,10 +16,10 @@ pub enum StartError {
     /// A setting is out of range.
     #[error(transparent)]
     Config(#[from] ConfigError),
-    /// The name of the node cannot be used.
+    /// The node's name is invalid.
     #[error(transparent)]
     Name(#[from] IdError),
-    /// The initial metadata breaks a limit.
+    /// The initial metadata exceeds a limit.
     #[error(transparent)]
     Metadata(#[from] MetadataError),
     /// A seed is neither an address nor a name with a port.
@@ -33,7 +32,7 @@ pub enum StartError {
     },
     /// A seed has an address of the other family, to which this node's socket cannot send.
     #[error(
-        "seed {seed} cannot be called from {bound}, and a node speaks one family: give the seed's {family} address, or bind an \
+        "seed {seed} cannot be called from {bound}, because a node uses one address family: give the seed's {family} address, or bind an \
          address of the seed's family"
     )]
     SeedFamily {
@@ -41,10 +40,10 @@ pub enum StartError {
         seed: SocketAddr,
         /// The address that the node listens on.
         bound: SocketAddr,
-        /// The address family that the node speaks: `IPv4` or `IPv6`.
+        /// The node's address family: `IPv4` or `IPv6`.
         family: &'static str,
     },
-    /// A seed is a name whose addresses are all of the other family, and no other seed can be called either.
+    /// A seed name resolves only to addresses of the other family, and no other seed is usable.
     #[error(
         "seed \"{seed}\" has only {theirs} addresses, such as {found}, and this node listens on {ours}, at {bound}: bind an \
          {theirs} address, or give that host an {ours} address"
@@ -58,28 +57,28 @@ pub enum StartError {
         theirs: &'static str,
         /// The address that the node listens on.
         bound: SocketAddr,
-        /// The family that the node speaks.
+        /// The node's address family.
         ours: &'static str,
     },
-    /// The address to advertise cannot be used.
+    /// The address to advertise is invalid.
     #[error("cannot advertise {addr}: others need an IP and a port they can send to")]
     Advertise {
         /// The address that was given.
         addr: SocketAddr,
     },
-    /// Strangers could reach the node, and nothing would tell them from members.
+    /// Other hosts could reach the node, and it would not authenticate them.
     #[error(
-        "refusing to listen on {addr}: any host that reaches it could join, or forge news. Give all nodes a `key_file` that does not \
+        "refusing to listen on {addr}: any host that reaches it could join, or forge updates. Give all nodes a `key_file` that does not \
          list `plain`, bind a loopback address, or set `insecure` on a network that you trust"
     )]
     Insecure {
         /// The address to listen on.
         addr: SocketAddr,
     },
-    /// The socket's buffers cannot have this size.
+    /// The socket buffer size is out of range.
     #[error(
-        "socket buffers of {bytes} bytes are outside {min}..={max}: 4 MiB suit most nodes, and what is too small loses what \
-         arrives while the process does not run"
+        "socket buffers of {bytes} bytes are outside {min}..={max}: 4 MiB suit most nodes, and smaller buffers may drop what \
+         arrives while the process is paused"
     )]
     SocketBuffer {
         /// The size that was given, in bytes.
@@ -89,35 +88,35 @@ pub enum StartError {
         /// The largest size that is accepted.
         max: usize,
     },
-    /// The socket could not be made.
+    /// The socket could not be set up.
     #[error("cannot {action} UDP socket on {addr}")]
     Socket {
         /// The operation that failed.
         action: &'static str,
         /// The address to listen on.
         addr: SocketAddr,
-        /// What the system said.
+        /// The OS error.
         source: io::Error,
     },
-    /// A node that is to vote has no data directory to keep its promises in.
+    /// An initial voter has no data directory for its hard state.
     #[error(
-        "node \"{name}\" is listed as a voter but has no data directory, and a voter that forgets what it promised breaks the \
+        "node \"{name}\" is listed as a voter but has no data directory, and a voter that loses its state breaks the \
          others' leases: give it one with `data_dir`, or leave it out of `voters` on all nodes"
     )]
     Voter {
         /// The name of the node.
         name: NodeId,
     },
-    /// The file with the cluster's keys cannot be used.
+    /// The key file is unreadable or invalid.
     #[error(transparent)]
     Keys(#[from] KeyFileError),
     /// The stable storage cannot be used.
     #[error(transparent)]
     Storage(#[from] StorageError),
-    /// The system gave no random numbers.
+    /// The OS random number generator failed.
     #[error("the system's random number generator failed")]
     Random(#[source] io::Error),
-    /// The system refused a thread.
+    /// A thread could not be spawned.
     #[error(
         "the system refuses the thread that is to {purpose}: raise the limits on processes and open files (on Linux `TasksMax` or \
          `pids.max`, and `ulimit -u` and `-n`)"
@@ -125,10 +124,10 @@ pub enum StartError {
     Thread {
         /// What the thread is for.
         purpose: &'static str,
-        /// What the system said.
+        /// The OS error.
         source: io::Error,
     },
-    /// There is no tokio runtime that a node can run on: none at all, one without I/O or timers, or one that is being shut down.
+    /// There is no usable tokio runtime: it is missing, lacks I/O or timers, or is shutting down.
     #[error(
         "a node needs a tokio runtime with I/O and timers that goes on running: build it with `enable_all`, or use `start_on_thread`, \
          which needs none"
@@ -136,7 +135,7 @@ pub enum StartError {
     Runtime,
 }
 
-/// Why a file with keys was not taken over. A node that runs goes on with the keys that it has, and never falls back to plain text.
+/// Why a key file was rejected. A running node keeps its current keys, and never falls back to plain text.
 #[derive(Clone, thiserror::Error)]
 #[non_exhaustive]
 pub enum KeyFileError {
@@ -145,10 +144,10 @@ pub enum KeyFileError {
     Io {
         /// The path of the file.
         path: PathBuf,
-        /// What the system said.
+        /// The OS error.
         source: Arc<io::Error>,
     },
-    /// The file is no list of keys.
+    /// The file is not a valid key list.
     #[error("cannot use the key file {}", path.display())]
     Keys {
         /// The path of the file.
@@ -157,14 +156,14 @@ pub enum KeyFileError {
         source: KeysError,
     },
     /// The file is too long.
-    #[error("the key file {} has more than {max} bytes, and eight keys need half a thousand: check its path", path.display())]
+    #[error("the key file {} has more than {max} bytes, and eight keys need about 500: check its path", path.display())]
     Length {
         /// The path of the file.
         path: PathBuf,
-        /// How many bytes it may have.
+        /// The maximum size in bytes.
         max: usize,
     },
-    /// The file lists plain text, which anybody could send to this node.
+    /// The file allows plain text, although other hosts can reach the node.
     #[error(
         "the key file {} lists `plain`, and any host that reaches {addr} could join in plain text: remove that line, or restart the \
          node with `insecure` on a network that you trust", path.display()
@@ -175,13 +174,13 @@ pub enum KeyFileError {
         /// The address that the node listens on.
         addr: SocketAddr,
     },
-    /// The node was started without such a file.
+    /// The node was started without a key file.
     #[error("this node has no key file: start it with one (`key_file`)")]
     None,
 }
 
 impl KeyFileError {
-    /// The message, with what lies behind it.
+    /// The message, followed by its source.
     pub(crate) fn in_full(&self) -> String {
         match std::error::Error::source(self) {
             Some(source) => format!("{self}: {source}"),
@@ -194,24 +193,22 @@ impl KeyFileError {
 const START_OVER: &str = "Remove it to start without its state. A voter has no vote then until `change_voters` admits it \
     again; if most voters lose theirs, nothing can ever be decided again";
 
-/// What is wrong with a node's data directory. With one exception, the state in it was not changed.
-///
-/// The exception is a directory that could not be synced ([`StorageError::Io`] with `sync the directory`). The new
-/// state is then already in place, and a crash may leave either the old state or the new one.
+/// A problem with a node's data directory. The stored state is unchanged, unless the error is [`StorageError::Io`] with `sync the
+/// directory`: the new state is then in place, and a crash may leave either state.
 #[derive(thiserror::Error)]
 #[non_exhaustive]
 pub enum StorageError {
-    /// The system refused an operation.
+    /// A file operation failed.
     #[error(
         "cannot {action} {}: a node has to be able to read and write its data directory, and needs half a megabyte there",
         path.display()
     )]
     Io {
-        /// The operation that was refused.
+        /// The operation that failed.
         action: &'static str,
         /// The file or directory that it was for.
         path: PathBuf,
-        /// What the system said.
+        /// The OS error.
         source: io::Error,
     },
     /// Another process uses the same data directory.
@@ -220,7 +217,7 @@ pub enum StorageError {
         /// The lock file.
         path: PathBuf,
     },
-    /// The file in the place of the state is not a state file.
+    /// The state file has the wrong magic bytes.
     #[error("{} is not a gossip state file: check the data directory's path", path.display())]
     Magic {
         /// The path of the file.
@@ -238,7 +235,7 @@ pub enum StorageError {
         /// The highest format version that this release can read.
         known: u16,
     },
-    /// The file was cut off, or something was appended to it.
+    /// The file was truncated or extended.
     #[error(
         "{} has {found} bytes, which is not its full length: it is torn. {}",
         path.display(), START_OVER
@@ -258,7 +255,7 @@ pub enum StorageError {
         /// The path of the file.
         path: PathBuf,
     },
-    /// The file is whole, but holds what this release does not know.
+    /// The file is intact, but contains data that this release does not know.
     #[error(
         "{} is undamaged, but this release cannot read all of it: another release has written it. Use that one, or a later one",
         path.display()
@@ -282,17 +279,17 @@ pub enum StorageError {
         /// The name of this node or cluster.
         wanted: String,
     },
-    /// The founding cannot be given up, because it is complete.
+    /// The bootstrap cannot be aborted, because it has completed.
     #[error(
-        "{} belongs to a history that has begun: its founding cannot be given up. Start the node without `abandon_founding`; to \
+        "{} belongs to a cluster whose bootstrap has completed and cannot be aborted. Start the node without `abandon_founding`; to \
          replace voters, use `change_voters`", path.display()
     )]
     Founded {
         /// The path of the file.
         path: PathBuf,
     },
-    /// The incarnation cannot go any higher. Only a corrupted number can be this high.
-    #[error("{}: incarnation {incarnation} is out of range, which no honest count reaches", path.display())]
+    /// The incarnation is at its maximum, which only a corrupt value can reach.
+    #[error("{}: incarnation {incarnation} is out of range, so a stored or received value is corrupt", path.display())]
     Exhausted {
         /// The path of the file.
         path: PathBuf,
@@ -307,29 +304,27 @@ impl StorageError {
     }
 }
 
-/// The node no longer runs.
-///
-/// A call returns this once the node has ended, and a node that ends waits for the write to disk that it has begun.
+/// The node has stopped. A call returns this only after the node's last write to disk has finished.
 #[derive(Clone, thiserror::Error)]
 #[error("the node has stopped: {0}")]
 pub struct Stopped(pub StopReason);
 
-/// Why a node no longer runs.
+/// Why a node stopped.
 #[derive(Debug, Clone, thiserror::Error)]
 #[non_exhaustive]
 pub enum StopReason {
-    /// The node left the cluster, as it was asked to.
+    /// The node left the cluster gracefully.
     #[error("it left the cluster; {acknowledged} of the {told} nodes it told have acknowledged")]
     Left {
-        /// How many neighbours acknowledged the farewell.
+        /// How many neighbours acknowledged the leave.
         acknowledged: usize,
-        /// How many neighbours were told.
+        /// How many neighbours were notified.
         told: usize,
     },
     /// The node was shut down without leaving, or its last handle was dropped.
     #[error("it was shut down")]
     Shutdown,
-    /// A later start of the same node is alive.
+    /// A later start of the same node has superseded this one.
     #[error("a later start of this node, incarnation {incarnation}, has taken its place")]
     Superseded {
         /// The incarnation that took its place.
@@ -338,8 +333,7 @@ pub enum StopReason {
     /// The node was declared dead, and was configured to stop in that case.
     #[error("it is on record as dead{}: start it again", epoch.map(|e| format!(" since view {e}")).unwrap_or_default())]
     Evicted {
-        /// The epoch of the view that declared it dead. `None` if this node has not seen that view, but was only told
-        /// by others that there is one.
+        /// The epoch of the view that declared it dead. `None` if the node only learned of that view from a refusal.
         epoch: Option<Epoch>,
     },
     /// The socket no longer works.
@@ -359,14 +353,14 @@ shown_as_messages!(StartError, KeyFileError, StorageError, Stopped);
 mod tests {
     use super::*;
 
-    /// What a program prints whose `main` returns an error.
+    /// A `main` that returns an error prints its `Debug` form.
     #[test]
-    fn an_error_that_ends_a_program_is_read_by_people() {
+    fn the_debug_form_is_the_message_with_its_sources() {
         let denied = io::Error::new(io::ErrorKind::PermissionDenied, "permission denied");
         let error = StartError::from(StorageError::io("open", Path::new("/data/n1"), denied));
-        let said = format!("{:?}", Box::<dyn std::error::Error>::from(error));
-        assert!(said.starts_with("cannot open /data/n1: a node has to be able to"), "{said}");
-        assert!(said.ends_with("half a megabyte there: permission denied"), "{said}");
+        let text = format!("{:?}", Box::<dyn std::error::Error>::from(error));
+        assert!(text.starts_with("cannot open /data/n1: a node has to be able to"), "{text}");
+        assert!(text.ends_with("half a megabyte there: permission denied"), "{text}");
         let stopped = Stopped(StopReason::Shutdown);
         assert_eq!(format!("{stopped:?}"), stopped.to_string(), "nothing is said twice");
     }

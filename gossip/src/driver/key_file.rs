@@ -1,4 +1,4 @@
-//! The file with the cluster's keys. It is read again and again, on a thread of its own: a mounted file may hang.
+//! The cluster's key file. A dedicated thread rereads it periodically, because a mounted file system may hang.
 
 use std::fs::{self, File};
 use std::hash::{BuildHasher, RandomState};
@@ -13,28 +13,23 @@ use std::time::Duration;
 use tokio::sync::mpsc as commands;
 use zeroize::Zeroizing;
 
-use super::command::Command;
+use super::command::{Command, KeyFileResult, KeyRequest, ReloadReply};
 use super::error::KeyFileError;
-use crate::driver::encryption;
 use crate::seal::{Entry, Keys};
 
-/// How often the file is read.
-const READ_EVERY: Duration = Duration::from_secs(10);
-/// A changed file counts once it has stayed the same for this long: an editor may write it in parts, each of which may be a list.
-const SETTLES: Duration = Duration::from_millis(100);
-const SETTLES_MAX: u32 = 50;
-/// A list of eight keys has half a kilobyte. The rest is for comments.
+const READ_INTERVAL: Duration = Duration::from_secs(10);
+/// A changed file is used once it has been stable for this long, because a partly written file may be a valid list.
+const SETTLE_TIME: Duration = Duration::from_millis(100);
+const SETTLE_ATTEMPTS_MAX: u32 = 50;
+/// The maximum file size in bytes. Eight keys need about 500, and the rest is for comments.
 const LEN_MAX: usize = 16 << 10;
 
-/// What came of reading the file.
-pub(crate) type Outcome = Result<Keys, KeyFileError>;
-
-/// Where the keys are, and what may be among them.
+/// The location of the key file, and the constraints on its contents.
 #[derive(Debug, Clone)]
 pub(crate) struct KeyFile {
     pub(crate) path: PathBuf,
     pub(crate) cluster: String,
-    /// The address where plain text must not be heard.
+    /// The node's address, if other hosts can reach it and plain text must therefore be rejected.
     pub(crate) exposed: Option<SocketAddr>,
 }
 
@@ -42,11 +37,11 @@ type Text = Zeroizing<Vec<u8>>;
 
 impl KeyFile {
     /// Reads the file once.
-    pub(crate) fn read(&self) -> Outcome {
+    pub(crate) fn read(&self) -> KeyFileResult {
         self.keys(&self.text()?)
     }
 
-    fn keys(&self, text: &Text) -> Outcome {
+    fn keys(&self, text: &Text) -> KeyFileResult {
         let path = || self.path.clone();
         let keys =
             Keys::parse(text, &self.cluster).map_err(|source| KeyFileError::Keys { path: path(), source })?;
@@ -68,8 +63,8 @@ impl KeyFile {
     /// Reads the file until it no longer changes.
     fn settled(&self) -> Result<Text, KeyFileError> {
         let mut text = self.text();
-        for _ in 0..SETTLES_MAX {
-            thread::sleep(SETTLES);
+        for _ in 0..SETTLE_ATTEMPTS_MAX {
+            thread::sleep(SETTLE_TIME);
             let again = self.text();
             if matches!((&text, &again), (Ok(before), Ok(after)) if before == after) {
                 return again;
@@ -82,7 +77,7 @@ impl KeyFile {
         text
     }
 
-    /// Warns if everybody on this host can read the file. Mounted secrets are often like that, so it is no error.
+    /// Warns if the file is world-readable. This is not an error, because mounted secrets often are.
     #[cfg(unix)]
     pub(crate) fn warn_if_open(&self) {
         use std::os::unix::fs::MetadataExt;
@@ -98,13 +93,13 @@ impl KeyFile {
     pub(crate) fn warn_if_open(&self) {}
 }
 
-/// Reads a regular file into memory that is overwritten afterwards: a little more than may be in it, if there is more.
+/// Reads up to `LEN_MAX + 1` bytes of a regular file into memory that is zeroed on drop.
 fn read(path: &Path) -> io::Result<Text> {
-    // Others, such as pipes, have nothing to read the second time.
+    // Other files, such as pipes, cannot be read twice.
     if !fs::metadata(path)?.is_file() {
-        return Err(io::Error::new(io::ErrorKind::InvalidInput, "it is no regular file"));
+        return Err(io::Error::new(io::ErrorKind::InvalidInput, "it is not a regular file"));
     }
-    // The memory is never moved, which would leave a copy.
+    // The buffer is never reallocated, which would leave a copy of the keys.
     let mut text = Zeroizing::new(vec![0; LEN_MAX + 1]);
     let (mut file, mut len) = (File::open(path)?, 0);
     while len < text.len() {
@@ -119,107 +114,112 @@ fn read(path: &Path) -> io::Result<Text> {
     Ok(text)
 }
 
-/// A thread that follows the file. It ends once this is dropped.
+/// The thread that watches the file. It ends when this is dropped.
 #[derive(Debug)]
 pub(crate) struct Reader {
     path: PathBuf,
-    asks: mpsc::Sender<encryption::Answer>,
+    requests: mpsc::Sender<ReloadReply>,
 }
 
 impl Reader {
-    /// Starts the thread, or says why the system refuses it. The task has these `keys`, and is told whenever there is something new.
+    /// Spawns the thread, which sends the task a command whenever the file changes. `keys` are the task's current keys.
     pub(crate) fn start(
         file: KeyFile,
         keys: &Keys,
-        commander: commands::WeakSender<Command>,
+        sender: commands::WeakSender<Command>,
     ) -> io::Result<Self> {
-        let (path, (asks, asked)) = (file.path.clone(), mpsc::channel());
-        let known = Known::new(keys);
+        let (path, (requests, asked)) = (file.path.clone(), mpsc::channel());
+        let tracker = ChangeTracker::new(keys);
         thread::Builder::new()
             .name("gossip-keys".to_owned())
-            .spawn(move || follow(&file, known, &asked, &commander))?;
-        Ok(Self { path, asks })
+            .spawn(move || watch_file(&file, tracker, &asked, &sender))?;
+        Ok(Self { path, requests })
     }
 
-    /// Reads the file now. The task gets the outcome, and then answers.
-    pub(crate) fn ask(&self, answer: encryption::Answer) {
-        if let Err(mpsc::SendError(answer)) = self.asks.send(answer) {
+    /// Rereads the file now. The task receives the result and then replies.
+    pub(crate) fn reload(&self, answer: ReloadReply) {
+        if let Err(mpsc::SendError(answer)) = self.requests.send(answer) {
             let source = Arc::new(io::Error::other("the thread that reads it has ended"));
             _ = answer.send(Err(KeyFileError::Io { path: self.path.clone(), source }));
         }
     }
 }
 
-fn follow(
+fn watch_file(
     file: &KeyFile,
-    mut known: Known,
-    asked: &mpsc::Receiver<encryption::Answer>,
-    commander: &commands::WeakSender<Command>,
+    mut tracker: ChangeTracker,
+    asked: &mpsc::Receiver<ReloadReply>,
+    sender: &commands::WeakSender<Command>,
 ) {
     loop {
-        let answer = match asked.recv_timeout(READ_EVERY) {
+        let answer = match asked.recv_timeout(READ_INTERVAL) {
             Ok(answer) => Some(answer),
             Err(RecvTimeoutError::Timeout) => None,
             Err(RecvTimeoutError::Disconnected) => return,
         };
         let mut text = file.text();
-        if !known.is(&text) {
+        if !tracker.is(&text) {
             text = file.settled();
         }
         let outcome = text.as_ref().map_err(Clone::clone).and_then(|text| file.keys(text));
-        if !known.is_new_since(&text, &outcome, answer.is_some()) {
+        if !tracker.should_report(&text, &outcome, answer.is_some()) {
             continue;
         }
         drop(text);
-        let Some(commander) = commander.upgrade() else { return };
-        if commander.blocking_send(Command::Keys(encryption::Ask::Take(outcome, answer))).is_err() {
+        let Some(sender) = sender.upgrade() else { return };
+        if sender.blocking_send(Command::Keys(KeyRequest::Apply(outcome, answer))).is_err() {
             return;
         }
     }
 }
 
-/// What the task knows of the file. No key stays in memory for this.
-struct Known {
-    /// Makes fingerprints that say nothing to anybody else.
+/// Tracks what the task has been told about the file, without keeping keys in memory.
+struct ChangeTracker {
+    /// A random hash key, so that fingerprints reveal nothing about the keys.
     secret: RandomState,
-    /// The fingerprint of the text, or what was wrong.
-    last: Option<Sight>,
+    /// The fingerprint of the last reported text, or the read error.
+    last: Option<Fingerprint>,
     entries: Vec<Entry>,
-    /// The text that lacked some of these entries at the last reading.
-    shorter: Option<Sight>,
+    /// The fingerprint of the previous read, if it lacked some of `entries`.
+    shorter: Option<Fingerprint>,
 }
 
-type Sight = Result<u64, String>;
+type Fingerprint = Result<u64, String>;
 
-impl Known {
+impl ChangeTracker {
     fn new(keys: &Keys) -> Self {
         Self { secret: RandomState::new(), last: None, entries: keys.entries().collect(), shorter: None }
     }
 
-    fn sight(&self, text: &Result<Text, KeyFileError>) -> Sight {
+    fn fingerprint(&self, text: &Result<Text, KeyFileError>) -> Fingerprint {
         text.as_ref().map(|text| self.secret.hash_one(&text[..])).map_err(ToString::to_string)
     }
 
     fn is(&self, text: &Result<Text, KeyFileError>) -> bool {
-        self.last.as_ref() == Some(&self.sight(text))
+        self.last.as_ref() == Some(&self.fingerprint(text))
     }
 
-    /// Whether the task is to be told. A list that lacks entries may be half written, so it has to be the same at two readings, unless
-    /// somebody has `asked` for this one.
-    fn is_new_since(&mut self, text: &Result<Text, KeyFileError>, outcome: &Outcome, asked: bool) -> bool {
-        let (sight, shorter) = (self.sight(text), self.shorter.take());
-        if !asked && self.last.as_ref() == Some(&sight) {
+    /// Whether to send this result to the task. A list that lacks entries may be partly written, so two consecutive reads must
+    /// agree on it, unless a handle has `asked` for this one.
+    fn should_report(
+        &mut self,
+        text: &Result<Text, KeyFileError>,
+        outcome: &KeyFileResult,
+        asked: bool,
+    ) -> bool {
+        let (fingerprint, shorter) = (self.fingerprint(text), self.shorter.take());
+        if !asked && self.last.as_ref() == Some(&fingerprint) {
             return false;
         }
         if let Ok(keys) = outcome {
             let lacks = |entry: &Entry| !keys.entries().any(|other| other == *entry);
-            if !asked && self.entries.iter().any(lacks) && shorter.as_ref() != Some(&sight) {
-                self.shorter = Some(sight);
+            if !asked && self.entries.iter().any(lacks) && shorter.as_ref() != Some(&fingerprint) {
+                self.shorter = Some(fingerprint);
                 return false;
             }
             self.entries = keys.entries().collect();
         }
-        self.last = Some(sight);
+        self.last = Some(fingerprint);
         true
     }
 }
@@ -237,7 +237,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_used_is_named() {
+    fn each_invalid_file_has_its_own_error() {
         let dir = tempfile::tempdir().expect("a directory");
         let keys = file(&dir, false);
         let read = |text: &str| {
@@ -253,7 +253,7 @@ mod tests {
         assert!(matches!(folder.read(), Err(KeyFileError::Io { .. })));
     }
 
-    /// The first of these reads ends in the middle of a change, at the end of a line.
+    /// The first read sees a partly written file that ends at a line break.
     #[test]
     fn a_file_counts_once_it_stays_the_same() {
         let dir = tempfile::tempdir().expect("a directory");
@@ -261,7 +261,7 @@ mod tests {
         fs::write(&keys.path, KEY).expect("writable");
         let path = keys.path.clone();
         let writer = thread::spawn(move || {
-            thread::sleep(SETTLES / 2);
+            thread::sleep(SETTLE_TIME / 2);
             fs::write(path, format!("{KEY}plain")).expect("writable");
         });
         let text = keys.settled().expect("readable");
@@ -270,22 +270,22 @@ mod tests {
     }
 
     #[test]
-    fn entries_are_given_up_only_if_the_file_goes_on_without_them() {
+    fn entries_are_removed_only_after_two_equal_reads() {
         let dir = tempfile::tempdir().expect("a directory");
         let keys = file(&dir, false);
         let both = format!("{KEY}plain");
         fs::write(&keys.path, &both).expect("writable");
-        let mut known = Known::new(&keys.read().expect("a list"));
-        let mut news = |text: &str, asked| {
+        let mut tracker = ChangeTracker::new(&keys.read().expect("a list"));
+        let mut reports = |text: &str, asked| {
             fs::write(&keys.path, text).expect("writable");
             let text = keys.text();
             let outcome = text.as_ref().map_err(Clone::clone).and_then(|text| keys.keys(text));
-            known.is_new_since(&text, &outcome, asked)
+            tracker.should_report(&text, &outcome, asked)
         };
-        assert!(news(&both, false) && !news(&both, false));
-        assert!(!news(KEY, false) && !news(&both, false), "it was half written");
-        assert!(!news(KEY, false) && news(KEY, false) && !news(KEY, false), "it stays like that");
-        assert!(news(&both, false) && news(KEY, true), "somebody has said that it is whole");
-        assert!(news("password", false) && !news("password", false) && news(KEY, false));
+        assert!(reports(&both, false) && !reports(&both, false));
+        assert!(!reports(KEY, false) && !reports(&both, false), "it was half written");
+        assert!(!reports(KEY, false) && reports(KEY, false) && !reports(KEY, false), "it stays like that");
+        assert!(reports(&both, false) && reports(KEY, true), "an explicit reload applies at once");
+        assert!(reports("password", false) && !reports("password", false) && reports(KEY, false));
     }
 }

@@ -1,8 +1,7 @@
-//! The task's side of leases: who is waiting for a grant, and which handles there are.
+//! The task's side of leases: pending requests and the handles of granted leases.
 //!
-//! Once a round, before anything is sent, the task compares the core's leases with the handles, in both directions. A
-//! handle whose lease is over is killed before the request that gives the lease back leaves (T1). A lease whose handle
-//! is dead is given back.
+//! In each iteration, before anything is sent, the task reconciles the core's leases with the handles. It invalidates the handle
+//! of a lease that has ended before the release request is sent (T1), and releases a lease whose handle is invalid.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -10,137 +9,76 @@ use std::time::Duration;
 
 use tokio::sync::{mpsc, oneshot};
 
-use super::command::{Command, ask};
+use super::command::{AcquireError, Command, LeaseReply, OwnedLease};
 use crate::core::Node as Core;
 use crate::core::quorum::{LEASES_MAX, Wanted};
 use crate::driver::shared_status::{LeaseCell, SharedStatus};
 use crate::{CommandError, Denial, Epoch, LeaseName};
 
-/// The owner's end of a grant. Dropping it gives the lease back.
-#[derive(Debug)]
-pub(crate) struct Owned {
-    grip: Arc<LeaseCell>,
-    /// Weak, because a handle to a lease does not keep the node running.
-    commands: mpsc::WeakSender<Command>,
-}
-
-impl Owned {
-    pub(crate) fn grip(&self) -> &LeaseCell {
-        &self.grip
-    }
-
-    /// From now on, the lease is given back once its owner has not checked it for that long.
-    pub(crate) fn end_unless_checked(&self, within: Duration) {
-        self.grip.end_unless_checked(within);
-        self.nudge();
-    }
-
-    /// Has the task look at the handles soon. It does so in its next round anyway. If there is no room for this command, that round
-    /// is about to begin.
-    fn nudge(&self) {
-        if let Some(commands) = self.commands.upgrade() {
-            _ = commands.try_send(Command::Settle(None));
-        }
-    }
-
-    /// Kills the handle at once, and returns when the task has noted it.
-    pub(crate) async fn release(self) {
-        self.grip.kill();
-        if let Some(commands) = self.commands.upgrade() {
-            // Without an answer, the task has ended, and all leases with it.
-            _ = ask(&commands, |done| Command::Settle(Some(done))).await;
-        }
-    }
-}
-
-impl Drop for Owned {
-    fn drop(&mut self) {
-        self.grip.kill();
-        self.nudge();
-    }
-}
-
-/// Why a lease was not granted.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Ungranted {
-    /// There is a handle to the lease already, or somebody is waiting for one.
-    Busy,
-    /// This node has too many leases.
-    TooMany,
-    /// A voter has refused the request.
-    Denied(Denial),
-    /// The lease was released by its name before it was granted.
-    Released,
-    /// The node has left.
-    Command(CommandError),
-}
-
-pub(crate) type Answer = oneshot::Sender<Result<Owned, Ungranted>>;
-
-/// The handles of all leases, and everybody who is waiting for one. Dropping this kills the handles.
+/// All lease handles and pending requests. Dropping this invalidates the handles.
 #[derive(Debug)]
 pub(super) struct Leases {
-    board: Arc<SharedStatus>,
+    status: Arc<SharedStatus>,
     commands: mpsc::WeakSender<Command>,
-    waiting: BTreeMap<LeaseName, Answer>,
-    grips: BTreeMap<LeaseName, Arc<LeaseCell>>,
-    /// Whether this node may have no leases now. Those who ask wait until it may.
+    waiting: BTreeMap<LeaseName, LeaseReply>,
+    cells: BTreeMap<LeaseName, Arc<LeaseCell>>,
+    /// Whether this node must hold no leases for now. Pending requests wait meanwhile.
     barred: bool,
     /// The handles of the leases of the previous process, until the user fetches them.
-    pub(super) inherited: Vec<Owned>,
+    pub(super) inherited: Vec<OwnedLease>,
 }
 
 impl Leases {
-    pub(super) fn new(board: Arc<SharedStatus>, commands: mpsc::WeakSender<Command>) -> Self {
-        let (waiting, grips) = (BTreeMap::new(), BTreeMap::new());
-        Self { board, commands, waiting, grips, barred: false, inherited: Vec::new() }
+    pub(super) fn new(status: Arc<SharedStatus>, commands: mpsc::WeakSender<Command>) -> Self {
+        let (waiting, cells) = (BTreeMap::new(), BTreeMap::new());
+        Self { status, commands, waiting, cells, barred: false, inherited: Vec::new() }
     }
 
-    /// Makes handles for the leases that a new core holds already, because it continues another process.
+    /// Creates handles for the leases that a new core has inherited from the previous process.
     pub(super) fn inherit(mut self, core: &Core) -> Self {
         for (lease, _) in core.quorum().leases() {
             if let Some(token) = core.quorum().holds(lease) {
                 let (answer, mut answered) = oneshot::channel();
                 self.waiting.insert(lease.clone(), answer);
-                self.hand_over_one(core, lease.clone(), token);
+                self.deliver(core, lease.clone(), token);
                 self.inherited.extend(answered.try_recv().into_iter().flatten());
             }
         }
         self
     }
 
-    /// Asks for a lease. `answer` gets the handle, or the reason why there is none.
-    pub(super) fn acquire(&mut self, core: &mut Core, lease: LeaseName, answer: Answer) {
+    /// Requests a lease. `answer` receives the handle or the error.
+    pub(super) fn acquire(&mut self, core: &mut Core, lease: LeaseName, answer: LeaseReply) {
         // Otherwise a handle that was dropped a moment ago would still count.
-        self.settle(core);
-        let refusal = if self.waiting.contains_key(&lease) || self.grips.contains_key(&lease) {
-            Ungranted::Busy
+        self.reconcile(core);
+        let refusal = if self.waiting.contains_key(&lease) || self.cells.contains_key(&lease) {
+            AcquireError::Busy
         } else if self.barred && self.waiting.len() < LEASES_MAX {
             self.waiting.insert(lease, answer);
             return;
         } else {
-            match core.acquire(self.board.now(), &lease) {
+            match core.acquire(self.status.now(), &lease) {
                 Ok(new) if new || wanted(core, &lease).is_some() => {
                     self.waiting.insert(lease, answer);
                     return;
                 }
-                Ok(_) => Ungranted::TooMany,
-                Err(error) => Ungranted::Command(error),
+                Ok(_) => AcquireError::TooMany,
+                Err(error) => AcquireError::Command(error),
             }
         };
         // The caller may have stopped waiting.
         _ = answer.send(Err(refusal));
     }
 
-    /// Gives a lease back by its name. The handle is dead before the core is told.
+    /// Releases a lease by name. The handle is invalidated before the core is told.
     pub(super) fn release(&mut self, core: &mut Core, lease: &LeaseName) -> Result<bool, CommandError> {
-        if let Some(grip) = self.grips.remove(lease) {
-            grip.kill();
+        if let Some(cell) = self.cells.remove(lease) {
+            cell.invalidate();
         }
         if let Some(answer) = self.waiting.remove(lease) {
-            _ = answer.send(Err(Ungranted::Released));
+            _ = answer.send(Err(AcquireError::Released));
         }
-        core.release(self.board.now(), lease)
+        core.release(self.status.now(), lease)
     }
 
     /// Handles a voter's refusal of a lease. If the core still wants the lease, the refusal was about an earlier request.
@@ -149,147 +87,145 @@ impl Leases {
             && wanted(core, lease).is_none()
             && let Some(answer) = self.waiting.remove(lease)
         {
-            _ = answer.send(Err(Ungranted::Denied(denial)));
+            _ = answer.send(Err(AcquireError::Denied(denial)));
         }
     }
 
-    /// Ends all leases, and asks for none while `barred`. Those who wait for one go on waiting.
+    /// While `barred`, ends all leases and requests none. Pending requests keep waiting.
     pub(super) fn bar(&mut self, core: &mut Core, barred: bool) {
         if std::mem::replace(&mut self.barred, barred) == barred {
             return;
         }
         if barred {
-            self.grips.values().for_each(|grip| grip.kill());
+            self.cells.values().for_each(|cell| cell.invalidate());
         } else {
-            self.insist(core);
+            self.repeat_requests(core);
         }
     }
 
-    /// Brings the handles and the core's leases into agreement, and publishes until when the leases are good.
-    pub(super) fn settle(&mut self, core: &mut Core) {
-        // What the core is told may make it decide something else at once, so this repeats until nothing changes. That
-        // comes to an end: each step ends something that no other step brings back.
-        while self.bury(core) || self.give_up(core) || self.hand_over(core) || self.reclaim(core) {}
-        self.board.publish_storage(core.quorum().storage());
-        self.board.publish_clock(core.clock());
-        self.board.publish(core.quorum().standing(), core.quorum().lease_until());
+    /// Reconciles the handles with the core's leases, and publishes the lease deadline.
+    pub(super) fn reconcile(&mut self, core: &mut Core) {
+        // One change to the core may cause another, so repeat. This terminates, because no step undoes another.
+        while self.remove_ended(core)
+            || self.cancel_abandoned(core)
+            || self.deliver_grants(core)
+            || self.release_stray(core)
+        {}
+        self.status.publish_storage(core.quorum().storage());
+        self.status.publish_clock(core.clock());
+        self.status.publish(core.quorum().standing(), core.quorum().lease_until());
     }
 
-    /// Kills handles whose lease is over, and gives back leases whose handle is dead. Returns whether the core was told
-    /// anything.
-    fn bury(&mut self, core: &mut Core) -> bool {
-        let mut told = false;
-        let now = self.next_neglect().map(|_| self.board.now().boot);
-        self.grips.retain(|lease, grip| {
-            if grip.neglected_at().is_some_and(|at| Some(at) <= now) {
-                grip.kill();
-                let advice =
-                    "its owner has not checked it for as long as it allowed itself: see whether it hangs";
+    /// Invalidates handles whose lease has ended, and releases leases whose handle is invalid. Returns whether the core changed.
+    fn remove_ended(&mut self, core: &mut Core) -> bool {
+        let mut changed = false;
+        let now = self.next_watchdog_deadline().map(|_| self.status.now().boot);
+        self.cells.retain(|lease, cell| {
+            if cell.watchdog_deadline().is_some_and(|at| Some(at) <= now) {
+                cell.invalidate();
+                let advice = "its owner did not check the lease in time: see whether it hangs";
                 tracing::warn!(%lease, advice, "gossip.lease_neglected");
             }
-            let held = core.quorum().holds(lease) == Some(grip.token());
-            if held && !grip.is_dead() {
+            let held = core.quorum().holds(lease) == Some(cell.token());
+            if held && !cell.is_invalid() {
                 return true;
             }
-            grip.kill();
-            // An error means that the node has left, and all its leases are over.
-            told |= held && core.release(self.board.now(), lease).is_ok();
+            cell.invalidate();
+            // An error means that the node has left, which ends all its leases.
+            changed |= held && core.release(self.status.now(), lease).is_ok();
             false
         });
-        told
+        changed
     }
 
-    /// When the first lease is over unless its owner checks it, on the `boot` clock.
-    pub(super) fn next_neglect(&self) -> Option<Duration> {
-        self.grips.values().filter_map(|grip| grip.neglected_at()).min()
+    /// The earliest watchdog deadline of any lease, on the `boot` clock.
+    pub(super) fn next_watchdog_deadline(&self) -> Option<Duration> {
+        self.cells.values().filter_map(|cell| cell.watchdog_deadline()).min()
     }
 
-    /// Stops asking for leases that nobody is waiting for any more. Returns whether the core was told anything.
-    fn give_up(&mut self, core: &mut Core) -> bool {
-        let mut told = false;
+    /// Withdraws requests whose caller has stopped waiting. Returns whether the core changed.
+    fn cancel_abandoned(&mut self, core: &mut Core) -> bool {
+        let mut changed = false;
         self.waiting.retain(|lease, answer| {
             if answer.is_closed() {
-                told |= core.release(self.board.now(), lease).is_ok();
+                changed |= core.release(self.status.now(), lease).is_ok();
                 return false;
             }
             true
         });
-        told
+        changed
     }
 
-    /// Hands granted leases to those who are waiting for them. Returns whether the core was told anything.
-    fn hand_over(&mut self, core: &mut Core) -> bool {
+    /// Delivers granted leases to their callers. Returns whether the core changed.
+    fn deliver_grants(&mut self, core: &mut Core) -> bool {
         if self.barred {
             return false;
         }
-        let mut told = false;
+        let mut changed = false;
         let names: Vec<LeaseName> = self.waiting.keys().cloned().collect();
         for lease in names {
             match (core.quorum().holds(&lease), wanted(core, &lease)) {
-                (Some(token), _) => self.hand_over_one(core, lease, token),
-                // This grant came too late to be used. The core is giving it back, and has to ask for the lease anew.
+                (Some(token), _) => self.deliver(core, lease, token),
+                // The grant came too late to be used. The core is releasing it, and must request the lease again.
                 (None, Some(Wanted::Return { again: false, .. })) => {
-                    told |= core.acquire(self.board.now(), &lease).is_ok_and(|new| new);
+                    changed |= core.acquire(self.status.now(), &lease).is_ok_and(|new| new);
                 }
                 _ => {}
             }
         }
-        told
+        changed
     }
 
-    fn hand_over_one(&mut self, core: &Core, lease: LeaseName, token: Epoch) {
+    fn deliver(&mut self, core: &Core, lease: LeaseName, token: Epoch) {
         let (Some(answer), Some(view)) = (self.waiting.remove(&lease), core.quorum().view()) else { return };
-        // The bound must be published before the owner can check the handle.
-        self.board.publish(core.quorum().standing(), core.quorum().lease_until());
-        let grip = Arc::new(LeaseCell::new(self.board.clone(), lease.clone(), token, view.genesis));
-        self.grips.insert(lease, grip.clone());
-        // If the caller has stopped waiting, the handle is dropped here, and the next round gives the lease back.
-        _ = answer.send(Ok(Owned { grip, commands: self.commands.clone() }));
+        // The deadline must be published before the owner can check the handle.
+        self.status.publish(core.quorum().standing(), core.quorum().lease_until());
+        let cell = Arc::new(LeaseCell::new(self.status.clone(), lease.clone(), token, view.genesis));
+        self.cells.insert(lease, cell.clone());
+        // If the caller has stopped waiting, the handle is dropped here, and the next iteration releases the lease.
+        _ = answer.send(Ok(OwnedLease { cell, commands: self.commands.clone() }));
     }
 
-    /// Gives back one lease that the core holds or asks for, although there is no handle and nobody is waiting, or although this
-    /// node may have none. Returns whether there was one.
-    fn reclaim(&mut self, core: &mut Core) -> bool {
+    /// Releases one lease that the core holds or requests without a handle or a caller, or while barred. Returns whether there
+    /// was one.
+    fn release_stray(&mut self, core: &mut Core) -> bool {
         let stray = core.quorum().leases().find(|(lease, wanted)| {
             let returned = matches!(wanted, Wanted::Return { again: false, .. });
             let waits = !self.barred && self.waiting.contains_key(*lease);
-            !returned && !self.grips.contains_key(*lease) && !waits
+            !returned && !self.cells.contains_key(*lease) && !waits
         });
         let Some(lease) = stray.map(|(lease, _)| lease.clone()) else { return false };
         tracing::debug!(%lease, "gossip.stray_lease");
-        // False, or an error, means that there is nothing left to give back.
-        core.release(self.board.now(), &lease).is_ok_and(|released| released)
+        // False or an error means that there is nothing left to release.
+        core.release(self.status.now(), &lease).is_ok_and(|released| released)
     }
 
-    /// Starts anew after the core has begun another life: kills the handles of the former life, and repeats the
-    /// requests of those who are still waiting.
-    pub(super) fn begin_again(&mut self, core: &mut Core) {
-        self.kill_all();
-        self.waiting.retain(|lease, _| core.acquire(self.board.now(), lease).is_ok());
-        self.settle(core);
+    /// Invalidates the previous incarnation's handles, and repeats the pending requests in the new one.
+    pub(super) fn handle_rejoin(&mut self, core: &mut Core) {
+        self.invalidate_all();
+        self.waiting.retain(|lease, _| core.acquire(self.status.now(), lease).is_ok());
+        self.reconcile(core);
     }
 
-    /// Repeats requests that the core has dropped although somebody is still waiting. The events that said so may have
-    /// been lost.
-    pub(super) fn insist(&mut self, core: &mut Core) {
+    /// Repeats pending requests that the core has dropped, in case the events that reported this were lost.
+    pub(super) fn repeat_requests(&mut self, core: &mut Core) {
         for lease in self.waiting.keys() {
             if wanted(core, lease).is_none() {
-                _ = core.acquire(self.board.now(), lease);
+                _ = core.acquire(self.status.now(), lease);
             }
         }
     }
 
-    /// Kills all handles.
-    pub(super) fn kill_all(&mut self) {
-        std::mem::take(&mut self.grips).values().for_each(|grip| grip.kill());
+    pub(super) fn invalidate_all(&mut self) {
+        std::mem::take(&mut self.cells).values().for_each(|cell| cell.invalidate());
     }
 }
 
 impl Drop for Leases {
     fn drop(&mut self) {
-        // This runs however the task ends. Without the task, nobody would notice that a lease is over.
-        self.kill_all();
-        self.board.close();
+        // This runs however the task ends. Without the task, nothing would detect that a lease has ended.
+        self.invalidate_all();
+        self.status.close();
     }
 }
 
@@ -310,7 +246,7 @@ mod tests {
     }
 
     fn leases() -> (Leases, Core) {
-        let board = Arc::new(SharedStatus::new(None, Clocks::start()));
+        let status = Arc::new(SharedStatus::new(None, Clocks::start()));
         let setup = Setup {
             config: Config::builder("leases").build().expect("valid"),
             identity: Identity {
@@ -325,12 +261,12 @@ mod tests {
             durable: Durable::default(),
             rng_seed: 1,
         };
-        let core = Core::new(board.now(), setup);
-        (Leases::new(board, mpsc::channel(1).0.downgrade()), core)
+        let core = Core::new(status.now(), setup);
+        (Leases::new(status, mpsc::channel(1).0.downgrade()), core)
     }
 
     #[test]
-    fn a_denial_of_an_earlier_request_takes_nobody_s_place() {
+    fn a_denial_of_an_earlier_request_does_not_fail_the_current_one() {
         let (mut leases, mut core) = leases();
         let (answer, given_up) = oneshot::channel();
         leases.acquire(&mut core, name(), answer);
@@ -338,33 +274,33 @@ mod tests {
         let (answer, mut answered) = oneshot::channel();
         leases.acquire(&mut core, name(), answer);
         leases.on_denied(&core, &name(), Denial::Full);
-        leases.settle(&mut core);
+        leases.reconcile(&mut core);
         assert!(matches!(answered.try_recv(), Err(oneshot::error::TryRecvError::Empty)));
         assert!(matches!(wanted(&core, &name()), Some(Wanted::Grant { .. })));
 
-        // A denial of the present request: the core has given up the request by the time it reports the denial.
-        assert!(core.release(leases.board.now(), &name()).expect("runs"));
+        // A denial of the current request: the core has already dropped the request when it reports the denial.
+        assert!(core.release(leases.status.now(), &name()).expect("runs"));
         leases.on_denied(&core, &name(), Denial::Full);
-        assert!(matches!(answered.try_recv(), Ok(Err(Ungranted::Denied(Denial::Full)))));
+        assert!(matches!(answered.try_recv(), Ok(Err(AcquireError::Denied(Denial::Full)))));
     }
 
     #[test]
-    fn while_leases_are_barred_nobody_asks_for_them_and_afterwards_all_who_wait_do() {
+    fn requests_are_withheld_while_barred_and_repeated_afterwards() {
         let (mut leases, mut core) = leases();
         let (answer, mut before) = oneshot::channel();
         leases.acquire(&mut core, name(), answer);
         leases.bar(&mut core, true);
-        leases.settle(&mut core);
+        leases.reconcile(&mut core);
         assert_eq!(wanted(&core, &name()), None);
-        // That the voters have denied an earlier request does not matter, either.
+        // A denial of an earlier request has no effect either.
         leases.on_denied(&core, &name(), Denial::Full);
         let other = LeaseName::new("other").expect("a name");
         let (answer, mut during) = oneshot::channel();
         leases.acquire(&mut core, other.clone(), answer);
-        leases.settle(&mut core);
+        leases.reconcile(&mut core);
         assert_eq!(core.quorum().leases().count(), 0);
         leases.bar(&mut core, false);
-        leases.settle(&mut core);
+        leases.reconcile(&mut core);
         for lease in [name(), other] {
             assert!(matches!(wanted(&core, &lease), Some(Wanted::Grant { .. })), "{lease}");
         }
@@ -374,10 +310,10 @@ mod tests {
     }
 
     #[test]
-    fn what_nobody_has_or_waits_for_is_given_back() {
+    fn a_lease_without_handle_or_waiter_is_released() {
         let (mut leases, mut core) = leases();
-        assert!(core.acquire(leases.board.now(), &name()).expect("runs"));
-        leases.settle(&mut core);
+        assert!(core.acquire(leases.status.now(), &name()).expect("runs"));
+        leases.reconcile(&mut core);
         assert_eq!(wanted(&core, &name()), None);
     }
 }

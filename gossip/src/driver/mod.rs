@@ -1,8 +1,7 @@
 //! Runs one core on tokio.
 //!
-//! Everything that touches the host is here: the socket, the clocks, the task, name lookups, the state file, the key file. The driver
-//! hands commands, datagrams and time to the core, sends the datagrams that the core produces, and publishes events and
-//! the revision that subscribers watch. It decides nothing about the cluster: the core does.
+//! All I/O is here: sockets, clocks, DNS lookups, the state file and the key file. The driver passes commands, datagrams and time
+//! to the core, sends the core's datagrams, and publishes its events and status. All protocol decisions belong to the core.
 
 mod blocked_runtime;
 pub(crate) mod clock;

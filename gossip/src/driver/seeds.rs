@@ -19,7 +19,7 @@ const ALL_NAMES_WAIT: Duration = Duration::from_secs(1);
 const RETRY_MIN: Duration = Duration::from_millis(250);
 const RETRY_MAX: Duration = Duration::from_secs(10);
 
-/// Where to look for a member.
+/// The address or name of a seed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Seed {
     Addr(SocketAddr),
@@ -52,7 +52,7 @@ impl FromStr for Seed {
 pub(crate) struct Seeds {
     pub(crate) seeds: Vec<Seed>,
     pub(crate) bound: SocketAddr,
-    /// Where others are told to send to. With port forwarding, this is not an address of this host.
+    /// The advertised address. With port forwarding, it does not belong to this host.
     pub(crate) advertised: SocketAddr,
     /// The last usable addresses of each name that has ever had some. Clones share them.
     answers: Arc<Mutex<Answers>>,
@@ -60,12 +60,8 @@ pub(crate) struct Seeds {
 }
 
 impl Seeds {
-    /// The seeds of a node whose socket is bound to `bound`, and which others reach at `advertised`.
-    ///
-    /// # Errors
-    ///
-    /// [`StartError::SeedFamily`] if this socket cannot send to the address of a seed. A node that silently ignored
-    /// such a seed might take itself for the first of a new cluster.
+    /// The seeds of a node that is bound to `bound` and reachable at `advertised`. Fails with [`StartError::SeedFamily`] if a
+    /// seed has the other address family, because a node that ignored it might start a new cluster.
     pub(crate) fn new(
         seeds: Vec<Seed>,
         bound: SocketAddr,
@@ -73,7 +69,7 @@ impl Seeds {
     ) -> Result<Self, StartError> {
         let seeds = Self { seeds, bound, advertised, answers: Arc::default(), names: Names::default() };
         let foreign = seeds.seeds.iter().find_map(|seed| match seed {
-            Seed::Addr(addr) => Some(*addr).filter(|addr| !seeds.can_call(addr)),
+            Seed::Addr(addr) => Some(*addr).filter(|addr| !seeds.can_reach(addr)),
             Seed::Name(_) => None,
         });
         match foreign {
@@ -83,7 +79,7 @@ impl Seeds {
     }
 
     /// Whether this socket can send to `addr`: a socket of one family cannot reach the other.
-    fn can_call(&self, addr: &SocketAddr) -> bool {
+    fn can_reach(&self, addr: &SocketAddr) -> bool {
         addr.is_ipv4() == self.bound.is_ipv4()
     }
 
@@ -97,14 +93,9 @@ impl Seeds {
         self.seeds.iter().any(|s| matches!(s, Seed::Name(_)))
     }
 
-    /// Resolves the seeds until at least one has an address. A node that has seeds is not the first of its cluster, and
-    /// must not found another one because the resolver was not up yet.
-    ///
-    /// The result is empty if there are no seeds except the node itself: then the node is the first.
-    ///
-    /// # Errors
-    ///
-    /// [`StartError::SeedNameFamily`] if all other seeds have addresses, and this socket can send to none of them.
+    /// Resolves the seeds until at least one has an address, so that a resolver outage does not make the node start a new
+    /// cluster. The result is empty if the node's only seed is itself. Fails with [`StartError::SeedNameFamily`] if all other
+    /// seeds resolve only to the other address family.
     pub(crate) async fn resolve_some(&self) -> Result<Vec<SocketAddr>, StartError> {
         self.look_up();
         let mut resolved = self.wait_until(ALL_NAMES_WAIT, |resolved| resolved.pending.is_empty()).await;
@@ -157,19 +148,18 @@ impl Seeds {
         })
     }
 
-    /// What is known as soon as it satisfies `done`, or else after `limit`.
+    /// Returns the lookup results as soon as they satisfy `done`, or after `limit`.
     async fn wait_until(&self, limit: Duration, done: fn(&Resolved) -> bool) -> Resolved {
         let mut answers = self.names.answers();
         _ = timeout(limit, answers.wait_for(|answers| done(&self.learn(answers.clone())))).await;
         self.learn(answers.borrow().clone())
     }
 
-    /// Takes in the latest answers. A name without an answer keeps its last addresses: that a resolver fails for
-    /// a moment does not mean that a host has moved.
+    /// Merges the latest answers. A name that fails to resolve keeps its addresses, because the host has probably not moved.
     fn learn(&self, mut answers: Answers) -> Resolved {
         let pending = self.host_names().filter(|name| !answers.contains_key(*name)).cloned().collect();
         let foreign = answers.iter().filter_map(|(name, addrs)| self.foreign(name, addrs)).collect();
-        answers.values_mut().for_each(|addrs| addrs.retain(|addr| self.can_call(addr)));
+        answers.values_mut().for_each(|addrs| addrs.retain(|addr| self.can_reach(addr)));
         let failed = answers.extract_if(.., |_, addrs| addrs.is_empty()).map(|(name, _)| name).collect();
         let mut known = self.answers.lock().unwrap_or_else(PoisonError::into_inner);
         known.extend(answers);
@@ -183,9 +173,9 @@ impl Seeds {
         Resolved { others, pending, failed, foreign }
     }
 
-    /// What is wrong with a name that has addresses, but none that this socket can send to.
+    /// The error for a name that resolves only to the other address family.
     fn foreign(&self, seed: &str, addrs: &[SocketAddr]) -> Option<StartError> {
-        let found = addrs.first().filter(|_| !addrs.iter().any(|addr| self.can_call(addr)))?;
+        let found = addrs.first().filter(|_| !addrs.iter().any(|addr| self.can_reach(addr)))?;
         let (seed, found, bound) = (seed.to_owned(), *found, self.bound);
         Some(StartError::SeedNameFamily { seed, found, theirs: family(&found), bound, ours: family(&bound) })
     }

@@ -1,9 +1,8 @@
-//! What the task and the handles of leases share: until when this node may count itself in quorum, and which handles are dead.
+//! State that the task shares with lease handles: until when this node is in quorum, and which handles are invalid.
 //!
-//! A handle must know whether its lease is good without asking the task, because the lease may run out while the
-//! request waits in a queue, or the task for a processor. So the task publishes a bound, and each check of a handle
-//! compares that bound with the clocks. All checks take one small lock: once one thread has been told that a lease is
-//! over, no other thread is told otherwise (T1, T2).
+//! A handle cannot ask the task whether its lease is valid, because the lease could expire while the request is queued or the
+//! task waits for a CPU. So the task publishes a deadline, which each check compares with the clocks. All checks take one lock,
+//! so once a thread has seen a lease expire, no other thread sees it as valid (T1, T2).
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -20,9 +19,9 @@ use crate::{Epoch, GenesisId, LeaseName, Now, Standing, StorageState};
 /// The shared state; one per node.
 #[derive(Debug)]
 pub(crate) struct SharedStatus {
-    /// The task's own clocks. A bound means nothing on clocks that count from another moment.
+    /// The task's clocks. The deadline is meaningful only relative to their origin.
     clocks: Clocks,
-    /// The runtime whose timers wake the owners of leases. `None` stands for the one that they wait on.
+    /// The runtime whose timers wake lease owners. `None` means the owner's own runtime.
     timers: Option<Handle>,
     published: Mutex<Published>,
 }
@@ -33,9 +32,8 @@ struct Published {
     standing: Standing,
     storage: StorageState,
     clock: Option<Clock>,
-    /// The latest reading that any handle has taken. If the clocks seem to go back, it stands in for them, so that no
-    /// lease revives (V6).
-    seen: Moment,
+    /// The latest clock reading of any handle. It is used if the clocks appear to go back, so that no lease revives (V6).
+    last_read: Moment,
 }
 
 impl SharedStatus {
@@ -47,37 +45,34 @@ impl SharedStatus {
         self.clocks.clone()
     }
 
-    /// Publishes the node's standing, and until when its leases are good. The task calls this once the handles of all
-    /// leases that have ended are dead, and before it sends anything.
+    /// Publishes the quorum status and the lease deadline. The task calls this after invalidating the handles of all leases that
+    /// have ended, and before it sends anything.
     pub(super) fn publish(&self, standing: Standing, until: Moment) {
         let mut published = self.lock();
         (published.standing, published.until) = (standing, until);
     }
 
-    /// Publishes the state of the storage.
     pub(super) fn publish_storage(&self, storage: StorageState) {
         self.lock().storage = storage;
     }
 
-    /// Publishes what is known of the cluster's time.
     pub(super) fn publish_clock(&self, clock: Clock) {
         self.lock().clock = Some(clock);
     }
 
-    /// Withdraws the bound when the task ends: without the task, this node learns of no further vouchers, nor of others' clocks.
+    /// Clears the deadline and the cluster time when the task ends, because nothing updates them any more.
     pub(super) fn close(&self) {
         let mut published = self.lock();
         (published.until, published.clock) = (Moment::default(), None);
     }
 
-    /// What is known of the cluster's time, and a reading of the clocks to look at it.
+    /// The estimate of the cluster time, and a clock reading to evaluate it with.
     pub(crate) fn clock(&self) -> Option<(Clock, Now)> {
         let clock = self.lock().clock?;
         Some((clock, self.clocks.now()))
     }
 
-    /// The node's standing at this moment. It takes the clocks into account, since the task may not have found time to
-    /// publish a change.
+    /// The current quorum status. It is checked against the clocks, because the task may be late in publishing a change.
     pub(crate) fn standing(&self) -> Standing {
         let mut published = self.lock();
         let now = published.read(&self.clocks);
@@ -87,7 +82,7 @@ impl SharedStatus {
         }
     }
 
-    /// How long the node stays in quorum if it hears no voter any more. `None` if it is not.
+    /// How long the node stays in quorum without further vouchers. `None` if it is not in quorum.
     pub(crate) fn quorum_left(&self) -> Option<Duration> {
         let mut published = self.lock();
         let now = published.read(&self.clocks);
@@ -96,20 +91,19 @@ impl SharedStatus {
         (published.standing == Standing::InQuorum && !left.is_zero()).then_some(left)
     }
 
-    /// The state of the storage, as the task last published it.
     pub(crate) fn storage(&self) -> StorageState {
         self.lock().storage
     }
 
-    /// Reads the clocks for the core. The reading counts for all handles (V6).
+    /// Reads the clocks for the core. The reading also applies to all handles (V6).
     pub(crate) fn now(&self) -> Now {
         let now = self.clocks.now();
         let mut published = self.lock();
-        published.seen = published.seen.latest(now.into());
+        published.last_read = published.last_read.latest(now.into());
         now
     }
 
-    /// Waits for at most that long.
+    /// Applies a timeout to a future, on the runtime in `timers`.
     pub(crate) fn wait<F: Future>(&self, longest: Duration, wait: F) -> Timeout<F> {
         let _timers = self.timers.as_ref().map(Handle::enter);
         timeout(longest, wait)
@@ -123,48 +117,48 @@ impl SharedStatus {
 
 impl Published {
     fn read(&mut self, clocks: &Clocks) -> Moment {
-        self.seen = self.seen.latest(clocks.moment());
-        self.seen
+        self.last_read = self.last_read.latest(clocks.moment());
+        self.last_read
     }
 }
 
 /// What the task and the owner of one granted lease share.
 #[derive(Debug)]
 pub(crate) struct LeaseCell {
-    board: Arc<SharedStatus>,
+    status: Arc<SharedStatus>,
     lease: LeaseName,
     token: Epoch,
     genesis: GenesisId,
-    /// Changed under the board's lock, and never reset.
-    dead: std::sync::atomic::AtomicBool,
-    /// Locked only together with the board.
-    patience: Mutex<Option<Patience>>,
+    /// Set under the lock of `status`, and never reset.
+    invalid: std::sync::atomic::AtomicBool,
+    /// Locked only while `status` is locked.
+    watchdog: Mutex<Option<Watchdog>>,
     ended: Notify,
 }
 
 /// How often the owner must check its lease.
 #[derive(Debug, Clone, Copy)]
-struct Patience {
+struct Watchdog {
     within: Duration,
-    /// When the owner last did, on the `boot` clock.
+    /// The time of the last check, on the `boot` clock.
     checked: Duration,
 }
 
-impl Patience {
-    fn over(self) -> Duration {
+impl Watchdog {
+    fn deadline(self) -> Duration {
         self.checked.saturating_add(self.within)
     }
 }
 
 impl LeaseCell {
-    pub(super) fn new(board: Arc<SharedStatus>, lease: LeaseName, token: Epoch, genesis: GenesisId) -> Self {
+    pub(super) fn new(status: Arc<SharedStatus>, lease: LeaseName, token: Epoch, genesis: GenesisId) -> Self {
         Self {
-            board,
+            status,
             lease,
             token,
             genesis,
-            dead: false.into(),
-            patience: Mutex::default(),
+            invalid: false.into(),
+            watchdog: Mutex::default(),
             ended: Notify::new(),
         }
     }
@@ -181,76 +175,75 @@ impl LeaseCell {
         self.genesis
     }
 
-    pub(crate) fn is_dead(&self) -> bool {
-        self.dead.load(std::sync::atomic::Ordering::Acquire)
+    pub(crate) fn is_invalid(&self) -> bool {
+        self.invalid.load(std::sync::atomic::Ordering::Acquire)
     }
 
-    /// Kills the handle, for ever.
-    pub(crate) fn kill(&self) {
-        let published = self.board.lock();
-        self.kill_locked(&published);
+    /// Invalidates the handle permanently.
+    pub(crate) fn invalidate(&self) {
+        let published = self.status.lock();
+        self.invalidate_locked(&published);
     }
 
-    fn kill_locked(&self, _lock: &MutexGuard<'_, Published>) {
-        self.dead.store(true, std::sync::atomic::Ordering::Release);
+    fn invalidate_locked(&self, _lock: &MutexGuard<'_, Published>) {
+        self.invalid.store(true, std::sync::atomic::Ordering::Release);
         self.ended.notify_waiters();
     }
 
-    /// How long the lease is still good if no more vouchers arrive, if it is good at this very moment. After one `None`,
-    /// the answer is always `None`.
-    pub(crate) fn look(&self) -> Option<Duration> {
+    /// How long the lease stays valid without further vouchers. After the first `None`, the result is always `None`.
+    pub(crate) fn remaining(&self) -> Option<Duration> {
         self.read(false)
     }
 
-    /// As [`look`](Self::look), for the owner, who thereby shows that it is well.
+    /// Like [`remaining`](Self::remaining), but also resets the watchdog. For the lease's owner.
     pub(crate) fn check(&self) -> Option<Duration> {
         self.read(true)
     }
 
     fn read(&self, checks: bool) -> Option<Duration> {
-        let mut published = self.board.lock();
-        let now = published.read(&self.board.clocks);
+        let mut published = self.status.lock();
+        let now = published.read(&self.status.clocks);
         let mut until = published.until;
-        if let Some(patience) = &mut *self.patience() {
-            if checks && now.boot < patience.over() {
-                patience.checked = now.boot;
+        if let Some(watchdog) = &mut *self.watchdog() {
+            if checks && now.boot < watchdog.deadline() {
+                watchdog.checked = now.boot;
             }
-            until.boot = until.boot.min(patience.over());
+            until.boot = until.boot.min(watchdog.deadline());
         }
-        if self.is_dead() || until.passed_on_either(now) {
-            self.kill_locked(&published);
+        if self.is_invalid() || until.passed_on_either(now) {
+            self.invalidate_locked(&published);
             return None;
         }
         Some(until.boot.saturating_sub(now.boot).min(until.raw.saturating_sub(now.raw)))
     }
 
-    /// From now on, the lease is over once the owner has not checked it for that long.
+    /// From now on, the lease ends if the owner does not check it at least once every `within`.
     pub(crate) fn end_unless_checked(&self, within: Duration) {
-        let mut published = self.board.lock();
-        let checked = published.read(&self.board.clocks).boot;
-        *self.patience() = Some(Patience { within, checked });
+        let mut published = self.status.lock();
+        let checked = published.read(&self.status.clocks).boot;
+        *self.watchdog() = Some(Watchdog { within, checked });
     }
 
-    /// When the lease is over unless its owner checks it, on the `boot` clock.
-    pub(super) fn neglected_at(&self) -> Option<Duration> {
-        let _published = self.board.lock();
-        self.patience().map(Patience::over)
+    /// When the lease ends unless its owner checks it, on the `boot` clock.
+    pub(super) fn watchdog_deadline(&self) -> Option<Duration> {
+        let _published = self.status.lock();
+        self.watchdog().map(Watchdog::deadline)
     }
 
-    fn patience(&self) -> MutexGuard<'_, Option<Patience>> {
-        self.patience.lock().unwrap_or_else(PoisonError::into_inner)
+    fn watchdog(&self) -> MutexGuard<'_, Option<Watchdog>> {
+        self.watchdog.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Waits until the lease is over.
+    /// Waits until the lease has ended.
     pub(crate) async fn ended(&self) {
         loop {
             let ended = self.ended.notified();
             tokio::pin!(ended);
             // From here on, no notification is missed.
             ended.as_mut().enable();
-            let Some(remaining) = self.look() else { return };
-            // The task may be late to announce the end. The clock is not.
-            _ = self.board.wait(remaining, ended).await;
+            let Some(remaining) = self.remaining() else { return };
+            // The timeout detects the expiry even if the task is late in announcing it.
+            _ = self.status.wait(remaining, ended).await;
         }
     }
 }
@@ -259,86 +252,86 @@ impl LeaseCell {
 mod tests {
     use super::*;
 
-    fn board(until: Duration) -> (Arc<SharedStatus>, LeaseCell) {
-        let board = Arc::new(SharedStatus::new(None, Clocks::start()));
-        let grip = grip(&board);
-        board.publish(Standing::InQuorum, Moment { boot: until, raw: until });
-        (board, grip)
+    fn status(until: Duration) -> (Arc<SharedStatus>, LeaseCell) {
+        let status = Arc::new(SharedStatus::new(None, Clocks::start()));
+        let cell = cell(&status);
+        status.publish(Standing::InQuorum, Moment { boot: until, raw: until });
+        (status, cell)
     }
 
-    fn grip(board: &Arc<SharedStatus>) -> LeaseCell {
+    fn cell(status: &Arc<SharedStatus>) -> LeaseCell {
         let lease = LeaseName::new("db").expect("a name");
-        LeaseCell::new(board.clone(), lease, Epoch::GENESIS.next(), GenesisId(1))
+        LeaseCell::new(status.clone(), lease, Epoch::GENESIS.next(), GenesisId(1))
     }
 
     const FAR: Duration = Duration::from_secs(3600);
 
     #[test]
-    fn a_grip_is_good_until_either_clock_says_otherwise() {
+    fn a_lease_expires_by_either_clock() {
         let late = Moment { boot: FAR, raw: Duration::ZERO };
         let late_raw = Moment { boot: Duration::ZERO, raw: FAR };
         for now in [late, late_raw, Now::from(FAR).into()] {
-            let (board, grip) = board(FAR);
-            assert!(grip.look().is_some_and(|remaining| remaining <= FAR));
-            assert!(board.quorum_left().is_some_and(|left| left <= FAR));
-            board.lock().seen = now;
-            assert!(grip.look().is_none());
-            assert!(board.quorum_left().is_none());
-            board.lock().seen = Moment::default();
-            assert!(grip.look().is_none(), "what was over is over");
+            let (status, cell) = status(FAR);
+            assert!(cell.remaining().is_some_and(|remaining| remaining <= FAR));
+            assert!(status.quorum_left().is_some_and(|left| left <= FAR));
+            status.lock().last_read = now;
+            assert!(cell.remaining().is_none());
+            assert!(status.quorum_left().is_none());
+            status.lock().last_read = Moment::default();
+            assert!(cell.remaining().is_none(), "expiry is final");
         }
     }
 
     #[test]
-    fn what_has_run_out_is_not_revived_by_a_later_bound() {
-        let (board, first) = board(Duration::ZERO);
-        assert!(first.look().is_none());
-        assert_eq!(board.standing(), Standing::Isolated);
-        board.publish(Standing::InQuorum, Now::from(FAR).into());
-        assert!(first.look().is_none());
-        assert_eq!(board.standing(), Standing::InQuorum);
-        assert!(grip(&board).look().is_some(), "another grant is another grip");
+    fn a_later_deadline_does_not_revive_an_expired_lease() {
+        let (status, first) = status(Duration::ZERO);
+        assert!(first.remaining().is_none());
+        assert_eq!(status.standing(), Standing::Isolated);
+        status.publish(Standing::InQuorum, Now::from(FAR).into());
+        assert!(first.remaining().is_none());
+        assert_eq!(status.standing(), Standing::InQuorum);
+        assert!(cell(&status).remaining().is_some(), "a new grant has a new cell");
     }
 
-    /// Whoever only looks does not show that the owner is well.
+    /// `remaining` does not reset the watchdog.
     #[test]
-    fn who_does_not_check_in_time_loses_the_lease_and_who_does_keeps_it() {
-        let (board, grip) = board(FAR);
+    fn the_watchdog_ends_a_lease_unless_it_is_checked_in_time() {
+        let (status, cell) = status(FAR);
         let within = FAR / 10;
-        grip.end_unless_checked(within);
+        cell.end_unless_checked(within);
         let pass = || {
-            let mut published = board.lock();
-            published.seen = published.seen.plus(within * 2 / 3);
+            let mut published = status.lock();
+            published.last_read = published.last_read.plus(within * 2 / 3);
         };
         for _ in 0..3 {
             pass();
-            assert!(grip.look().is_some_and(|left| left <= within / 2), "before it has checked");
-            assert!(grip.check().is_some_and(|left| left > within / 2 && left <= within));
+            assert!(cell.remaining().is_some_and(|left| left <= within / 2), "before it has checked");
+            assert!(cell.check().is_some_and(|left| left > within / 2 && left <= within));
         }
         pass();
-        assert!(grip.look().is_some());
+        assert!(cell.remaining().is_some());
         pass();
-        assert!(grip.check().is_none(), "too late");
-        grip.end_unless_checked(FAR);
-        assert!(grip.check().is_none(), "what was over is over");
+        assert!(cell.check().is_none(), "too late");
+        cell.end_unless_checked(FAR);
+        assert!(cell.check().is_none(), "expiry is final");
     }
 
     /// V6: every reading counts, even if the clocks seem to go back afterwards.
     #[test]
-    fn a_reading_for_the_core_is_one_for_all_handles() {
-        let (board, _) = board(FAR);
-        let read = board.now();
-        assert!(board.lock().seen.boot >= read.boot);
+    fn a_clock_reading_for_the_core_applies_to_all_handles() {
+        let (status, _) = status(FAR);
+        let read = status.now();
+        assert!(status.lock().last_read.boot >= read.boot);
     }
 
     #[tokio::test]
-    async fn the_end_is_noticed_by_the_clock_alone_or_when_it_is_told() {
-        let (first_board, by_clock) = board(Duration::ZERO);
-        let soon = first_board.now();
-        first_board.publish(Standing::InQuorum, Moment::from(soon).plus(Duration::from_millis(20)));
+    async fn the_end_is_detected_by_the_clock_or_by_notification() {
+        let (first_status, by_clock) = status(Duration::ZERO);
+        let soon = first_status.now();
+        first_status.publish(Standing::InQuorum, Moment::from(soon).plus(Duration::from_millis(20)));
         by_clock.ended().await;
-        assert!(by_clock.is_dead());
-        let (_, told) = board(FAR);
-        tokio::join!(told.ended(), async { told.kill() });
+        assert!(by_clock.is_invalid());
+        let (_, notified) = status(FAR);
+        tokio::join!(notified.ended(), async { notified.invalidate() });
     }
 }

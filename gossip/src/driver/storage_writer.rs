@@ -1,4 +1,4 @@
-//! Writes to the storage without holding up the task: one write at a time, on a thread of its own.
+//! Writes to the storage without blocking the task: one write at a time, on a dedicated thread.
 
 use std::future::Future;
 use std::pin::Pin;
@@ -12,7 +12,7 @@ use crate::core::quorum::Durable;
 use crate::driver::disk_thread::Worker;
 use crate::{Incarnation, StorageId};
 
-/// What a write returns: the storage, and the outcome. If the write was to begin a life, that includes its incarnation.
+/// The result of a write: the storage, and the new incarnation if the write started one.
 type Written = (Box<Storage>, Result<Option<Incarnation>, StorageError>);
 
 /// An open storage, and the thread that writes to it.
@@ -32,7 +32,6 @@ pub(super) struct StorageWriter {
 /// The storage, or the write that is using it.
 #[derive(Debug)]
 enum State {
-    /// There is no storage.
     None,
     /// The storage was lost with a thread that panicked.
     Lost,
@@ -55,7 +54,7 @@ impl StorageWriter {
         matches!(self.state, State::Idle(_))
     }
 
-    /// The state that was written last. Empty without a storage, and while a write is under way.
+    /// The state that was written last. Empty without a storage, and during a write.
     pub(super) fn durable(&self) -> Durable {
         match &self.state {
             State::Idle(storage) => storage.durable().clone(),
@@ -65,11 +64,10 @@ impl StorageWriter {
 
     /// Begins a write. The core asks for one at a time.
     pub(super) fn begin(&mut self, durable: Durable) {
-        self.write(|storage| storage.keep(durable).map(|()| None));
+        self.write(|storage| storage.store(durable).map(|()| None));
     }
 
-    /// Has the thread write, if the storage is idle. A disk can take its time, and other tasks must not wait for it. Returns
-    /// whether the write has begun.
+    /// Starts a write on the disk thread if the storage is idle. Returns whether it started.
     fn write(
         &mut self,
         write: impl FnOnce(&mut Storage) -> Result<Option<Incarnation>, StorageError> + Send + 'static,
@@ -89,12 +87,11 @@ impl StorageWriter {
         }
     }
 
-    /// Whether the write under way has succeeded, once that is known.
+    /// Polls the current write, and returns whether it succeeded.
     pub(super) fn poll(&mut self, cx: &mut Context<'_>) -> Poll<bool> {
         self.poll_outcome(cx).map(|outcome| outcome.is_ok())
     }
 
-    /// The outcome of the write under way, once it is known.
     fn poll_outcome(&mut self, cx: &mut Context<'_>) -> Poll<Result<Option<Incarnation>, Failed>> {
         let State::Writing(write) = &mut self.state else { return Poll::Pending };
         match Pin::new(write).poll(cx) {
@@ -114,20 +111,20 @@ impl StorageWriter {
         }
     }
 
-    /// Waits for the write under way, if there is one, and returns whether it succeeded.
-    pub(super) async fn settle(&mut self) -> Option<bool> {
+    /// Waits for the current write, if any, and returns whether it succeeded.
+    pub(super) async fn finish(&mut self) -> Option<bool> {
         if matches!(self.state, State::Writing(_)) {
             return Some(self.outcome().await.is_ok());
         }
         None
     }
 
-    /// Begins another life above `seen`, and writes it to the disk if there is one. A disk that has been rewound also
-    /// gets another storage id (I3). If the caller stops waiting, the write goes on, and the next call returns that life.
+    /// Starts an incarnation above `seen`, and persists it if there is a storage. Rolled-back storage also gets a new id (I3). If
+    /// the future is dropped, the write continues, and the next call returns that incarnation.
     pub(super) async fn next_incarnation(
         &mut self,
         seen: Incarnation,
-        rewound: bool,
+        rolled_back: bool,
     ) -> Result<NextIncarnation, Failed> {
         if matches!(self.state, State::Writing(_))
             && let Ok(Some(incarnation)) = self.outcome().await
@@ -137,44 +134,41 @@ impl StorageWriter {
         if matches!(self.state, State::None) {
             return Ok(NextIncarnation { incarnation: seen.next(), storage: None });
         }
-        let begun = self.write(move |storage| match rewound {
-            true => storage.renounce(seen.get()).map(Some),
+        let begun = self.write(move |storage| match rolled_back {
+            true => storage.reset_after_rollback(seen.get()).map(Some),
             false => storage.next_incarnation(seen.get()).map(Some),
         });
         if !begun {
-            // The lost storage cannot record another life. The next start from this disk would repeat the incarnation,
-            // and look as if the disk had been rewound (I3).
+            // The incarnation cannot be recorded. The next start would repeat it, and the storage would look rolled back (I3).
             return Err(Failed::Lost);
         }
         let begun = self.outcome().await?;
         self.begun(begun.ok_or(Failed::Lost)?)
     }
 
-    /// Waits for the write under way.
     async fn outcome(&mut self) -> Result<Option<Incarnation>, Failed> {
         std::future::poll_fn(|cx| self.poll_outcome(cx)).await
     }
 
-    /// A life whose incarnation is on the disk.
+    /// Adds the storage id to an incarnation that has been persisted.
     fn begun(&self, incarnation: Incarnation) -> Result<NextIncarnation, Failed> {
         let State::Idle(storage) = &self.state else { return Err(Failed::Lost) };
         Ok(NextIncarnation { incarnation, storage: Some(storage.id()) })
     }
 }
 
-/// What the next life begins with.
+/// The number and storage id of a new incarnation.
 #[derive(Debug)]
 pub(super) struct NextIncarnation {
     pub(super) incarnation: Incarnation,
-    /// The id of the disk that the life runs from, if there is one.
+    /// `None` without a storage.
     pub(super) storage: Option<StorageId>,
 }
 
-/// Why no further life can begin.
+/// Why a new incarnation cannot start.
 #[derive(Debug)]
 pub(super) enum Failed {
-    /// The storage was lost with the thread that was writing to it.
+    /// The disk thread panicked while it owned the storage.
     Lost,
-    /// The storage reported an error.
     Storage(StorageError),
 }

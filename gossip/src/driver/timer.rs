@@ -1,7 +1,7 @@
 //! The timer that wakes the task, on the `boot` clock.
 //!
-//! On Linux it is a timer of the kernel. A tokio timer would also work, and is used elsewhere, but it wakes the thread
-//! more often: now and then to advance tokio's timer wheel, and again whenever an earlier moment is set.
+//! On Linux this is a timerfd. Other systems use a tokio timer, which wakes the thread more often: periodically to advance the
+//! timer wheel, and whenever an earlier deadline is set.
 
 use std::io;
 use std::task::{Context, Poll};
@@ -35,7 +35,7 @@ mod system {
             Ok(Self { timer: crate::driver::net::readable::watch(timer)? })
         }
 
-        /// Sets the alarm to ring at `at`, or at once if `at` has passed. This replaces any earlier setting.
+        /// Sets the alarm to fire at `at`, or immediately if that has passed. This replaces any earlier deadline.
         pub(in super::super) fn set(&mut self, at: Duration, clocks: &Clocks) -> io::Result<()> {
             const NEVER: Timespec = Timespec { tv_sec: 0, tv_nsec: 0 };
             let at = clocks.host_boot(at).max(Duration::from_nanos(1));
@@ -44,8 +44,7 @@ mod system {
             Ok(())
         }
 
-        /// Ready when the alarm rings. It may also be ready if the alarm was about to ring when it was set anew, so
-        /// callers must look at the clock.
+        /// Ready when the alarm fires. It may be spuriously ready after a reset, so callers must check the clock.
         pub(in super::super) fn poll(&mut self, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
             // The timer need not be read: setting it again clears it.
             self.timer.poll_read_ready(cx).map_ok(|mut guard| guard.clear_ready())

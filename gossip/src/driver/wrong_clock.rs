@@ -2,46 +2,43 @@
 
 use std::time::Duration;
 
-/// What a node does about its leases while the wall clock of its host is known to be wrong
-/// ([`Event::ClockOff`](crate::Event::ClockOff)).
+/// What a node does with its leases while its wall clock is known to be wrong ([`Event::ClockOff`](crate::Event::ClockOff)).
 ///
-/// Leases themselves do not depend on wall clocks. Choose [`StepDown`](Self::StepDown) if what you do under a lease does: if a leader
-/// with a wrong clock stamps what it writes, for instance.
+/// Leases do not depend on wall clocks. Choose [`StepDown`](Self::StepDown) if your work does, for example to timestamp writes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 #[non_exhaustive]
 pub enum OnWrongClock {
-    /// It goes on. Events report the clock.
+    /// The node keeps its leases, and only reports the clock in events.
     #[default]
     Report,
-    /// It gives its leases back, and asks for none until its clock has been good for ten seconds. Meanwhile
-    /// [`acquire`](crate::Node::acquire) waits.
+    /// The node releases its leases, and [`acquire`](crate::Node::acquire) waits until the clock has been right for 10 s.
     ///
-    /// While the clocks of the voters disagree ([`Event::ClocksDisagree`](crate::Event::ClocksDisagree)), nobody knows whose clock is
-    /// wrong, and this does nothing.
+    /// This has no effect while the voters' clocks disagree ([`Event::ClocksDisagree`](crate::Event::ClocksDisagree)), because it
+    /// is then unknown which clock is wrong.
     StepDown,
 }
 
 /// Decides when a node may have leases.
 #[derive(Debug)]
 pub(super) struct WrongClock {
-    what: OnWrongClock,
+    policy: OnWrongClock,
     /// When the clock was last known to be wrong.
     wrong: Option<Duration>,
 }
 
 impl WrongClock {
-    const GOOD_FOR: Duration = Duration::from_secs(10);
+    const RECOVERY_TIME: Duration = Duration::from_secs(10);
 
-    pub(super) fn new(what: OnWrongClock) -> Self {
-        Self { what, wrong: None }
+    pub(super) fn new(policy: OnWrongClock) -> Self {
+        Self { policy, wrong: None }
     }
 
-    /// Whether the node may have no leases now.
+    /// Whether the node must hold no leases now.
     pub(super) fn bars(&mut self, off: bool, now: Duration) -> bool {
-        if off && self.what == OnWrongClock::StepDown {
+        if off && self.policy == OnWrongClock::StepDown {
             self.wrong = Some(now);
         }
-        self.wrong.is_some_and(|at| now < at + Self::GOOD_FOR)
+        self.wrong.is_some_and(|at| now < at + Self::RECOVERY_TIME)
     }
 }
 

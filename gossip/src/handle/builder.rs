@@ -1,4 +1,4 @@
-//! Describing a node.
+//! The options with which a node starts.
 
 use std::net::{Ipv4Addr, SocketAddr};
 use std::path::PathBuf;
@@ -8,11 +8,11 @@ use crate::driver::net::socket::SocketOptions;
 use crate::driver::{OnEviction, OnWrongClock};
 use crate::{Config, ConfigBuilder};
 
-/// How many events can wait for a subscriber: by default, and at most.
-const EVENTS: usize = 1024;
-const EVENTS_MAX: usize = 1 << 20;
+/// The default and the maximum length of a subscriber's event queue.
+const EVENT_BUFFER_DEFAULT: usize = 1024;
+const EVENT_BUFFER_MAX: usize = 1 << 20;
 
-/// Describes a node before it starts. Made by [`Node::builder`](crate::Node::builder). Nothing is checked before it starts.
+/// Configures and starts a node. Created by [`Node::builder`](crate::Node::builder). Options are validated at the start.
 #[derive(Debug, Clone)]
 #[must_use]
 pub struct Builder {
@@ -48,7 +48,7 @@ impl Builder {
             data_dir: None,
             key_file: None,
             metadata: Vec::new(),
-            event_buffer: EVENTS,
+            event_buffer: EVENT_BUFFER_DEFAULT,
             on_eviction: OnEviction::default(),
             on_wrong_clock: OnWrongClock::default(),
             abandon_founding: false,
@@ -72,36 +72,30 @@ impl Builder {
         self
     }
 
-    /// Sets the address to listen on. Default 127.0.0.1, with a port that the system chooses.
+    /// Sets the address to listen on. Default: 127.0.0.1, with a port that the OS chooses.
     ///
-    /// A node speaks one address family: if it listens on an IPv6 address, it reaches IPv6 members only.
+    /// A node uses one address family: if it listens on an IPv6 address, it reaches only IPv6 members.
     ///
-    /// An IPv6 link-local address means nothing without its network interface, and members do not tell each other their
-    /// interfaces. On hosts with several interfaces, do one of these:
-    ///
-    /// - Use other addresses, here, for [`advertise`](Self::advertise) and for each [`seed`](Self::seed).
-    /// - Let every node listen on its link-local address, interface included (`[fe80::7%2]:7001`), and not on `[::]`.
+    /// Members do not exchange the scope ids of IPv6 link-local addresses. On hosts with several interfaces, either avoid such
+    /// addresses (here, in [`advertise`](Self::advertise) and in each [`seed`](Self::seed)), or bind every node to its link-local
+    /// address with the scope id (`[fe80::7%2]:7001`) instead of `[::]`.
     pub fn bind(mut self, addr: SocketAddr) -> Self {
         self.socket.bind = addr;
         self
     }
 
-    /// Sets the address that other nodes are told to send to. Default: the address that this node listens on.
-    ///
-    /// If that address has no IP (0.0.0.0), the default is the address that the first member to answer sees. Port 0
-    /// stands for the port that this node listens on.
+    /// Sets the address to which other nodes send. Default: the bound address or, if its IP is unspecified (0.0.0.0), the address
+    /// seen by the first member that replies. Port 0 means the bound port.
     pub fn advertise(mut self, addr: SocketAddr) -> Self {
         self.advertise = Some(addr);
         self
     }
 
-    /// Adds a node to call when joining, as `HOST:PORT`, where the host is an IP address or a DNS name.
+    /// Adds a node to send join requests to, as `HOST:PORT`, where the host is an IP address or a DNS name.
     ///
-    /// You can give the same list to all nodes, because each node leaves itself out. A node without seeds, or whose
-    /// only seed is itself, is the first of its cluster.
+    /// All nodes can have the same list, because each skips itself. A node with no other seed starts a new cluster.
     ///
-    /// An address must be of the family that this node listens on ([`bind`](Self::bind)). If a name has addresses of
-    /// both families, only those of this family are called.
+    /// An IP address must have the family of [`bind`](Self::bind). A name's addresses of the other family are ignored.
     pub fn seed(mut self, seed: impl Into<String>) -> Self {
         self.seeds.push(seed.into());
         self
@@ -113,49 +107,45 @@ impl Builder {
         self
     }
 
-    /// Names the nodes that found this cluster's history and are its first voters. The list must be the same on all of
-    /// them.
-    ///
-    /// A node on this list needs a [`data_dir`](Self::data_dir). See [`ConfigBuilder::founders`].
+    /// Names the initial voters, which bootstrap the cluster. Each of them needs the same list and a
+    /// [`data_dir`](Self::data_dir). See [`ConfigBuilder::founders`].
     pub fn founders(mut self, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
         self.config = self.config.founders(names);
         self
     }
 
-    /// Another name of [`founders`](Self::founders). The list says nothing about the voters once there is a history.
+    /// An alias of [`founders`](Self::founders). After the bootstrap, the list has no effect on who votes.
     pub fn voters(self, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
         self.founders(names)
     }
 
-    /// Sets how long a voter vouches for a node that it has heard. See [`ConfigBuilder::lease`].
+    /// Sets the lease length: how long a voter's voucher for a node lasts. See [`ConfigBuilder::lease`].
     pub fn lease(mut self, length: Duration) -> Self {
         self.config = self.config.lease(length);
         self
     }
 
-    /// Sets the directory where the node stores how often it has started and, if it votes, what it has promised.
+    /// Sets the directory in which the node stores its incarnation and, if it votes, its hard state.
     ///
-    /// The directory is created if it does not exist. Give each node its own, on a local file system: the directory is
-    /// locked for as long as the node runs.
+    /// The node creates the directory if necessary and locks it while it runs. Give each node its own, on a local file system.
     ///
-    /// Without a data directory, the node takes its incarnation from the wall clock, in milliseconds. That works as
-    /// long as the clock does not go back over a restart. If it does, the node learns from the others which incarnation
-    /// they remember, and rises above it. Such a node has no storage id, and can never be a voter.
+    /// A node without a data directory has no storage id and cannot vote. Its incarnation is the wall clock time in milliseconds.
+    /// If that clock goes back across a restart, the node learns its last incarnation from the members and picks a higher one.
     pub fn data_dir(mut self, dir: impl Into<PathBuf>) -> Self {
         self.data_dir = Some(dir.into());
         self
     }
 
-    /// Adds a metadata entry that the node has from its first moment.
+    /// Adds an entry to the node's initial metadata.
     pub fn metadata(mut self, key: impl Into<String>, value: impl Into<String>) -> Self {
         self.metadata.push((key.into(), value.into()));
         self
     }
 
-    /// Sets the file with the keys of the cluster. With it, only nodes that have one of the keys can join, read what others say, or
-    /// speak to them. Default: none, so that datagrams are neither encrypted nor authenticated.
+    /// Sets the file with the cluster's keys. Only nodes that have one of the keys can then join, read the traffic or send valid
+    /// datagrams. Default: none, so datagrams are neither encrypted nor authenticated.
     ///
-    /// The file lists up to eight entries, the newest first, each on a line of its own:
+    /// The file lists up to eight entries, one per line, newest first:
     ///
     /// ```text
     /// # newest first
@@ -163,82 +153,74 @@ impl Builder {
     /// plain        # only while a running cluster moves to encryption
     /// ```
     ///
-    /// A key is 32 bytes in base64, as from `openssl rand -base64 32`. A `#` begins a comment.
+    /// A key is 32 bytes in base64, as printed by `openssl rand -base64 32`. A `#` starts a comment.
     ///
-    /// The node hears all that is on the list, and speaks to each member in the newest entry that both have. It reads the file again
-    /// every ten seconds, and when [`reload_keys`](crate::Node::reload_keys) asks for it. So keys are replaced while all nodes run: put
-    /// the new one on top of each file, wait until nobody uses the old one ([`keys`](crate::Node::keys)), and remove that.
+    /// The node accepts every listed entry, and sends to each member with the newest entry that both have. It rereads the file
+    /// every ten seconds and on [`reload_keys`](crate::Node::reload_keys). To rotate keys without downtime, add the new key at
+    /// the top of each file, wait until no member uses the old one ([`keys`](crate::Node::keys)), and remove the old one.
     pub fn key_file(mut self, path: impl Into<PathBuf>) -> Self {
         self.key_file = Some(path.into());
         self
     }
 
-    /// Allows the node to listen on an address that other hosts can reach, although nothing tells members from
-    /// strangers. Default false. Not needed with a [`key_file`](Self::key_file) that does not list `plain`.
+    /// Allows the node to listen on a non-loopback address without authentication. Default: false. Not needed with a
+    /// [`key_file`](Self::key_file) that does not list `plain`.
     pub fn insecure(mut self, allowed: bool) -> Self {
         self.socket.insecure = allowed;
         self
     }
 
-    /// Sets the size of the socket's buffers, in bytes. Default 4 MiB; 4 KiB to 2 GiB less one byte.
+    /// Sets the size of the socket buffers in bytes. Default: 4 MiB. The start fails unless it is 4 KiB to 2 GiB − 1.
     ///
-    /// Any other size is refused when the node starts. The system may grant less than you ask for (on Linux, see
-    /// `net.core.rmem_max`). On Linux, heartbeats have a second buffer of this size.
-    ///
-    /// Choose a size that holds everything that arrives during the longest pause of the process that is to pass
-    /// unnoticed.
+    /// Choose a size that holds everything that arrives during the longest process pause that should go unnoticed. The OS may
+    /// grant less (on Linux, see `net.core.rmem_max`). On Linux, heartbeats have a second buffer of this size.
     pub fn socket_buffer(mut self, bytes: usize) -> Self {
         self.socket.buffer = bytes;
         self
     }
 
-    /// Sets the differentiated services code point of all datagrams that the node sends. Default: the system's; 0 to
-    /// 63, and larger values count as 63.
+    /// Sets the DSCP of all outgoing datagrams, 0 to 63; larger values count as 63. Default: that of the OS.
     ///
-    /// Heartbeats are few and small, and worthless when late. Where the network honours it, 46 (expedited forwarding)
-    /// suits them.
+    /// Heartbeats are small and sensitive to delay, so 46 (expedited forwarding) suits them if the network honours it.
     pub fn dscp(mut self, code_point: u8) -> Self {
         self.socket.dscp = Some(code_point.min(63));
         self
     }
 
-    /// Sets how many events can wait for each subscriber before the oldest are lost. Default 1024; 1 to 1,048,576.
+    /// Sets how many events are queued for each subscriber before the oldest are dropped. Default: 1024.
     ///
-    /// A value outside this range is moved to its nearest end, and the result is rounded up to a power of two. Memory
-    /// for all these events is allocated when the node starts.
+    /// The value is clamped to 1..=1,048,576 and rounded up to a power of two. The node allocates the queue when it starts.
     ///
-    /// In a cluster of more than about a thousand nodes, one round of the node may produce as many as
-    /// [`events_max`](ConfigBuilder::events_max) events at once. With a buffer of that size, a subscriber that reads at
-    /// once loses none.
+    /// Above about a thousand members, the node may emit up to [`events_max`](ConfigBuilder::events_max) events at once. With a
+    /// buffer of that size, a subscriber that reads promptly loses none.
     pub fn event_buffer(mut self, events: usize) -> Self {
-        self.event_buffer = events.clamp(1, EVENTS_MAX);
+        self.event_buffer = events.clamp(1, EVENT_BUFFER_MAX);
         self
     }
 
-    /// Gives up a founding that can never be completed, by giving the data directory another storage id. Default false.
+    /// Aborts a bootstrap that can never complete, by giving the data directory a new storage id. Default: false.
     ///
-    /// A founding can never be completed if one of the listed disks was lost before all had agreed, or if disks are
-    /// bound to different lists ([`Event::FoundersDiffer`](crate::Event::FoundersDiffer)). Set this on every listed
-    /// node, for one start. If a history has already begun, the start fails.
+    /// A bootstrap is stuck if an initial voter lost its storage before all had agreed, or if the initial voters stored different
+    /// lists ([`Event::FoundersDiffer`](crate::Event::FoundersDiffer)). Set this on every initial voter, for one start. The start
+    /// fails if the bootstrap has already completed.
     pub fn abandon_founding(mut self, abandon: bool) -> Self {
         self.abandon_founding = abandon;
         self
     }
 
-    /// Sets what the node does once a quorum has declared it dead. Default: it returns by itself, in a new life.
+    /// Sets what the node does after the voters have declared it dead. Default: it rejoins with a higher incarnation.
     pub fn on_eviction(mut self, what: OnEviction) -> Self {
         self.on_eviction = what;
         self
     }
 
-    /// Sets what the node does about its leases while the wall clock of its host is known to be wrong. Default: nothing, it only
-    /// reports that.
+    /// Sets what the node does with its leases while its wall clock is known to be wrong. Default: it keeps them.
     pub fn on_wrong_clock(mut self, what: OnWrongClock) -> Self {
         self.on_wrong_clock = what;
         self
     }
 
-    /// Lets tests break the node's links on purpose.
+    /// Injects faults into the node's links, for tests.
     #[cfg(feature = "faults")]
     pub fn faults(mut self, faults: crate::faults::LinkFaults) -> Self {
         self.faults = Some(faults);

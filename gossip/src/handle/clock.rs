@@ -1,4 +1,4 @@
-//! What time it is for the cluster.
+//! Cluster time and clock offsets.
 
 use std::time::Duration;
 
@@ -6,22 +6,20 @@ use super::Node;
 use crate::driver::error::Stopped;
 use crate::{Ahead, Bounds, MemberClock};
 
-/// The cluster's time, and how far clocks are apart. Made by [`Node::clock`].
+/// Reads the cluster time and clock offsets. Created by [`Node::clock`], and holds a handle to the node.
 ///
-/// The cluster's time is the median of the voters' wall clocks. No node knows it exactly, so each gives bounds. The bounds of different
-/// nodes always have a moment in common, so they order events for certain: see [`Bounds::order`].
+/// Cluster time is the median of the voters' wall clocks, and need not be close to UTC. Each node knows only bounds on it. The
+/// bounds of all nodes at one instant overlap, so they can order events with certainty: see [`Bounds::order`].
 ///
-/// The bounds say nothing about UTC. They hold as long as each clock runs within
-/// [`clock_drift_max`](crate::ConfigBuilder::clock_drift_max), but for a clock that was set less than a few intervals ago.
-///
-/// This holds a handle to the node.
+/// The bounds hold while every clock drifts by at most [`clock_drift_max`](crate::ConfigBuilder::clock_drift_max), except for a
+/// few intervals after a clock is set.
 #[derive(Debug, Clone)]
 pub struct Clock {
     node: Node,
 }
 
 impl Node {
-    /// The cluster's time, and how far clocks are apart.
+    /// Returns a reader of the cluster time and clock offsets.
     ///
     /// ```
     /// use gossip::Node;
@@ -47,58 +45,42 @@ impl Node {
 }
 
 impl Clock {
-    /// How long to wait before looking again whether the time is known.
-    const LOOK_AGAIN: Duration = Duration::from_millis(20);
+    /// How often `wait_past` polls while the cluster time is unknown.
+    const RETRY_INTERVAL: Duration = Duration::from_millis(20);
 
-    /// The cluster's time. `None` while this node does not know the clocks of most voters, or if there are none.
-    ///
-    /// This reads the host's clocks, and waits for nothing.
+    /// Bounds on the cluster time, without waiting. `None` unless this node knows the clocks of a majority of the voters.
     pub fn now(&self) -> Option<Bounds> {
-        let (clock, now) = self.node.shared.board.clock()?;
+        let (clock, now) = self.node.shared.shared_status.clock()?;
         clock.now(now)
     }
 
-    /// How far this host's wall clock is ahead of the cluster's time. `None` as for [`now`](Self::now).
+    /// How far this host's wall clock is ahead of the cluster time. `None` as for [`now`](Self::now).
     pub fn ahead(&self) -> Option<Ahead> {
-        let (clock, now) = self.node.shared.board.clock()?;
+        let (clock, now) = self.node.shared.shared_status.clock()?;
         clock.ahead(now)
     }
 
-    /// The wall clocks of all neighbours that this node knows: of all members, in a cluster with a full mesh.
-    ///
-    /// # Errors
-    ///
-    /// [`Stopped`] if the node no longer runs.
+    /// The clock offsets of this node's neighbours, which in a full mesh are all members.
     pub async fn members(&self) -> Result<Vec<MemberClock>, Stopped> {
         self.node.ask(|core, now| core.member_clocks(now)).await
     }
 
-    /// Waits until a moment has certainly passed, for everybody. From then on, the `latest` time of any node is beyond that of the
-    /// moment.
+    /// Waits until `moment` has certainly passed, so that every node's `latest` time is beyond the moment's. This is cancel safe.
     ///
-    /// So that writes of several nodes have an order without any exchange between them, stamp each with the `latest` time that it may
-    /// be, and wait until that has passed before you say that it is done. Whoever writes after that gets a greater stamp.
+    /// This orders the writes of several nodes without coordination (commit wait): stamp each write with the `latest` time, and
+    /// wait until that has passed before you acknowledge it. Any later write then gets a greater timestamp.
     ///
-    /// That takes as long as the bounds of the moment are wide, and as this node's are. Where the time is not known, the call waits until
-    /// it is: use a timeout.
-    ///
-    /// # Errors
-    ///
-    /// [`Stopped`] if the node no longer runs.
-    ///
-    /// # Cancel safety
-    ///
-    /// Cancel safe: nothing depends on this call.
+    /// The wait is the width of the moment's bounds plus this node's, and lasts while the time is unknown: use a timeout.
     pub async fn wait_past(&self, moment: Bounds) -> Result<(), Stopped> {
         loop {
             let left = match self.now() {
                 Some(now) if now.earliest > moment.latest => return Ok(()),
                 Some(now) => moment.latest - now.earliest + Duration::from_micros(1),
-                None => Self::LOOK_AGAIN,
+                None => Self::RETRY_INTERVAL,
             };
-            // The time may turn out to be another meanwhile: a voter's clock may be set.
+            // Check again at least every second, because a voter's clock may be set meanwhile.
             let left = left.min(Duration::from_secs(1));
-            if let Ok(reason) = self.node.shared.board.wait(left, self.node.stopped()).await {
+            if let Ok(reason) = self.node.shared.shared_status.wait(left, self.node.stopped()).await {
                 return Err(Stopped(reason));
             }
         }

@@ -44,7 +44,7 @@ impl Pool {
     }
 }
 
-/// The members of a pool as services. Made by [`Pool::discover`].
+/// The members of a pool as services. Created by [`Pool::discover`].
 pub struct Discover<F> {
     changes: ChangeStream,
     /// `None` once the error has been returned.

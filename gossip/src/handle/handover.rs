@@ -14,7 +14,7 @@ impl Node {
     ///
     /// The other nodes see a pause, which is [announced](Self::announce_pause) as lasting at most `pause`. No lease is extended: unless
     /// the next process is heard by the voters within [`good_for`](crate::Permit::good_for), the leases end as after a crash. The
-    /// handles in this process end at once, but the leases are not given back.
+    /// handles in this process end at once, but the leases are not released.
     ///
     /// Returns `None`, and keeps running, if the node holds no lease or is leaving, and always on systems other than Linux. Otherwise
     /// the socket is closed and the data directory is unlocked when the call returns.
@@ -59,13 +59,9 @@ impl Node {
     /// Returns the leases that this node has [taken over](Builder::start_from). Until this call the node keeps them; later calls
     /// return none.
     ///
-    /// # Errors
-    ///
-    /// [`Stopped`] if the node has stopped.
-    ///
     /// # Cancel safety
     ///
-    /// If you drop the future, the leases may be given back.
+    /// If you drop the future, the leases may be released.
     pub async fn inherited_leases(&self) -> Result<Vec<Lease>, Stopped> {
         match ask(&self.shared.commands, Command::Inherited).await {
             Some(owned) => Ok(owned.into_iter().map(Lease::new).collect()),

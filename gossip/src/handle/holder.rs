@@ -73,7 +73,7 @@ impl Node {
     }
 }
 
-/// The [`Holder`] of one lease, kept current by the node. Made by [`Node::watch_holder`].
+/// The [`Holder`] of one lease, kept current by the node. Created by [`Node::watch_holder`].
 ///
 /// Like a [`Node`], it keeps the node running. A clone continues from what the original has seen.
 #[derive(Debug, Clone)]
@@ -90,10 +90,6 @@ impl HolderWatch {
 
     /// Returns the holder: at once the first time, and afterwards when the holder, its token, its address or its metadata has changed.
     /// A slow reader misses only the states in between.
-    ///
-    /// # Errors
-    ///
-    /// [`Stopped`] once the node no longer runs.
     ///
     /// # Cancel safety
     ///

@@ -3,26 +3,26 @@
 use std::fmt;
 use std::time::Duration;
 
-use crate::driver::leases::Owned;
+use crate::driver::command::OwnedLease;
 use crate::driver::shared_status::LeaseCell;
 use crate::{Epoch, GenesisId, LeaseName};
 
-/// A lease that a majority of voters has granted to this process. Made by [`Node::acquire`](crate::Node::acquire).
+/// A lease that a majority of the voters has granted to this process. Created by [`Node::acquire`](crate::Node::acquire).
 ///
-/// The lease ends by itself, at the first moment at which this node's own clocks say that no majority vouches for the
-/// node any more. It never comes back: [`acquire`](crate::Node::acquire) it again, and get a higher token.
+/// The lease expires as soon as this node's own clocks show that it no longer has vouchers from a majority. Expiry is final:
+/// [`acquire`](crate::Node::acquire) the lease again to get a higher token.
 ///
-/// A process may be paused for any length of time between checking the lease and acting on it. So **check the lease at
-/// the moment of use, and let the resource check the token as well**: the crate `fencing-gate` does that. Where clocks
-/// stop while the host sleeps, the check of the token is the only protection ([platforms](crate#platforms)).
+/// A process may be paused for any time between a check and an action. So **check the lease at the moment of use, and have the
+/// resource check the token too**, for example with the crate `fencing-gate`. Where clocks stop while the host sleeps, the token
+/// check is the only protection ([platforms](crate#platforms)).
 ///
-/// Dropping the lease gives it back, in the background. A lease does not keep the node running.
+/// Dropping the lease releases it in the background. A lease does not keep the node running.
 ///
 /// ```no_run
 /// # async fn example(node: gossip::Node) -> Result<(), Box<dyn std::error::Error>> {
 /// let lease = node.acquire("orders/leader").await?;
 /// loop {
-///     // Asked anew each time: an answer is good for now only.
+///     // Check before every write: a permit covers only this moment.
 ///     let Ok(permit) = lease.check() else { break };
 ///     write(permit.genesis().0, permit.lease().as_str(), permit.token().get()).await;
 /// }
@@ -32,62 +32,57 @@ use crate::{Epoch, GenesisId, LeaseName};
 /// # async fn write(_: u64, _: &str, _: u64) {}
 /// ```
 #[derive(Debug)]
-#[must_use = "dropping it gives the lease back"]
+#[must_use = "dropping it releases the lease"]
 pub struct Lease {
-    owned: Owned,
+    owned: OwnedLease,
 }
 
-/// Permission to act, as of now.
-///
-/// It borrows the lease, and is not to be kept: check the lease again before the next thing that you do.
+/// Proof that the lease was held at the last check. Do not keep it: check the lease again before each action.
 #[derive(Debug)]
-#[must_use = "it says what to show to the resource"]
+#[must_use = "it carries the token to present to the resource"]
 pub struct Permit<'a> {
-    grip: &'a LeaseCell,
+    cell: &'a LeaseCell,
     good_for: Duration,
 }
 
-/// The lease is over, and does not come back.
+/// The lease has ended permanently.
 #[derive(Clone, PartialEq, Eq, thiserror::Error)]
-#[error("lease \"{lease}\" with token {token} is over: step down; acquire it again, and get a higher token")]
+#[error(
+    "lease \"{lease}\" with token {token} has ended: step down; acquire it again, and get a higher token"
+)]
 pub struct Expired {
     /// The name of the lease.
     pub lease: LeaseName,
-    /// The token of the lease, which must not be used any more.
+    /// The lease's fencing token, which must no longer be used.
     pub token: Epoch,
 }
 
 crate::error::shown_as_messages!(Expired);
 
 impl Lease {
-    pub(super) fn new(owned: Owned) -> Self {
+    pub(super) fn new(owned: OwnedLease) -> Self {
         Self { owned }
     }
 
-    /// Checks whether the lease is held at this very moment.
+    /// Checks whether the lease is held right now, by comparing this node's clocks with the expiry of its vouchers.
     ///
-    /// The check reads this node's clocks and compares them with what the voters have promised. It asks no other node,
-    /// and remembers nothing except the end of the lease.
-    ///
-    /// It takes no time from its caller on purpose. A time that was read before a pause would allow an action after the
-    /// end of the lease.
+    /// The check contacts no other node, and records only that the lease has ended. It reads the clocks itself, because a time
+    /// that the caller read before a pause could permit an action after the lease has expired.
     ///
     /// # Errors
     ///
-    /// [`Expired`] once the lease is over, for whatever reason, and from then on always.
+    /// [`Expired`] once the lease has ended, for any reason, and on every later call.
     pub fn check(&self) -> Result<Permit<'_>, Expired> {
-        let grip = self.owned.grip();
-        grip.check().map(|good_for| Permit { grip, good_for }).ok_or_else(|| self.over())
+        let cell = self.owned.cell();
+        cell.check().map(|good_for| Permit { cell, good_for }).ok_or_else(|| self.expired_error())
     }
 
-    /// From now on, gives the lease back if [`check`](Self::check) is not called for as long as `within`.
+    /// From now on, releases the lease if [`check`](Self::check) is not called at least once every `within`.
     ///
-    /// A node that was started with [`start_on_thread`](crate::Builder::start_on_thread) keeps its leases whatever the rest of the process
-    /// does. If that hangs for good, nobody leads. With this call, somebody else can take over: the lease ends as if it had been
-    /// released, the next `check` fails, and the log says `gossip.lease_neglected`.
+    /// A node on [its own thread](crate::Builder::start_on_thread) keeps its leases even if the application hangs. This watchdog
+    /// lets another node take over: the lease is released, the next `check` fails, and the node logs `gossip.lease_neglected`.
     ///
-    /// Choose a time that is well above the longest one between two checks while all is well. A later call sets another time, and
-    /// [`Duration::MAX`] none.
+    /// Choose a time well above the longest normal gap between checks. A later call replaces it; [`Duration::MAX`] disables it.
     ///
     /// ```
     /// # use std::time::Duration;
@@ -107,77 +102,64 @@ impl Lease {
         self.owned.end_unless_checked(within);
     }
 
-    fn over(&self) -> Expired {
+    fn expired_error(&self) -> Expired {
         Expired { lease: self.name().clone(), token: self.token() }
     }
 
-    /// Waits until the lease is over.
+    /// Waits until the lease has ended. This is cancel safe.
     ///
-    /// The call can return only when this process runs, which may be long after the end. Use [`check`](Self::check)
-    /// before you act.
-    ///
-    /// # Cancel safety
-    ///
-    /// Cancel safe: once the lease is over, every later call says so.
+    /// If the process is paused, the call may return long after the end, so use [`check`](Self::check) before you act.
     pub async fn expired(&self) -> Expired {
-        self.owned.grip().ended().await;
-        self.over()
+        self.owned.cell().ended().await;
+        self.expired_error()
     }
 
-    /// The fencing token of the lease, higher than any token that was granted before.
+    /// The fencing token, which is higher than that of any earlier grant.
     pub fn token(&self) -> Epoch {
-        self.owned.grip().token()
+        self.owned.cell().token()
     }
 
     /// The name of the lease.
     pub fn name(&self) -> &LeaseName {
-        self.owned.grip().lease()
+        self.owned.cell().lease()
     }
 
-    /// The history in which the token counts.
+    /// The id of the cluster in which the token is valid.
     pub fn genesis(&self) -> GenesisId {
-        self.owned.grip().genesis()
+        self.owned.cell().genesis()
     }
 
-    /// Gives the lease back, and waits until the node knows.
+    /// Releases the lease. Finish all work under it first, because the next holder may start a few milliseconds later.
     ///
-    /// Finish what you do under the lease first: the next holder may begin a few milliseconds later.
+    /// The lease becomes invalid locally before any other node is told. The call returns once the node has the request, and other
+    /// nodes can acquire the lease once the voters have decided. If the node's disk hangs, the request waits for the disk.
     ///
-    /// The handle is dead before anybody hears of it. When the call returns, the node has been told to give the lease
-    /// back, and others can have the lease as soon as that has been decided. If the node's disk hangs, the node does
-    /// not ask the voters until the disk answers.
-    ///
-    /// Dropping the lease does the same, but does not wait. If the node has stopped, the lease is over anyway.
-    ///
-    /// # Cancel safety
-    ///
-    /// If you drop the future, the lease is given back all the same.
+    /// Dropping the lease or this future also releases it, without waiting. If the node has stopped, the lease has already ended.
     pub async fn release(self) {
         self.owned.release().await;
     }
 }
 
 impl Permit<'_> {
-    /// The fencing token to show to the resource.
+    /// The fencing token to present to the resource.
     pub fn token(&self) -> Epoch {
-        self.grip.token()
+        self.cell.token()
     }
 
-    /// The history in which the token counts. Show it to the resource too.
+    /// The id of the cluster in which the token is valid. Present it to the resource too.
     pub fn genesis(&self) -> GenesisId {
-        self.grip.genesis()
+        self.cell.genesis()
     }
 
     /// The name of the lease that the permit is for.
     pub fn lease(&self) -> &LeaseName {
-        self.grip.lease()
+        self.cell.lease()
     }
 
-    /// How long the lease is still held, even if no voter is heard any more. It counts from the check. Only this node ends the
-    /// lease earlier: when it is given back, or if a wrong clock is to end it ([`OnWrongClock`](crate::OnWrongClock)).
+    /// How long after the check the lease remains valid even if no further voucher arrives. Only this node can end it earlier, by
+    /// releasing it or because of a wrong clock ([`OnWrongClock`](crate::OnWrongClock)).
     ///
-    /// Use this for planning, for example to decide whether a job is worth beginning, and check the lease again before
-    /// each step that needs it. While the voters are heard, the lease goes on for longer.
+    /// Use this to plan, such as whether to start a job, and still check before each step. New vouchers extend the lease.
     pub fn good_for(&self) -> Duration {
         self.good_for
     }

@@ -1,5 +1,4 @@
-//! The async handle to a running node. It passes requests to the node's task and waits for the answers; it decides
-//! nothing.
+//! The async handle to a running node. It forwards requests to the node's task and contains no protocol logic.
 
 mod builder;
 mod clock;
@@ -45,17 +44,18 @@ use crate::metrics::Metrics;
 use crate::output::report::Report;
 use crate::{Counters, Denial, Event, Identity, LeaseName, Member, NodeId, Now, Opinion, Suspicion};
 
-/// A running node: a handle to the task that owns its socket. Clones are handles to the same node.
+/// A handle to a running node. Clones refer to the same node. See the [crate documentation](crate) for an example.
 ///
-/// See the [crate's example](crate) for how to use it.
+/// When the last handle is dropped, the node stops as if it had crashed, and the other nodes suspect it. Call
+/// [`leave`](Self::leave) first to avoid that. A [`Watch`], a [`Pool`] and a [`HolderWatch`] each hold a handle too.
 ///
-/// When the last handle is dropped, the node stops as if it had crashed, and the other nodes will suspect it. A
-/// [`Watch`], a [`Pool`] and a [`HolderWatch`] each hold a handle too. If the node is to go for good, call [`leave`](Self::leave) first.
+/// # Errors
+///
+/// Once the node has stopped, fallible methods return [`Stopped`] or [`NodeError::Stopped`]. Each method lists its other errors.
 ///
 /// # Cancel safety
 ///
-/// All async methods are cancel safe in the sense that dropping their future never harms the node. Each method that
-/// changes something says what then becomes of the change.
+/// Dropping a future never harms the node. Unless the method says otherwise, the requested change may or may not take effect.
 #[derive(Debug, Clone)]
 pub struct Node {
     shared: Arc<Shared>,
@@ -66,37 +66,36 @@ struct Shared {
     id: NodeId,
     addr: SocketAddr,
     commands: mpsc::Sender<Command>,
-    /// Whether the node is to stop.
-    ending: watch::Sender<bool>,
-    /// Weak, so that subscribers see the end of the events when the task drops its own sender.
+    /// Set to stop the node.
+    shutdown: watch::Sender<bool>,
+    /// Weak, so that subscriptions end when the task drops its sender.
     events: broadcast::WeakSender<Event>,
-    /// The subscription that began before the task did.
+    /// A subscription created before the task started, for the first caller of `events`.
     first_events: Mutex<Option<broadcast::Receiver<Event>>>,
     status: watch::Receiver<Status>,
-    board: Arc<SharedStatus>,
+    shared_status: Arc<SharedStatus>,
 }
 
-/// Why a node did not do what it was asked to do.
+/// Why a node rejected a request.
 #[derive(Clone, thiserror::Error)]
 #[non_exhaustive]
 pub enum NodeError {
-    /// The metadata breaks a limit. Nothing was changed.
+    /// The metadata exceeds a limit. Nothing was changed.
     #[error(transparent)]
     Metadata(#[from] MetadataError),
     /// The lease length does not fit this node's configuration. Nothing was changed.
     #[error(transparent)]
     Config(#[from] ConfigError),
-    /// The node cannot obey: it is leaving or has left, a later start has taken its place, or the list of voters cannot
-    /// be used.
+    /// The node is leaving, has left or was superseded by a later start, or the command is invalid.
     #[error(transparent)]
     Command(#[from] CommandError),
-    /// The file with the cluster's keys was not taken over. The node goes on with the keys that it has.
+    /// The key file was rejected. The node keeps its current keys.
     #[error(transparent)]
     Keys(#[from] KeyFileError),
-    /// The message to all members breaks a limit. Nothing was sent.
+    /// The broadcast exceeds a limit. Nothing was sent.
     #[error(transparent)]
     Tell(#[from] TellError),
-    /// The name cannot be used for a lease, or for a voter.
+    /// The name of a lease or voter is invalid.
     #[error("this name cannot be used: {0}")]
     Name(#[from] IdError),
     /// This node already has a handle to the lease, or is waiting for one.
@@ -109,10 +108,10 @@ pub enum NodeError {
     },
     /// This node already holds or asks for as many leases as it may.
     #[error(
-        "this node holds or asks for {max} leases already: release some, or let one lease stand for several things"
+        "this node holds or asks for {max} leases already: release some, or cover several resources with one lease"
     )]
     Leases {
-        /// How many leases a node may hold or ask for.
+        /// The maximum number of leases per node.
         max: usize,
     },
     /// The voters denied the lease.
@@ -120,7 +119,7 @@ pub enum NodeError {
     Denied {
         /// The name of the lease.
         lease: LeaseName,
-        /// Why they denied it.
+        /// The reason for the denial.
         reason: Denial,
     },
     /// The lease was released by name, with [`Node::release`], before it was granted.
@@ -146,12 +145,12 @@ impl From<SetError> for NodeError {
     }
 }
 
-/// How many nodes heard the farewell of a node that left.
+/// The result of a graceful leave.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Farewell {
-    /// How many nodes acknowledged the farewell.
+    /// How many nodes acknowledged the leave.
     pub acknowledged: usize,
-    /// How many nodes were told.
+    /// How many nodes were notified.
     pub told: usize,
 }
 
@@ -169,17 +168,16 @@ pub struct HeldOpinion {
 }
 
 impl HeldOpinion {
-    fn new(target: NodeId, said: Suspicion) -> Self {
-        Self { observer: said.observer, target, opinion: said.opinion, phi: said.phi }
+    fn new(target: NodeId, suspicion: Suspicion) -> Self {
+        Self { observer: suspicion.observer, target, opinion: suspicion.opinion, phi: suspicion.phi }
     }
 }
 
 /// Queries.
 impl Node {
-    /// Describes a node called `name` in the cluster called `cluster`, to be configured and started.
+    /// Returns a builder for a node called `name` in the cluster called `cluster`.
     ///
-    /// Both names are 1 to 64 bytes. The node's name must be unique in the cluster, and must stay the same after a
-    /// restart.
+    /// Both names have 1 to 64 bytes. The node's name must be unique in the cluster and stay the same across restarts.
     pub fn builder(cluster: impl Into<String>, name: impl Into<String>) -> Builder {
         Builder::new(cluster.into(), name.into())
     }
@@ -189,38 +187,24 @@ impl Node {
         &self.shared.id
     }
 
-    /// The address that the socket is bound to. If port 0 was asked for, this has the port that the system chose.
+    /// The address that the socket is bound to, with the port that the OS chose if port 0 was requested.
     pub fn addr(&self) -> SocketAddr {
         self.shared.addr
     }
 
-    /// The identity of this node in its present life.
-    ///
-    /// # Errors
-    ///
-    /// [`Stopped`] if the node no longer runs.
+    /// The identity of this node's current incarnation.
     pub async fn identity(&self) -> Result<Identity, Stopped> {
         self.ask(|core, _| core.identity().clone()).await
     }
 
     /// All members that this node knows, itself included, in an order that is the same on all nodes.
-    ///
-    /// # Errors
-    ///
-    /// [`Stopped`] if the node no longer runs.
     pub async fn members(&self) -> Result<Vec<Member>, Stopped> {
         self.ask(|core, _| core.members().collect()).await
     }
 
-    /// The members that may be sent work ([`Member::takes_work`]), without this node itself.
+    /// The other members that may be sent work ([`Member::takes_work`]). This does not need a majority of the voters.
     ///
-    /// The answer does not depend on the voters: it stays useful while no majority of them is in reach.
-    ///
-    /// The call goes through all members, and ignores readiness and draining. To route requests, use a [`pool`](Self::pool).
-    ///
-    /// # Errors
-    ///
-    /// [`Stopped`] if the node no longer runs.
+    /// The call scans all members, and ignores readiness and draining. To route requests, use a [`pool`](Self::pool).
     pub async fn workers(&self) -> Result<Vec<Member>, Stopped> {
         let own = self.id().clone();
         let works = move |member: &Member| member.takes_work() && member.record.identity.id != own;
@@ -228,72 +212,43 @@ impl Node {
     }
 
     /// The member with this name, if this node knows it.
-    ///
-    /// # Errors
-    ///
-    /// [`Stopped`] if the node no longer runs.
     pub async fn member(&self, id: &NodeId) -> Result<Option<Member>, Stopped> {
         let id = id.clone();
         self.ask(move |core, _| core.member(&id)).await
     }
 
-    /// What every observer thinks of the node `target`. Empty if `target` is not a member.
-    ///
-    /// The suspicion level of this node itself is the one at the time of the call.
-    ///
-    /// # Errors
-    ///
-    /// [`Stopped`] if the node no longer runs.
+    /// Every observer's opinion of `target`, or none if it is not a member. This node's own φ is computed during the call.
     pub async fn suspicion(&self, target: &NodeId) -> Result<Vec<Suspicion>, Stopped> {
         let target = target.clone();
         self.ask(move |core, now| core.suspicion(&target, now.boot)).await
     }
 
-    /// What the node `observer` thinks of each node that it observes.
-    ///
-    /// The call goes through all members once.
-    ///
-    /// # Errors
-    ///
-    /// [`Stopped`] if the node no longer runs.
+    /// The opinions that `observer` holds of the nodes that it observes. The call scans all members once.
     pub async fn opinions(&self, observer: &NodeId) -> Result<Vec<HeldOpinion>, Stopped> {
         let observer = observer.clone();
-        let held = |(target, said)| HeldOpinion::new(target, said);
+        let held = |(target, suspicion)| HeldOpinion::new(target, suspicion);
         self.ask(move |core, now| core.opinions(&observer, now.boot).into_iter().map(held).collect()).await
     }
 
-    /// What every observer thinks of every node that it observes, sorted by target.
+    /// Every observer's opinion of every node that it observes, sorted by target.
     ///
-    /// This is the whole matrix, for small clusters and dashboards. The node does nothing else meanwhile, so in a cluster
-    /// of thousands others may begin to suspect it.
-    ///
-    /// # Errors
-    ///
-    /// [`Stopped`] if the node no longer runs.
+    /// For small clusters and dashboards. The call blocks the node, which with thousands of members may cause suspicions.
     pub async fn matrix(&self) -> Result<Vec<HeldOpinion>, Stopped> {
         self.ask(|core, now| matrix(core, now).collect()).await
     }
 
-    /// What this node has counted since it started.
-    ///
-    /// # Errors
-    ///
-    /// [`Stopped`] if the node no longer runs.
+    /// The node's counters since it started.
     pub async fn counters(&self) -> Result<Counters, Stopped> {
         self.ask(|core, _| core.counters()).await
     }
 
-    /// Figures for monitoring, as of now: for Prometheus, or any other exporter. See [`metrics`](crate::metrics).
-    ///
-    /// # Errors
-    ///
-    /// [`Stopped`] if the node no longer runs.
+    /// A snapshot of the node's [`metrics`](crate::metrics), for Prometheus or any other exporter.
     pub async fn metrics(&self) -> Result<Metrics, Stopped> {
         self.ask(|core, now| core.metrics(now)).await
     }
 
-    /// The JSON line for one of this node's events, as the `node` program prints it. `None` if there is none: the end of a node
-    /// has its line ([`Report::stopped`]) when it has stopped.
+    /// Converts one of this node's events to the JSON line that the `node` program prints. Returns `None` for an event without a
+    /// line: the end of a node is reported by [`Report::stopped`] once it has stopped.
     ///
     /// ```
     /// # use gossip::Node;
@@ -312,7 +267,7 @@ impl Node {
     ///
     /// # Errors
     ///
-    /// [`Stopped`] if the node no longer runs and the line needs more than the event says.
+    /// [`Stopped`] if the node has stopped and the line needs data that the event does not carry.
     pub async fn report(&self, event: &Event) -> Result<Option<Report>, Stopped> {
         Ok(match event {
             Event::Started { incarnation } => {
@@ -324,16 +279,10 @@ impl Node {
         })
     }
 
-    /// Waits until the node has caught up with another node, or knows that it is the first.
+    /// Waits until the node has synchronised its member list with another node, or knows that it is the first.
     ///
-    /// This applies to the node's first life only. In a later life ([`reborn`](Self::reborn)), the call returns at
-    /// once, whether or not the node has caught up again. [`Event::Ready`] comes in each life.
-    ///
-    /// If no seed answers, the call waits for ever: use a timeout.
-    ///
-    /// # Errors
-    ///
-    /// [`Stopped`] if the node no longer runs.
+    /// If no seed replies, the call waits forever, so use a timeout. It covers only the first incarnation: after a rejoin
+    /// ([`reborn`](Self::reborn)) it returns at once, whereas [`Event::Ready`] is emitted in every incarnation.
     pub async fn ready(&self) -> Result<(), Stopped> {
         let mut status = self.shared.status.clone();
         match status.wait_for(|s| s.ready || s.stopped.is_some()).await {
@@ -342,7 +291,7 @@ impl Node {
         }
     }
 
-    /// Waits until the node no longer runs, and says why. By then its socket is closed and its storage is unlocked.
+    /// Waits until the node has stopped, and returns the reason. By then its socket is closed and its storage is unlocked.
     pub async fn stopped(&self) -> StopReason {
         let mut status = self.shared.status.clone();
         _ = status.wait_for(|s| s.stopped.is_some()).await;
@@ -352,33 +301,27 @@ impl Node {
 
 /// Subscriptions.
 impl Node {
-    /// Subscribes to everything that happens from now on. The first call on a node also gives what has happened since
-    /// the node started.
+    /// Subscribes to all future events. The first subscription also receives the events since the node started.
     ///
-    /// Each subscriber has a queue of bounded length, and never holds up the node. A subscriber that reads too slowly
-    /// loses the oldest events and gets [`Event::Lagged`] in their place. [`members`](Self::members) then gives the
-    /// state to continue from.
+    /// Each subscriber has a bounded queue and never blocks the node. A slow subscriber loses the oldest events, receives
+    /// [`Event::Lagged`] instead, and can resynchronise with [`members`](Self::members).
     ///
-    /// Verdicts may be among the lost events, and a node that is decided to be dead or to have left is no longer a
-    /// member. To miss no verdict, do this after you have read `Lagged` and before you read the next event:
+    /// Lost events may include verdicts, and a node that is dead or has left is no longer a member. To miss no verdict, do the
+    /// following after `Lagged` and before reading the next event. Later decisions arrive as events.
     ///
-    /// 1. Note which nodes [`members`](Self::members) returns.
+    /// 1. Call [`members`](Self::members).
     /// 2. Get the [`view`](Self::view). Its `gone` and `suspended` hold everything that has been decided.
-    /// 3. Get the [`verdict`](Self::verdict) on each node that you knew before and that is not a member now.
-    ///
-    /// Whatever is decided later comes as an event.
+    /// 3. Get the [`verdict`](Self::verdict) on each node that you knew before and that is no longer a member.
     pub fn events(&self) -> Events {
         let first = self.shared.first_events.lock().unwrap_or_else(PoisonError::into_inner).take();
         Events::new(first.or_else(|| self.shared.events.upgrade().map(|events| events.subscribe())))
     }
 
-    /// Follows the members: gives them as they are now, and again whenever a member or an opinion has changed.
+    /// Subscribes to the member list: yields it now and after each change of a member or an opinion. A slow subscriber skips
+    /// intermediate states.
     ///
-    /// A subscriber that reads too slowly misses only the states in between.
-    ///
-    /// A decision of the voters counts as a change. When a member's [`verdict`](crate::Member::verdict) goes from alive
-    /// to undecided or back, that does not count, because it is only this node's reading. [`Event::Verdict`] reports
-    /// it.
+    /// A decision of the voters counts as a change. A [`verdict`](crate::Member::verdict) that moves between alive and undecided
+    /// does not, because it is only this node's local assessment; [`Event::Verdict`] reports it.
     pub fn watch(&self) -> Watch {
         Watch::new(self.clone(), self.shared.status.clone())
     }
@@ -386,13 +329,11 @@ impl Node {
 
 /// Commands.
 impl Node {
-    /// Sets one metadata entry of this node, for all members to see. Returns true if that changed anything.
-    ///
-    /// If you drop the future, the entry may or may not have been set.
+    /// Sets one metadata entry of this node and publishes it to all members. Returns whether the metadata changed.
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if the entry breaks a limit, or if the node is leaving or gone. Nothing is changed then.
+    /// [`NodeError`] if the entry exceeds a limit, or if the node is leaving or has stopped. Nothing is changed then.
     pub async fn set_metadata(
         &self,
         key: impl Into<String>,
@@ -402,13 +343,11 @@ impl Node {
         Ok(self.ask(move |core, now| core.set_metadata(now, &key, &value)).await??)
     }
 
-    /// Removes one metadata entry of this node. Returns true if the entry existed.
-    ///
-    /// If you drop the future, the entry may or may not have been removed.
+    /// Removes one metadata entry of this node. Returns whether it existed.
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if the node is leaving or gone.
+    /// [`NodeError`] if the node is leaving or has stopped.
     pub async fn remove_metadata(&self, key: impl Into<String>) -> Result<bool, NodeError> {
         let key = key.into();
         Ok(self.ask(move |core, now| core.remove_metadata(now, &key)).await??)
@@ -417,25 +356,23 @@ impl Node {
     /// Forgets a crashed member now, instead of after [`forget_after`](crate::ConfigBuilder::forget_after), and tells the other members
     /// to do the same ([`Event::Forgotten`]). A member that is alive rejoins by itself.
     ///
-    /// If you drop the future, the member may or may not have been forgotten.
-    ///
     /// # Errors
     ///
     /// [`NodeError`] if no other member has this name, if the cluster has voters, if a reachable member runs a release before 0.3.0,
-    /// or if the node is leaving or gone. Nothing is changed then.
+    /// or if the node is leaving or has stopped. Nothing is changed then.
     pub async fn forget(&self, name: impl AsRef<str>) -> Result<(), NodeError> {
         let id = NodeId::new(name)?;
         Ok(self.ask(move |core, now| core.forget(now, &id)).await??)
     }
 
-    /// Sends a small message to all members, as a hint: to drop something from a cache, or to look at a resource now and not in a
-    /// minute. They get it as [`Event::Told`], each at most once, in no order, within a few heartbeat intervals.
+    /// Sends a small best-effort message to all members, for example to invalidate a cache entry. Each receives it at most once
+    /// as [`Event::Told`], in no particular order, within a few heartbeat intervals.
     ///
-    /// **A member may miss it** if it is cut off, paused or just starting, or if the cluster sends many at once. Lost datagrams hardly
-    /// matter: `docs/measured.md` has the figures. What everybody has to know belongs into [metadata](Self::set_metadata), and larger
-    /// things into a connection of your own.
+    /// **A member may miss it** if it is partitioned, paused or starting, or if the cluster broadcasts many messages at once.
+    /// Packet loss has little effect (see `docs/measured.md`). Put state that every member needs into
+    /// [metadata](Self::set_metadata), and send larger payloads over your own connection.
     ///
-    /// The topic has 1 to 32 bytes, and 256 with the body. A node may send eight messages a second.
+    /// The topic has 1 to 32 bytes, and topic and body together at most 256. A node may broadcast eight messages per second.
     ///
     /// ```
     /// use gossip::{Event, Node};
@@ -462,7 +399,7 @@ impl Node {
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if the message breaks a limit, or if the node is leaving or gone. Nothing is sent then.
+    /// [`NodeError`] if the message exceeds a limit, or if the node is leaving or has stopped. Nothing is sent then.
     pub async fn broadcast(&self, topic: &str, body: &[u8]) -> Result<(), NodeError> {
         let (topic, body) = (topic.to_owned(), body.to_vec());
         Ok(self.ask(move |core, now| core.tell_all(now, &topic, &body)).await??)
@@ -473,51 +410,41 @@ impl Node {
         self.broadcast(topic, body).await
     }
 
-    /// Tells the observers of this node that it will be silent on purpose, for up to `max`.
+    /// Tells this node's observers to expect no heartbeats for up to `max`.
     ///
-    /// The announced pause ends when you call [`resume`](Self::resume), when the node finds that it has been paused, or
-    /// when `max` has passed. A `max` above 1 h counts as 1 h, and each observer excuses at most its own
-    /// [`pause_max`](crate::ConfigBuilder::pause_max).
-    ///
-    /// If you drop the future, the observers may or may not be told.
+    /// The pause ends on [`resume`](Self::resume), when the node detects that it has been paused, or after `max`. `max` is capped
+    /// at 1 h, and each observer tolerates at most its own [`pause_max`](crate::ConfigBuilder::pause_max).
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if the node is leaving or gone.
+    /// [`NodeError`] if the node is leaving or has stopped.
     pub async fn announce_pause(&self, max: Duration) -> Result<(), NodeError> {
         Ok(self.ask(move |core, now| core.announce_pause(now, max)).await??)
     }
 
     /// Ends an announced pause.
     ///
-    /// If you drop the future, the pause may or may not have ended.
-    ///
     /// # Errors
     ///
-    /// [`NodeError`] if the node is leaving or gone.
+    /// [`NodeError`] if the node is leaving or has stopped.
     pub async fn resume(&self) -> Result<(), NodeError> {
         Ok(self.ask(|core, now| core.resume(now)).await??)
     }
 
-    /// Leaves the cluster for good, and stops the node. The other nodes hear a farewell instead of a silence, so they
-    /// do not suspect it.
+    /// Leaves the cluster gracefully and stops the node, so that the other nodes do not suspect it.
     ///
-    /// The node first gives back its leases and, where there are voters, has them put its departure on record. (A voter
-    /// itself stays a voter until it is replaced.) Then it tells the other nodes.
+    /// The node first releases its leases and has the voters, if any, record that it left. (A voter remains a voter until it is
+    /// replaced.) It then notifies the other nodes, and waits until at least half of them acknowledge; the result has the counts.
+    /// Each of the two steps is limited to [`leave_timeout`](crate::ConfigBuilder::leave_timeout). Finally the call waits for any
+    /// write to the data directory that is in progress, without a limit, so use a timeout if the disk may hang.
     ///
-    /// The call returns when at least half of the nodes that were told have acknowledged the farewell, or when that
-    /// takes too long. The counts say which. Each of the two steps may take up to
-    /// [`leave_timeout`](crate::ConfigBuilder::leave_timeout), so both together may take twice as long. After that, the
-    /// call waits for any write to the data directory that is under way, however long the disk takes. Use a timeout if
-    /// you do not want that.
-    ///
-    /// A second call waits for the same farewell. Dropping the future does not stop the node from leaving.
+    /// A second call waits for the same leave. Dropping the future does not cancel it.
     ///
     /// # Errors
     ///
     /// [`Stopped`] if the node stops, or had already stopped, for another reason.
     pub async fn leave(&self) -> Result<Farewell, Stopped> {
-        // The command is refused only if the node is already leaving or has stopped. The next line waits for either.
+        // This fails only if the node is already leaving or has stopped, and the next line covers both cases.
         _ = self.ask(|core, now| core.leave(now)).await;
         match self.stopped().await {
             StopReason::Left { acknowledged, told } => Ok(Farewell { acknowledged, told }),
@@ -525,15 +452,12 @@ impl Node {
         }
     }
 
-    /// Stops the node at once, without telling anyone: to the other nodes it is a crash.
+    /// Stops the node immediately without notifying the other nodes, which see a crash.
     ///
-    /// The call returns when the socket is closed and the data directory is unlocked. The socket is closed first. The
-    /// data directory stays locked until any write that is under way, or that stopping requires, has finished, however
-    /// long the disk takes.
-    ///
-    /// If you drop the future, the node may or may not stop.
+    /// The call returns once the socket is closed and then the data directory is unlocked. Unlocking waits, without a limit, for
+    /// any write that is in progress or that stopping requires.
     pub async fn shutdown(&self) -> StopReason {
-        self.shared.ending.send_replace(true);
+        self.shared.shutdown.send_replace(true);
         // Sending fails only if the task has ended.
         _ = self.shared.commands.send(Command::Shutdown).await;
         self.stopped().await
@@ -541,20 +465,20 @@ impl Node {
 }
 
 impl Node {
-    /// Runs a question on the core, between two rounds of the task.
+    /// Runs a closure on the core, between two iterations of the task's loop.
     async fn ask<R: Send + 'static>(
         &self,
-        question: impl FnOnce(&mut Core, Now) -> R + Send + 'static,
+        query: impl FnOnce(&mut Core, Now) -> R + Send + 'static,
     ) -> Result<R, Stopped> {
         let call = |answer: oneshot::Sender<R>| {
             Command::Call(Box::new(move |core, now| {
                 // The caller may have stopped waiting.
-                _ = answer.send(question(core, now));
+                _ = answer.send(query(core, now));
             }))
         };
         match ask(&self.shared.commands, call).await {
             Some(answer) => Ok(answer),
-            // The status will say why.
+            // The status carries the reason.
             None => Err(Stopped(self.stopped().await)),
         }
     }
@@ -578,7 +502,9 @@ impl Node {
 fn matrix(core: &Core, now: Now) -> impl Iterator<Item = HeldOpinion> {
     core.members().flat_map(move |member| {
         let target = member.record.identity.id.clone();
-        core.suspicion(&target, now.boot).into_iter().map(move |said| HeldOpinion::new(target.clone(), said))
+        core.suspicion(&target, now.boot)
+            .into_iter()
+            .map(move |suspicion| HeldOpinion::new(target.clone(), suspicion))
     })
 }
 

@@ -21,7 +21,7 @@ impl Node {
     }
 }
 
-/// Describes a [`Pool`]. Made by [`Node::pool`]. A member must meet all conditions.
+/// Describes a [`Pool`]. Created by [`Node::pool`]. A member must meet all conditions.
 #[derive(Debug, Clone)]
 #[must_use]
 pub struct PoolBuilder {
@@ -70,8 +70,7 @@ impl PoolBuilder {
     ///
     /// # Errors
     ///
-    /// [`NodeError::Metadata`] if a condition has a key or a value that no member could have. [`NodeError::Stopped`] if the node no
-    /// longer runs.
+    /// [`NodeError::Metadata`] if a condition has a key or a value that no member could have.
     pub async fn build(self) -> Result<Pool, NodeError> {
         let Self { node, filter, hold } = self;
         filter.check()?;
@@ -81,7 +80,7 @@ impl PoolBuilder {
     }
 }
 
-/// The members that can take work, kept current by the node. Made by [`Node::pool`]; the module [`pool`](crate::pool) has an example.
+/// The members that can take work, kept current by the node. Created by [`Node::pool`]; the module [`pool`](crate::pool) has an example.
 ///
 /// Clones are handles to the same pool. Like a [`Node`], each keeps the node running.
 ///
@@ -145,7 +144,7 @@ impl Pool {
     }
 }
 
-/// The changes of a pool. Made by [`Pool::changes`].
+/// The changes of a pool. Created by [`Pool::changes`].
 ///
 /// It never lags and never holds up the node. A slow reader gets the difference between what it was last told and the present members,
 /// and misses only the states in between. Applying the changes in order to an empty map gives the pool.

@@ -1,12 +1,12 @@
-//! What only a majority can decide or grant: views, verdicts, leases.
+//! Queries and commands that involve the voters: views, verdicts and leases.
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use super::{Lease, Node, NodeError};
 use crate::core::quorum::LEASES_MAX;
+use crate::driver::command::AcquireError;
 use crate::driver::error::Stopped;
-use crate::driver::leases::Ungranted;
 use crate::driver::{Command, ask};
 use crate::error::IdError;
 use crate::{
@@ -15,63 +15,41 @@ use crate::{
 
 /// Queries.
 impl Node {
-    /// Where this node stands at this moment, by its own clocks. No other node is asked.
+    /// This node's current quorum status, by its own clocks and without contacting another node.
     ///
-    /// Use it to show the standing, or to stop taking on work. Whether you may do something that needs a lease is for
-    /// [`Lease::check`] alone to say.
+    /// Use it for display, or to stop accepting work. Only [`Lease::check`] tells whether you may act under a lease.
     pub fn standing(&self) -> Standing {
-        self.shared.board.standing()
+        self.shared.shared_status.standing()
     }
 
-    /// How long this node stays in quorum if it hears no voter any more, by its own clocks. `None` if it is not in quorum.
-    ///
-    /// While voters are heard, this goes up and down below the length of a lease.
+    /// How long this node stays in quorum, by its own clocks, if no further voucher arrives. `None` if it is not in quorum. While
+    /// vouchers arrive, the value fluctuates below the lease length.
     pub fn quorum_left(&self) -> Option<Duration> {
-        self.shared.board.quorum_left()
+        self.shared.shared_status.quorum_left()
     }
 
-    /// Whether this node has a disk behind what it promises, and whether that disk has failed.
-    ///
-    /// After a failure, the node neither votes nor vouches until it is started again.
-    /// [`Event::StorageFailed`](crate::Event::StorageFailed) reports the failure once; this method reports it for as
-    /// long as it lasts.
+    /// Whether this node has stable storage, and whether that has failed. After a failure, which
+    /// [`Event::StorageFailed`](crate::Event::StorageFailed) reports once, the node neither votes nor gives vouchers until it
+    /// restarts.
     pub fn storage(&self) -> StorageState {
-        self.shared.board.storage()
+        self.shared.shared_status.storage()
     }
 
-    /// How well the voters are, as far as this node can tell, and how many more may fail. `None` before there are any.
-    ///
-    /// [`Event::Votes`](crate::Event::Votes) says the same when it has changed.
-    ///
-    /// # Errors
-    ///
-    /// [`Stopped`] if the node no longer runs.
+    /// The health of the voters as seen from this node, and how many more may fail. `None` before the bootstrap.
+    /// [`Event::Votes`](crate::Event::Votes) reports each change.
     pub async fn votes(&self) -> Result<Option<Votes>, Stopped> {
         self.ask(|core, _| core.votes()).await
     }
 
-    /// The newest view that is stored here: the voters, which nodes are suspended, dead or have left, and who holds
-    /// which lease.
-    ///
-    /// `None` before the founders have agreed, or before this node has heard of it.
-    ///
-    /// # Errors
-    ///
-    /// [`Stopped`] if the node no longer runs.
+    /// This node's stored view: the voters, the nodes that are suspended, dead or have left, and the lease holders. `None` until
+    /// this node has learned of the bootstrap.
     pub async fn view(&self) -> Result<Option<Arc<View>>, Stopped> {
         self.ask(|core, _| core.quorum().view().cloned()).await
     }
 
-    /// Waits until there is a first [`view`](Self::view), and says which history it belongs to.
+    /// Waits for the first [`view`](Self::view), and returns the cluster id. Without voters it waits forever, so use a timeout.
     ///
-    /// The history stays the same for ever, over restarts too. A resource needs it to create its gate (the crate
-    /// `fencing-gate`).
-    ///
-    /// If the cluster has no voters, this waits for ever, as [`acquire`](Self::acquire) does: use a timeout.
-    ///
-    /// # Errors
-    ///
-    /// [`Stopped`] if the node no longer runs.
+    /// The id never changes, even across restarts. A resource needs it to create its gate (see the crate `fencing-gate`).
     pub async fn genesis(&self) -> Result<GenesisId, Stopped> {
         let mut status = self.shared.status.clone();
         match status.wait_for(|s| s.genesis.is_some() || s.stopped.is_some()).await.map(|s| s.genesis) {
@@ -80,38 +58,24 @@ impl Node {
         }
     }
 
-    /// The level of the views, and who is in the way of a higher one. `None` before there are any.
+    /// The cluster version, and the nodes that block a higher one. `None` before the bootstrap.
     ///
-    /// Ask this while you upgrade a cluster: once the level is raised, no node can be put back to a release that cannot follow it.
-    ///
-    /// # Errors
-    ///
-    /// [`Stopped`] if the node no longer runs.
+    /// Check this during an upgrade: once the version is raised, no node can be downgraded to a release that does not support it.
     pub async fn level(&self) -> Result<Option<ViewLevel>, Stopped> {
         self.ask(|core, _| core.level()).await
     }
 
-    /// The verdict on a member, or on a former member.
-    ///
-    /// *Dead*, *left* and *suspended* have been decided by the voters. *Alive* and *undecided* are this node's own
-    /// readings.
-    ///
-    /// # Errors
-    ///
-    /// [`Stopped`] if the node no longer runs.
+    /// The verdict on a current or former member. The voters decide *dead*, *left* and *suspended*, whereas *alive* and
+    /// *undecided* are this node's own assessment.
     pub async fn verdict(&self, id: &NodeId) -> Result<Verdict, Stopped> {
         let id = id.clone();
         self.ask(move |core, _| core.verdict(&id)).await
     }
 
-    /// Waits until this node lives in an incarnation above `before`, and returns that incarnation.
+    /// Waits until this node's incarnation is higher than `before`, and returns it.
     ///
-    /// The node begins a new life by itself when others know a higher incarnation of it than it knew, or when it has
-    /// been declared dead ([`OnEviction::Return`](crate::OnEviction::Return)).
-    ///
-    /// # Errors
-    ///
-    /// [`Stopped`] if the node no longer runs.
+    /// The node starts a new incarnation by itself when other nodes know a higher one than its own, or when it has been declared
+    /// dead ([`OnEviction::Return`](crate::OnEviction::Return)).
     pub async fn reborn(&self, before: Incarnation) -> Result<Incarnation, Stopped> {
         let mut status = self.shared.status.clone();
         let waited = status.wait_for(|s| s.stopped.is_some() || s.incarnation > Some(before)).await;
@@ -124,21 +88,19 @@ impl Node {
 
 /// Commands.
 impl Node {
-    /// Asks for a lease, and waits until a majority of voters has granted it.
+    /// Requests a lease, and waits until a majority of the voters has granted it. Use a timeout, because the call waits while
     ///
-    /// Use a timeout, because the call waits for as long as
+    /// - another node holds the lease (see [`holder`](Self::holder));
+    /// - no majority of the voters is reachable (see [`standing`](Self::standing));
+    /// - there are no voters, because no [`founders`](crate::ConfigBuilder::founders) are configured or not all have started.
+    ///   There is then no [`view`](Self::view), and [`Event::FoundersMissing`](crate::Event::FoundersMissing) names the missing
+    ///   ones after about ten seconds.
     ///
-    /// - somebody else holds the lease: see [`holder`](Self::holder);
-    /// - no majority of voters is in reach: see [`standing`](Self::standing);
-    /// - there are no voters, because not all [`founders`](crate::ConfigBuilder::founders) have been started yet, or
-    ///   because no node was told of any. Then there is no [`view`](Self::view), and after about ten seconds
-    ///   [`Event::FoundersMissing`](crate::Event::FoundersMissing) says who is missing.
+    /// [`why_waiting`](Self::why_waiting) tells which case applies. A node that knows of neither voters nor initial voters also
+    /// logs `gossip.lease_needs_voters` after ten heartbeat intervals.
     ///
-    /// [`why_waiting`](Self::why_waiting) tells which of these applies. If the node knows of no voters and no founders, it also logs
-    /// the warning `gossip.lease_needs_voters` after ten heartbeat intervals.
-    ///
-    /// Any node can hold leases, voter or not. The name of a lease has 1 to 64 bytes. A node has at most one handle to
-    /// the same lease at a time. If the node is evicted and returns, it goes on asking in its new life.
+    /// Any node can hold leases, voter or not. A lease name has 1 to 64 bytes, and a node has at most one handle per lease. If
+    /// the node is evicted and rejoins, it repeats the request.
     ///
     /// ```
     /// use gossip::Node;
@@ -161,33 +123,28 @@ impl Node {
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if the name cannot be used, if this node already holds or asks for the lease or has too many
-    /// leases, if the lease was denied or released by its name, or if the node is leaving or gone.
+    /// [`NodeError`] if the name is invalid, if this node already holds or requests the lease or has too many leases, if the
+    /// lease was denied or released by name, or if the node is leaving or has stopped.
     ///
     /// # Cancel safety
     ///
-    /// If you drop the future, the node stops asking, and gives the lease back if it was granted in the meantime.
+    /// Dropping the future withdraws the request, and releases the lease if it was granted in the meantime.
     pub async fn acquire(&self, name: impl AsRef<str>) -> Result<Lease, NodeError> {
         let lease = LeaseName::new(name)?;
         match ask(&self.shared.commands, |answer| Command::Acquire(lease.clone(), answer)).await {
-            Some(granted) => granted.map(Lease::new).map_err(|ungranted| refusal(lease, ungranted)),
+            Some(granted) => granted.map(Lease::new).map_err(|error| refusal(lease, error)),
             None => Err(Stopped(self.stopped().await).into()),
         }
     }
 
-    /// Gives a lease back by its name, or stops asking for it. Returns true if there was anything to give back.
+    /// Releases a lease by name, or withdraws the request for it. Returns whether there was either.
     ///
-    /// Whoever works under the lease is to finish first: the next holder may begin a few milliseconds later.
-    ///
-    /// The handle of the lease is dead before anybody hears of it. An [`acquire`](Self::acquire) that is waiting for
-    /// the lease ends with [`NodeError::Released`].
-    ///
-    /// If you drop the future, the lease may or may not be given back.
+    /// Finish all work under the lease first, because the next holder may start a few milliseconds later. The [`Lease`] becomes
+    /// invalid before any other node is told, and a pending [`acquire`](Self::acquire) fails with [`NodeError::Released`].
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if the name cannot be used, or if the node is leaving or gone. In the latter case the lease is
-    /// over anyway.
+    /// [`NodeError`] if the name is invalid, or if the node is leaving or has stopped, in which case the lease has already ended.
     pub async fn release(&self, name: impl AsRef<str>) -> Result<bool, NodeError> {
         let lease = LeaseName::new(name)?;
         match ask(&self.shared.commands, |answer| Command::Release(lease, answer)).await {
@@ -196,18 +153,14 @@ impl Node {
         }
     }
 
-    /// Asks for these nodes to become the voters: 1 to 9 names, each of a node that has a data directory and is in
-    /// reach.
+    /// Requests that these 1 to 9 nodes become the voters. Each must be reachable and have a data directory.
     ///
-    /// The call returns when this node has noted the request. Events tell the outcome:
-    /// [`Event::View`](crate::Event::View) with the new voters, or
-    /// [`Event::RequestDenied`](crate::Event::RequestDenied). A request for other voters takes the place of this one.
-    ///
-    /// If you drop the future, the request may or may not have been made.
+    /// The call returns once this node has recorded the request, which replaces any earlier one. The outcome is an
+    /// [`Event::View`](crate::Event::View) with the new voters, or [`Event::RequestDenied`](crate::Event::RequestDenied).
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if a name or the list cannot be used, or if the node is leaving or gone.
+    /// [`NodeError`] if a name or the list is invalid, or if the node is leaving or has stopped.
     pub async fn change_voters(
         &self,
         names: impl IntoIterator<Item = impl AsRef<str>>,
@@ -216,60 +169,53 @@ impl Node {
         Ok(self.ask(move |core, now| core.change_voters(now, &names)).await??)
     }
 
-    /// Asks the voters to change the length of leases on all nodes.
+    /// Asks the voters to change the lease length on all nodes. It must be whole milliseconds, from five of this node's intervals
+    /// up to ten minutes (see [`ConfigBuilder::lease`](crate::ConfigBuilder::lease)).
     ///
-    /// The length is in whole milliseconds, and in the range of [`ConfigBuilder::lease`](crate::ConfigBuilder::lease)
-    /// for this node's own interval: from five intervals up to ten minutes.
-    ///
-    /// You need this before you raise the interval of a cluster. The length was fixed at the founding, and leases that
-    /// are too short for the new interval run out though nothing is wrong
-    /// ([`Event::LeaseLengthUnfit`](crate::Event::LeaseLengthUnfit)). To raise the interval:
+    /// The length is fixed at the bootstrap, and leases that are too short for the interval expire in a healthy cluster
+    /// ([`Event::LeaseLengthUnfit`](crate::Event::LeaseLengthUnfit)). So to raise the heartbeat interval:
     ///
     /// 1. Choose a length that suits both the old interval and the new one, such as 4 s for 100 ms and 800 ms.
     /// 2. Change the length, and wait for the view that states it.
     /// 3. Restart the nodes one by one with the new interval.
     ///
-    /// The call returns when this node has noted the request. An [`Event::View`](crate::Event::View) with the new
-    /// [`vouch_for`](View::vouch_for) tells you that the length has changed. This node asks one voter after another,
-    /// and a voter proposes the change only if its own configuration allows that length.
+    /// The call returns once this node has recorded the request. The node asks the voters in turn, and a voter proposes the
+    /// change only if its own configuration allows it. An [`Event::View`](crate::Event::View) with the new
+    /// [`vouch_for`](View::vouch_for) confirms it.
     ///
-    /// A node has one such request at a time: a newer one replaces it. If you ask for the length that is already in force, the node
-    /// withdraws its earlier request for another length, unless a voter is about to propose it, and
-    /// [`Event::RequestDenied`](crate::Event::RequestDenied) says that there is nothing to do.
-    ///
-    /// If you drop the future, the request may or may not have been made.
+    /// A new request replaces the previous one. A request for the current length withdraws the previous one, unless a voter is
+    /// about to propose that, and results in [`Event::RequestDenied`](crate::Event::RequestDenied) (nothing to do).
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if this node's configuration does not allow that length, or if the node is leaving or gone.
+    /// [`NodeError`] if this node's configuration does not allow the length, or if the node is leaving or has stopped.
     pub async fn change_lease_length(&self, length: Duration) -> Result<(), NodeError> {
         Ok(self.ask(move |core, now| core.change_lease_length(now, length)).await??)
     }
 
-    /// Has the level of views raised now, without waiting for [`raise_after`](crate::ConfigBuilder::raise_after), nor for members that do
-    /// not vote.
+    /// Raises the cluster version now, without waiting for [`raise_after`](crate::ConfigBuilder::raise_after) or for non-voters.
     ///
-    /// **This ends the way back**: all data directories can then only be used by releases that follow that level. Members with
-    /// an earlier release stay, and get neither a vote nor a new lease ([`Event::Outdated`](crate::Event::Outdated)).
+    /// **This rules out a downgrade**: only releases that support the new version can then use the data directories. Members on
+    /// an earlier release remain, but can neither vote nor acquire leases ([`Event::Outdated`](crate::Event::Outdated)).
     ///
-    /// The call returns when this node has noted the request. An [`Event::View`](crate::Event::View) with the new
-    /// [`level`](View::level) tells you that it is done. If there is nothing to raise, nothing happens.
+    /// The call returns once this node has recorded the request. An [`Event::View`](crate::Event::View) with the new
+    /// [`level`](View::level) confirms it. If the version is already the highest, nothing happens.
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if a voter is away or could not follow ([`CommandError::Behind`](crate::CommandError::Behind)), or if the node is
-    /// leaving or gone.
+    /// [`NodeError`] if a voter is unreachable or too old ([`CommandError::Behind`](crate::CommandError::Behind)), or if the node
+    /// is leaving or has stopped.
     pub async fn raise_level(&self) -> Result<(), NodeError> {
         Ok(self.ask(move |core, now| core.raise_level(now)).await??)
     }
 }
 
-fn refusal(lease: LeaseName, ungranted: Ungranted) -> NodeError {
-    match ungranted {
-        Ungranted::Busy => NodeError::Held { lease },
-        Ungranted::TooMany => NodeError::Leases { max: LEASES_MAX },
-        Ungranted::Denied(reason) => NodeError::Denied { lease, reason },
-        Ungranted::Released => NodeError::Released { lease },
-        Ungranted::Command(error) => error.into(),
+fn refusal(lease: LeaseName, error: AcquireError) -> NodeError {
+    match error {
+        AcquireError::Busy => NodeError::Held { lease },
+        AcquireError::TooMany => NodeError::Leases { max: LEASES_MAX },
+        AcquireError::Denied(reason) => NodeError::Denied { lease, reason },
+        AcquireError::Released => NodeError::Released { lease },
+        AcquireError::Command(error) => error.into(),
     }
 }

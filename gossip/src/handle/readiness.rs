@@ -41,7 +41,7 @@ impl Node {
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if the node is leaving or gone, or if its metadata has no room for one more entry of 17 bytes.
+    /// [`NodeError`] if the node is leaving or has stopped, or if its metadata has no room for one more entry of 17 bytes.
     pub async fn set_ready(&self, ready: bool) -> Result<bool, NodeError> {
         self.set_reserved(Metadata::READY, (!ready).then(|| "false".into())).await
     }
@@ -53,7 +53,7 @@ impl Node {
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if the node is leaving or gone, or if its metadata has no room for one more entry of 19 bytes.
+    /// [`NodeError`] if the node is leaving or has stopped, or if its metadata has no room for one more entry of 19 bytes.
     pub async fn set_draining(&self, draining: bool) -> Result<bool, NodeError> {
         self.set_reserved(Metadata::DRAINING, draining.then(|| "true".into())).await
     }
@@ -62,7 +62,7 @@ impl Node {
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if the node is leaving or gone, or if its metadata has no room for one more entry of up to 23 bytes.
+    /// [`NodeError`] if the node is leaving or has stopped, or if its metadata has no room for one more entry of up to 23 bytes.
     pub async fn set_weight(&self, weight: u32) -> Result<bool, NodeError> {
         self.set_reserved(Metadata::WEIGHT, weight_value(weight)).await
     }

@@ -18,7 +18,7 @@ use crate::driver::disk_thread::Worker;
 use crate::driver::error::StartError;
 use crate::driver::handover::{Handover, warn_unused};
 use crate::driver::key_file::KeyFile;
-use crate::driver::net::socket::{self, Room, SocketOptions};
+use crate::driver::net::socket::{self, Capacity, SocketOptions};
 use crate::driver::net::udp::Udp;
 use crate::driver::seeds::{Seed, Seeds};
 use crate::driver::shared_status::SharedStatus;
@@ -29,51 +29,45 @@ use crate::seal::Keys;
 use crate::wire::Minor;
 use crate::{GenesisId, Identity, Incarnation, Metadata, NodeId, StorageId};
 
-/// How many commands can wait for the task. Beyond that, callers wait.
+/// The capacity of the command queue. Callers wait while it is full.
 const COMMANDS_MAX: usize = 64;
-/// How often, and after how long each time, a socket is opened again whose address is in use.
+/// How often, and with which delay, binding is retried while the address is in use.
 const BIND_RETRIES: u32 = 100;
-const BIND_PAUSE: Duration = Duration::from_millis(10);
+const BIND_RETRY_DELAY: Duration = Duration::from_millis(10);
 
 /// Starting.
 impl Builder {
-    /// Starts the node, on the tokio runtime that this is called from.
+    /// Starts the node on the current tokio runtime.
     ///
-    /// **The node stands still while anything blocks that runtime.** A current-thread runtime is blocked by a long computation, a
-    /// wait for the disk, or a lock. Then the node loses its leases, and after about twice their length it is declared dead. Use
-    /// [`start_on_thread`](Self::start_on_thread) unless you know that nothing will block.
+    /// **The node stalls while anything blocks that runtime**, as a long computation, disk I/O or a lock does on a current-thread
+    /// runtime. It then loses its leases, and is declared dead after about two lease lengths. Use
+    /// [`start_on_thread`](Self::start_on_thread) unless you know that nothing blocks.
     ///
-    /// When the call returns, the node listens and calls its seeds. [`Node::ready`] waits for an answer.
-    ///
-    /// The call returns as soon as one seed has an address; the node goes on resolving the others. If all seeds are
-    /// names and none of them can be resolved, the call keeps trying and says so in the log. Use a timeout if you do
-    /// not want that.
+    /// The call returns once the node listens and one seed has an address; other seeds are resolved in the background, and
+    /// [`Node::ready`] waits for a reply. While no seed can be resolved, the call retries and logs warnings: use a timeout.
     ///
     /// # Errors
     ///
-    /// [`StartError`] if the description, the address, the data directory or the runtime cannot be used. Nothing was sent then.
+    /// [`StartError`] if an option, the address, the data directory or the runtime is unusable. Nothing has been sent then.
     ///
-    /// tokio cannot be asked whether a runtime has I/O and timers: it panics without them. The panic is caught and becomes
-    /// [`StartError::Runtime`], but a panic hook still sees it, and a program that aborts on panics ends.
+    /// tokio panics if the runtime lacks I/O or timers, and offers no way to check. The panic is caught and returned as
+    /// [`StartError::Runtime`], but a panic hook still sees it, and a program with `panic = "abort"` terminates.
     ///
     /// # Cancel safety
     ///
-    /// If you drop the future before it is done, nothing is started. An incarnation may have been used up, which does
-    /// no harm. The data directory may stay locked for a moment, until the disk has finished what it was asked to do.
-    /// If another start then fails with [`StorageError::Locked`](crate::StorageError::Locked), try again.
+    /// Dropping the future starts nothing, though it may skip an incarnation number, which is harmless. The data directory stays
+    /// locked until pending disk I/O ends: retry a start that fails with [`StorageError::Locked`](crate::StorageError::Locked).
     pub async fn start(self) -> Result<Node, StartError> {
         self.launch(false, None).await.map(|(node, _)| node)
     }
 
-    /// Starts the node on a thread of its own, so that it goes on whatever the rest of this process does.
+    /// Starts the node on a dedicated thread, which ends when the node stops or its last handle is dropped.
     ///
-    /// Code that blocks the caller's runtime costs no lease then, and makes nobody suspect this node. A process that is stopped as a
-    /// whole still loses its leases, by its own clock. All else is as with [`start`](Self::start): what it says about errors, timeouts
-    /// and dropping the future holds here too, but a runtime is not needed. The node and its leases can be used on any runtime.
+    /// Blocking the caller's runtime then causes neither lost leases nor suspicions. If the whole process is paused, its leases
+    /// still expire by its own clock. The call needs no runtime, and the node and its leases work on any. Errors, timeouts and
+    /// cancellation are as for [`start`](Self::start).
     ///
-    /// The thread ends when the node stops, also when its last handle is dropped.
-    ///
-    /// A program that hangs for ever now keeps its leases. Where that matters, see
+    /// An application that hangs keeps its leases, unless it uses
     /// [`Lease::end_unless_checked`](crate::Lease::end_unless_checked).
     ///
     /// ```
@@ -93,7 +87,7 @@ impl Builder {
     ///
     /// # Errors
     ///
-    /// [`StartError`], as for [`start`](Self::start), or if the system refuses the thread.
+    /// [`StartError`], as for [`start`](Self::start), or if the thread cannot be spawned.
     pub async fn start_on_thread(self) -> Result<Node, StartError> {
         self.spawn(None).await
     }
@@ -104,42 +98,42 @@ impl Builder {
     }
 
     pub(super) async fn spawn(self, handover: Option<Handover>) -> Result<Node, StartError> {
-        let (tell, told) = oneshot::channel();
+        let (reply, replied) = oneshot::channel();
         let fail = |source| StartError::Thread { purpose: "run the node", source };
-        let live = move || match runtime::Builder::new_current_thread().enable_all().build() {
-            Ok(runtime) => runtime.block_on(self.live_apart(tell, handover)),
+        let run = move || match runtime::Builder::new_current_thread().enable_all().build() {
+            Ok(runtime) => runtime.block_on(self.run_on_thread(reply, handover)),
             // The caller may have stopped waiting.
-            Err(error) => _ = tell.send(Err(fail(error))),
+            Err(error) => _ = reply.send(Err(fail(error))),
         };
-        thread::Builder::new().name("gossip".to_owned()).spawn(live).map_err(fail)?;
-        told.await.unwrap_or(Err(StartError::Runtime))
+        thread::Builder::new().name("gossip".to_owned()).spawn(run).map_err(fail)?;
+        replied.await.unwrap_or(Err(StartError::Runtime))
     }
 
-    /// Starts the node, hands it over, and returns when it has stopped. Gives up if nobody waits for it any more.
-    async fn live_apart(
+    /// Starts the node, sends its handle to the caller, and runs until it stops. Aborts the start if the caller stops waiting.
+    async fn run_on_thread(
         self,
-        mut tell: oneshot::Sender<Result<Node, StartError>>,
+        mut reply: oneshot::Sender<Result<Node, StartError>>,
         handover: Option<Handover>,
     ) {
         let started = tokio::select! {
             started = self.launch(true, handover) => started,
-            () = tell.closed() => return,
+            () = reply.closed() => return,
         };
         let (started, task) = match started {
             Ok((node, task)) => (Ok(node), Some(task)),
             Err(error) => (Err(error), None),
         };
         // If the caller has stopped waiting, the only handle is dropped here, and the node stops.
-        drop(tell.send(started));
+        drop(reply.send(started));
         if let Some(task) = task {
             _ = task.await;
         }
     }
 
-    /// Starts the node on this runtime, which runs nothing else if it is `apart`. Returns a handle to its task too.
+    /// Starts the node on the current runtime, which runs nothing else if `own_thread` is set. Also returns the task's handle.
     async fn launch(
         self,
-        apart: bool,
+        own_thread: bool,
         handover: Option<Handover>,
     ) -> Result<(Node, JoinHandle<()>), StartError> {
         let runtime = usable_runtime().ok_or(StartError::Runtime)?;
@@ -168,7 +162,7 @@ impl Builder {
         let bound = socket.local_addr().map_err(fail("ask for the address of the"))?;
         let addr = advertised(self.advertise, bound)?;
         let seeds = Seeds::new(seeds, bound, addr)?;
-        let room = Room::of(&socket);
+        let capacity = Capacity::of(&socket);
         let heartbeats = driver::net::heartbeat_filter::heartbeats_of(&socket).map(Udp::new).transpose();
         let heartbeats = heartbeats.map_err(fail("hand tokio the"))?;
         let socket = Udp::new(socket).map_err(fail("hand tokio the"))?;
@@ -185,7 +179,7 @@ impl Builder {
         let resolved = seeds.resolve_some().await?;
 
         let (commands, commands_end) = mpsc::channel(COMMANDS_MAX);
-        let (ending, ending_end) = watch::channel(false);
+        let (shutdown, shutdown_end) = watch::channel(false);
         let (events_end, first_events) = broadcast::channel(self.event_buffer);
         let (status_end, status) = watch::channel(Status::default());
         let events = events_end.downgrade();
@@ -193,7 +187,7 @@ impl Builder {
         let mut clocks = handover.as_ref().map_or_else(Clocks::start, Handover::clocks);
         #[cfg(feature = "faults")]
         clocks.set_faults(self.faults.clone());
-        let board = Arc::new(SharedStatus::new(apart.then_some(runtime), clocks));
+        let shared_status = Arc::new(SharedStatus::new(own_thread.then_some(runtime), clocks));
         let launch = Launch {
             config,
             identity,
@@ -203,34 +197,34 @@ impl Builder {
             metadata,
             socket,
             heartbeats,
-            room,
+            capacity,
             keys,
             storage,
             handover,
             on_eviction: self.on_eviction,
             on_wrong_clock: self.on_wrong_clock,
-            apart,
-            board: board.clone(),
+            own_thread,
+            shared_status: shared_status.clone(),
             #[cfg(feature = "faults")]
             faults: self.faults,
         };
-        let commander = commands.downgrade();
-        let handles = Handles { commander, commands: commands_end, ending: ending_end };
+        let sender = commands.downgrade();
+        let handles = Handles { sender, commands: commands_end, shutdown: shutdown_end };
         let task = driver::start(launch, handles, events_end, status_end)?;
         let first_events = Mutex::new(Some(first_events));
-        let shared = Shared { id, addr: bound, commands, ending, events, first_events, status, board };
+        let shared =
+            Shared { id, addr: bound, commands, shutdown, events, first_events, status, shared_status };
         Ok((Node { shared: Arc::new(shared) }, task))
     }
 }
 
-/// Reads the cluster's keys. If nothing is heard but what is sealed, the node may listen anywhere, and plain text must not be added
-/// to the file later on.
+/// Reads the cluster's keys. If they exclude plain text, the node may listen on any address, and `plain` must not be added later.
 async fn read_keys(
     file: KeyFile,
     mut options: SocketOptions,
 ) -> Result<((Keys, KeyFile), SocketOptions), StartError> {
     let fail = |source| StartError::Thread { purpose: "read the key file", source };
-    // A mounted file may hang.
+    // Reading from a mounted file system may hang.
     let read = Worker::start().map_err(fail)?.run(move || {
         file.warn_if_open();
         file.read().map(|keys| (keys, file))
@@ -241,10 +235,10 @@ async fn read_keys(
     Ok(((keys, file), options))
 }
 
-/// The present runtime, if a node can run on it.
+/// The current runtime, if it has I/O and timers.
 fn usable_runtime() -> Option<Handle> {
     let runtime = Handle::try_current().ok()?;
-    // Each of these panics if the runtime lacks what it needs, and tokio offers no other way to ask.
+    // These calls panic if the runtime lacks timers or I/O. tokio offers no other check.
     let probe = || {
         drop(tokio::time::sleep(Duration::ZERO));
         let socket = UdpSocket::bind((Ipv4Addr::LOCALHOST, 0))?;
@@ -254,13 +248,13 @@ fn usable_runtime() -> Option<Handle> {
     catch_unwind(probe).ok().map(|_| runtime)
 }
 
-/// Opens the socket. An address may still be in use for a moment after its node has been shut down: a program that was being
-/// started at that time holds a copy of every open socket of its parent. So this tries again for a while.
+/// Opens the socket, with retries. The address of a node that has just stopped may briefly remain in use, because a child process
+/// holds copies of its parent's sockets between fork and exec.
 async fn open(options: &SocketOptions) -> Result<UdpSocket, StartError> {
     for _ in 0..BIND_RETRIES {
         match socket::open(options) {
             Err(StartError::Socket { source, .. }) if source.kind() == ErrorKind::AddrInUse => {
-                tokio::time::sleep(BIND_PAUSE).await;
+                tokio::time::sleep(BIND_RETRY_DELAY).await;
             }
             opened => return opened,
         }
@@ -279,8 +273,8 @@ fn advertised(wanted: Option<SocketAddr>, bound: SocketAddr) -> Result<SocketAdd
     Ok(addr)
 }
 
-/// Continues the incarnation of the handover if that fits the storage, and returns the handover. Otherwise begins a new incarnation,
-/// whose number comes from the disk if there is one, and from the wall clock if not.
+/// Continues the handover's incarnation if it matches the storage, and returns the handover. Otherwise starts a new incarnation,
+/// numbered from the storage or, without one, from the wall clock.
 async fn identify(
     data_dir: Option<PathBuf>,
     (abandon_founding, abandoned): (bool, Option<GenesisId>),
@@ -293,7 +287,7 @@ async fn identify(
         if let Some((identity, handover)) = continued(handover, None) {
             return Ok((None, identity, Some(handover)));
         }
-        let incarnation = incarnation_of_the_clock();
+        let incarnation = incarnation_from_wall_clock();
         return Ok((None, Identity { id, storage: StorageId::default(), incarnation, boot }, None));
     };
     let fresh = StorageId(random()?);
@@ -304,12 +298,12 @@ async fn identify(
         if abandon_founding {
             storage.abandon_founding(fresh)?;
         }
-        if let Some(history) = abandoned {
-            storage.abandon_history(history, fresh)?;
+        if let Some(cluster_id) = abandoned {
+            storage.abandon_history(cluster_id, fresh)?;
         }
         if let Some((identity, handover)) = continued(handover, Some(&storage)) {
-            // As at any start, what was found may not have been synced.
-            storage.keep(storage.durable().clone())?;
+            // As at any start, the state that was read may not have been fsynced.
+            storage.store(storage.durable().clone())?;
             return Ok((storage, identity, Some(handover)));
         }
         let incarnation = storage.next_incarnation(0)?;
@@ -324,7 +318,7 @@ async fn identify(
     }
 }
 
-/// The handover and its identity, if the storage is the one that the previous process has left.
+/// The handover and its identity, if the storage is as the previous process left it.
 fn continued(handover: Option<Handover>, storage: Option<&Storage>) -> Option<(Identity, Handover)> {
     let handover = handover?;
     let identity = handover.0.core.identity().clone();
@@ -336,15 +330,14 @@ fn continued(handover: Option<Handover>, storage: Option<&Storage>) -> Option<(I
     None
 }
 
-/// Random bytes from the system.
+/// Random bytes from the OS.
 fn random<const LEN: usize>() -> Result<[u8; LEN], StartError> {
     let mut bytes = [0; LEN];
     getrandom::fill(&mut bytes).map(|()| bytes).map_err(|e| StartError::Random(e.into()))
 }
 
-/// The wall clock in milliseconds. Two starts of one node are further apart than that, and the numbers stay in the
-/// range of incarnations for thousands of years.
-fn incarnation_of_the_clock() -> Incarnation {
+/// The wall clock in milliseconds. Two starts are more than 1 ms apart, and the value stays in range for thousands of years.
+fn incarnation_from_wall_clock() -> Incarnation {
     let since_epoch = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     u64::try_from(since_epoch.as_millis())
         .ok()
@@ -358,9 +351,9 @@ mod tests {
 
     const KEY: &str = "key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
 
-    /// Whoever may be reached by other hosts has keys and hears no plain text, or says that it does not matter.
+    /// A node that other hosts can reach needs either keys without `plain`, or `insecure`.
     #[tokio::test]
-    async fn only_a_closed_list_opens_other_addresses() {
+    async fn only_a_key_list_without_plain_allows_public_addresses() {
         let dir = tempfile::tempdir().expect("a directory");
         let path = dir.path().join("keys");
         for (bind, exposed) in [("127.0.0.1:0", false), ("0.0.0.0:0", true)] {
@@ -372,7 +365,7 @@ mod tests {
                     let options = SocketOptions { bind, buffer: 1 << 20, dscp: None, insecure };
                     let ((_, file), options) = read_keys(file, options).await.expect("readable");
                     assert_eq!(options.insecure, insecure || closed, "{bind} {insecure} {list}");
-                    // Plain text must not come in later either.
+                    // `plain` must not be added later either.
                     assert_eq!(file.exposed.is_some(), exposed && !insecure, "{bind} {insecure} {list}");
                 }
             }

@@ -11,36 +11,36 @@ use super::{Changes, Events, Watch};
 use crate::pool::Change;
 use crate::{Event, Member};
 
-/// The next value, and the subscription that gives those after it.
+/// A future that yields the next value and returns the subscription.
 type Next<T, S> = Pin<Box<dyn Future<Output = (Option<T>, S)> + Send>>;
 
-/// Turns what has an async `next` into a stream.
-struct Following<T, S> {
+/// Adapts a subscription with an async `next` method to a stream.
+struct Unfold<T, S> {
     next: Option<Next<T, S>>,
-    follow: fn(S) -> Next<T, S>,
+    advance: fn(S) -> Next<T, S>,
 }
 
-impl<T, S> Following<T, S> {
-    fn new(subscription: S, follow: fn(S) -> Next<T, S>) -> Self {
-        Self { next: Some(follow(subscription)), follow }
+impl<T, S> Unfold<T, S> {
+    fn new(subscription: S, advance: fn(S) -> Next<T, S>) -> Self {
+        Self { next: Some(advance(subscription)), advance }
     }
 
     fn poll(&mut self, cx: &mut Context<'_>) -> Poll<Option<T>> {
         let Some(next) = &mut self.next else { return Poll::Ready(None) };
         let (value, subscription) = ready!(next.as_mut().poll(cx));
-        self.next = value.is_some().then(|| (self.follow)(subscription));
+        self.next = value.is_some().then(|| (self.advance)(subscription));
         Poll::Ready(value)
     }
 }
 
-/// The events of a node as a [`Stream`]. Made by [`Events::stream`].
-pub struct EventStream(Following<Event, Events>);
+/// The events of a node as a [`Stream`]. Created by [`Events::stream`].
+pub struct EventStream(Unfold<Event, Events>);
 
-/// The members of a cluster, again after each change, as a [`Stream`]. Made by [`Watch::stream`].
-pub struct MemberStream(Following<Vec<Member>, Watch>);
+/// The member list after each change, as a [`Stream`]. Created by [`Watch::stream`].
+pub struct MemberStream(Unfold<Vec<Member>, Watch>);
 
-/// The changes of a pool as a [`Stream`]. Made by [`Changes::stream`].
-pub struct ChangeStream(Following<Change, Changes>);
+/// The changes of a pool as a [`Stream`]. Created by [`Changes::stream`].
+pub struct ChangeStream(Unfold<Change, Changes>);
 
 impl Events {
     /// These events as a stream, which ends when the node has stopped.
@@ -62,26 +62,22 @@ impl Events {
     /// # }
     /// ```
     pub fn stream(self) -> EventStream {
-        EventStream(Following::new(self, |mut events| Box::pin(async move { (events.next().await, events) })))
+        EventStream(Unfold::new(self, |mut events| Box::pin(async move { (events.next().await, events) })))
     }
 }
 
 impl Watch {
-    /// The members as a stream: as they are now, and again whenever something has changed. It ends when the node has stopped, and
-    /// [`Node::stopped`](crate::Node::stopped) then says why.
-    ///
-    /// Like the `Watch`, the stream keeps the node running.
+    /// The member list as a stream, which yields it now and after each change. Like the `Watch`, it keeps the node running. It
+    /// ends when the node has stopped, and [`Node::stopped`](crate::Node::stopped) gives the reason.
     pub fn stream(self) -> MemberStream {
-        MemberStream(Following::new(self, |mut watch| {
-            Box::pin(async move { (watch.next().await.ok(), watch) })
-        }))
+        MemberStream(Unfold::new(self, |mut watch| Box::pin(async move { (watch.next().await.ok(), watch) })))
     }
 }
 
 impl Changes {
     /// These changes as a stream, which ends when the node has stopped. Like the pool, it keeps the node running.
     pub fn stream(self) -> ChangeStream {
-        ChangeStream(Following::new(self, |mut changes| {
+        ChangeStream(Unfold::new(self, |mut changes| {
             Box::pin(async move { (changes.next().await, changes) })
         }))
     }

@@ -1,4 +1,4 @@
-//! Subscriptions to a node, which never hold it up.
+//! Subscriptions to a node's events and member list. They never block the node.
 
 use tokio::sync::broadcast::{self, error::RecvError};
 use tokio::sync::watch;
@@ -8,7 +8,7 @@ use crate::driver::Status;
 use crate::driver::error::Stopped;
 use crate::{Event, Member};
 
-/// What happens at a node, one event after another. Made by [`Node::events`].
+/// A subscription to a node's events. Created by [`Node::events`].
 #[derive(Debug)]
 pub struct Events {
     /// `None` if the node had stopped before the subscription.
@@ -22,11 +22,8 @@ impl Events {
 
     /// Waits for the next event. Returns `None` once the node has stopped and all events have been read.
     ///
-    /// [`Event::Lagged`] takes the place of events that were lost because this was called too rarely.
-    ///
-    /// # Cancel safety
-    ///
-    /// Cancel safe: no event is lost.
+    /// [`Event::Lagged`] replaces the events that a slow subscriber has lost. Cancelling the call loses no
+    /// event.
     pub async fn next(&mut self) -> Option<Event> {
         match self.receiver.as_mut()?.recv().await {
             Ok(event) => Some(event),
@@ -36,7 +33,7 @@ impl Events {
     }
 }
 
-/// The members of a cluster, and their changes. Made by [`Node::watch`].
+/// A subscription to the member list. Created by [`Node::watch`].
 #[derive(Debug)]
 pub struct Watch {
     node: Node,
@@ -49,16 +46,9 @@ impl Watch {
         Self { node, status, seen: None }
     }
 
-    /// Returns the members: at once the first time, and afterwards as soon as something has changed since the last
-    /// call.
+    /// Returns the members: immediately on the first call, and then as soon as they have changed since the previous call.
     ///
-    /// # Errors
-    ///
-    /// [`Stopped`] once the node no longer runs.
-    ///
-    /// # Cancel safety
-    ///
-    /// Cancel safe: a change that was not returned is returned by the next call.
+    /// This is cancel safe: the next call returns a change that was not returned. It fails once the node has stopped.
     pub async fn next(&mut self) -> Result<Vec<Member>, Stopped> {
         let seen = self.seen;
         let changed = |s: &Status| s.stopped.is_some() || Some(s.revision) != seen;
@@ -66,7 +56,7 @@ impl Watch {
             Ok(status) => status.revision,
             Err(_) => return Err(self.node.why_stopped()),
         };
-        // The members are read after the revision. So a change in between is not lost: it is returned now, and again next time.
+        // Reading the members after the revision means that a change in between is returned twice instead of lost.
         let members = self.node.members().await?;
         self.seen = Some(revision);
         Ok(members)

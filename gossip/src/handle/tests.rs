@@ -1,4 +1,4 @@
-//! What the task does when no event tells it that a life has ended: the queue of events is bounded, and may lose that one.
+//! Tests of the task that need access to its core, for example to overflow the bounded event queue.
 
 use std::future::Future;
 use std::net::UdpSocket;
@@ -11,8 +11,8 @@ use crate::{Config, DATAGRAM_MAX, Incarnation, OnEviction, Refusal};
 
 const CLUSTER: &str = "handle-test";
 
-/// Waits for far longer than anything here takes.
-async fn soon<T>(what: &str, future: impl Future<Output = T>) -> T {
+/// Fails the test if the future takes 30 s.
+async fn with_timeout<T>(what: &str, future: impl Future<Output = T>) -> T {
     tokio::time::timeout(Duration::from_secs(30), future).await.unwrap_or_else(|_| panic!("{what} took 30 s"))
 }
 
@@ -20,14 +20,14 @@ fn builder() -> Builder {
     Node::builder(CLUSTER, "n1").configure(|c| c.events_max(16).interval(Duration::from_millis(50)))
 }
 
-/// An address at which nobody answers.
-fn silent() -> (UdpSocket, SocketAddr) {
+/// A socket that never replies, and its address.
+fn silent_socket() -> (UdpSocket, SocketAddr) {
     let socket = UdpSocket::bind("127.0.0.1:0").expect("bound");
     let addr = socket.local_addr().expect("bound");
     (socket, addr)
 }
 
-/// Has another node refuse the node's present life, for each of these reasons, all in one round of the task.
+/// Delivers one refusal of the current incarnation per reason, all in one iteration of the task's loop.
 async fn refuse(node: &Node, reasons: impl IntoIterator<Item = Refusal>) {
     let config = Config::builder(CLUSTER).build().expect("valid");
     let reasons: Vec<Refusal> = reasons.into_iter().collect();
@@ -43,51 +43,50 @@ async fn refuse(node: &Node, reasons: impl IntoIterator<Item = Refusal>) {
     node.ask(refuse).await.expect("runs");
 }
 
-async fn instance(node: &Node) -> Incarnation {
+async fn incarnation(node: &Node) -> Incarnation {
     node.identity().await.expect("runs").incarnation
 }
 
 #[tokio::test]
-async fn a_refusal_that_was_lost_among_events_ends_the_life_all_the_same() {
+async fn a_refusal_ends_the_incarnation_even_if_its_event_is_dropped() {
     let node = builder().start().await.expect("starts");
-    let before = instance(&node).await;
+    let before = incarnation(&node).await;
     let highest = before.next().next();
-    let crowd = std::iter::repeat_n(Refusal::Full, 16);
-    refuse(&node, std::iter::once(Refusal::Incarnation { highest }).chain(crowd)).await;
-    assert!(soon("another life", node.reborn(before)).await.expect("runs") > highest);
+    let flood = std::iter::repeat_n(Refusal::Full, 16);
+    refuse(&node, std::iter::once(Refusal::Incarnation { highest }).chain(flood)).await;
+    assert!(with_timeout("the rejoin", node.reborn(before)).await.expect("runs") > highest);
 }
 
-/// A node that was let in, and is then refused with its own incarnation, is on record as over. A node that was never
-/// let in has begun too low.
+/// A refusal that names the node's own incarnation means eviction if the node has joined, and otherwise a low number.
 #[tokio::test]
-async fn only_who_was_let_in_is_evicted_by_a_refusal() {
+async fn a_refusal_evicts_only_a_node_that_has_joined() {
     let alone = || builder().on_eviction(OnEviction::Stop);
     let node = alone().start().await.expect("starts");
-    soon("ready", node.ready()).await.expect("runs");
-    let highest = instance(&node).await;
+    with_timeout("ready", node.ready()).await.expect("runs");
+    let highest = incarnation(&node).await;
     refuse(&node, [Refusal::Incarnation { highest }]).await;
-    let reason = soon("the stop", node.stopped()).await;
+    let reason = with_timeout("the stop", node.stopped()).await;
     assert!(matches!(reason, StopReason::Evicted { epoch: None }), "{reason}");
 
-    let (_socket, addr) = silent();
+    let (_socket, addr) = silent_socket();
     for (seed, above) in [(Some(addr), false), (None, true)] {
         let node = alone().seeds(seed.map(|seed| seed.to_string())).start().await.expect("starts");
-        let before = instance(&node).await;
+        let before = incarnation(&node).await;
         let highest = if above { before.next() } else { before };
         refuse(&node, [Refusal::Incarnation { highest }]).await;
-        soon("another life", node.reborn(before)).await.expect("it goes on");
+        with_timeout("the rejoin", node.reborn(before)).await.expect("it goes on");
     }
 }
 
 #[tokio::test]
-async fn another_life_calls_where_seeds_are_now() {
-    let (_gone, before) = silent();
-    let (socket, after) = silent();
+async fn a_new_incarnation_uses_the_current_seed_addresses() {
+    let (_gone, before) = silent_socket();
+    let (socket, after) = silent_socket();
     let node = builder().seed(before.to_string()).start().await.expect("starts");
-    let first = instance(&node).await;
+    let first = incarnation(&node).await;
     assert!(node.shared.commands.send(Command::Seeds(vec![after])).await.is_ok());
     refuse(&node, [Refusal::Incarnation { highest: first }]).await;
-    soon("another life", node.reborn(first)).await.expect("runs");
+    with_timeout("the rejoin", node.reborn(first)).await.expect("runs");
     let own = node.identity().await.expect("runs").instance_id();
 
     socket.set_nonblocking(true).expect("set");
@@ -102,12 +101,12 @@ async fn another_life_calls_where_seeds_are_now() {
             }
         }
     };
-    soon("a call", called).await;
+    with_timeout("a join request", called).await;
 }
 
-/// One round may produce as many events as the core keeps.
+/// One iteration may emit as many events as the core buffers.
 #[tokio::test]
-async fn a_subscriber_with_room_for_what_one_round_tells_loses_nothing() {
+async fn a_subscriber_with_a_buffer_of_events_max_loses_nothing() {
     const COUNT: usize = 3000;
     let node = builder().configure(|c| c.events_max(COUNT)).event_buffer(COUNT);
     let node = node.start().await.expect("starts");
@@ -115,7 +114,7 @@ async fn a_subscriber_with_room_for_what_one_round_tells_loses_nothing() {
     refuse(&node, std::iter::repeat_n(Refusal::Full, COUNT)).await;
     let mut read = 0;
     while read < COUNT {
-        match soon("an event", events.next()).await {
+        match with_timeout("an event", events.next()).await {
             Some(Event::Refused { .. }) => read += 1,
             Some(Event::Lagged { lost }) => panic!("{lost} were lost"),
             Some(_) => {}
@@ -154,7 +153,7 @@ impl tracing::Subscriber for Warnings {
 }
 
 async fn warned(warnings: &Mutex<Vec<String>>, wanted: &str, mut meanwhile: impl FnMut()) {
-    soon(wanted, async {
+    with_timeout(wanted, async {
         while !warnings.lock().expect("no panic").iter().any(|name| name == wanted) {
             meanwhile();
             tokio::time::sleep(Duration::from_millis(5)).await;
@@ -163,7 +162,7 @@ async fn warned(warnings: &Mutex<Vec<String>>, wanted: &str, mut meanwhile: impl
     .await;
 }
 
-/// Other systems do not say how long a thread was busy.
+/// Thread CPU time is read only on Linux.
 #[cfg(target_os = "linux")]
 #[tokio::test]
 async fn a_program_that_blocks_its_runtime_is_warned() {
@@ -179,9 +178,9 @@ async fn a_program_that_blocks_its_runtime_is_warned() {
     warned(&warnings, "gossip.runtime_blocked", compute).await;
 }
 
-/// Operators who read no events learn only from this warning why no lease is ever granted.
+/// For operators who read no events, this warning is the only sign of why no lease is granted.
 #[tokio::test]
-async fn founders_that_differ_are_warned_of() {
+async fn differing_initial_voters_are_logged() {
     let warnings = Arc::new(Mutex::new(Vec::new()));
     // The runtime has only one thread, which is this one.
     let _guard = tracing::subscriber::set_default(Warnings(warnings.clone()));

@@ -1,4 +1,4 @@
-//! Which figures there are, and where they come from.
+//! The definitions of all metrics, and their collection from a node.
 
 use std::time::Duration;
 
@@ -7,23 +7,23 @@ use crate::core::Node;
 use crate::wire::Reject;
 use crate::{Counters, Now, Standing, StorageState, VoterCondition, report};
 
-/// Counts that become a figure without labels.
-type Counted = (&'static str, &'static str, fn(&Counters) -> u64);
+/// The name, help text and source of a counter without labels.
+type CounterMetric = (&'static str, &'static str, fn(&Counters) -> u64);
 
-const COUNTED: [Counted; 16] = [
-    ("gossip_suspicions_total", "How often this node has begun to suspect another", |c| c.suspicions),
-    ("gossip_evictions_total", "How often this node was declared dead though it ran", |c| c.evictions),
-    ("gossip_leases_lost_total", "Leases that ran out or were lost here", |c| c.leases_lost),
+const COUNTERS: [CounterMetric; 16] = [
+    ("gossip_suspicions_total", "Suspicions raised by this node", |c| c.suspicions),
+    ("gossip_evictions_total", "Evictions of this node while it was running", |c| c.evictions),
+    ("gossip_leases_lost_total", "Leases of this node that expired or were lost", |c| c.leases_lost),
     ("gossip_pauses_total", "Pauses of this process", |c| c.pauses),
     ("gossip_heartbeats_total", "Fresh heartbeats received", |c| c.heartbeats),
-    ("gossip_heartbeats_stale_total", "Heartbeats received twice or overtaken", |c| c.heartbeats_stale),
-    ("gossip_strangers_total", "Heartbeats from lives that this node does not know", |c| c.strangers),
-    ("gossip_senseless_total", "Messages that make no sense from their sender", |c| c.senseless),
-    ("gossip_members_refused_total", "Newcomers for whom there was no room", |c| c.members_refused),
+    ("gossip_heartbeats_stale_total", "Duplicate or reordered heartbeats", |c| c.heartbeats_stale),
+    ("gossip_strangers_total", "Heartbeats from unknown incarnations", |c| c.strangers),
+    ("gossip_senseless_total", "Messages that are invalid from their sender", |c| c.senseless),
+    ("gossip_members_refused_total", "New members refused at the member limit", |c| c.members_refused),
     ("gossip_conflicts_total", "Records whose name belongs to another process", |c| c.conflicts),
-    ("gossip_syncs_total", "Comparisons of member tables", |c| c.syncs),
-    ("gossip_probes_total", "Rounds of questions about a silent neighbour", |c| c.probes),
-    ("gossip_news_dropped_total", "News for which there was no room", |c| c.news_dropped),
+    ("gossip_syncs_total", "Anti-entropy exchanges", |c| c.syncs),
+    ("gossip_probes_total", "Probe rounds for silent neighbours", |c| c.probes),
+    ("gossip_news_dropped_total", "Updates dropped from the dissemination queue", |c| c.news_dropped),
     ("gossip_sends_dropped_total", "Datagrams that were not sent in time", |c| c.sends_dropped),
     ("gossip_send_errors_total", "Datagrams that the operating system refused to send", |c| c.send_errors),
     ("gossip_sends_throttled_total", "Datagrams dropped to spare the send buffer", |c| c.sends_throttled),
@@ -31,17 +31,16 @@ const COUNTED: [Counted; 16] = [
 
 const DATAGRAMS: (&str, &str) = ("gossip_datagrams_total", "Datagrams");
 const BYTES: (&str, &str) = ("gossip_bytes_total", "Bytes in datagrams, without their headers");
-const REJECTED: (&str, &str) =
-    ("gossip_datagrams_rejected_total", "Datagrams refused before they were understood");
-const STANDING: (&str, &str) = ("gossip_standing", "1 for what this node's standing is");
-const STORAGE: (&str, &str) = ("gossip_storage", "1 for how this node's disk is");
+const REJECTED: (&str, &str) = ("gossip_datagrams_rejected_total", "Datagrams rejected before processing");
+const STANDING: (&str, &str) = ("gossip_standing", "1 for this node's current quorum status");
+const STORAGE: (&str, &str) = ("gossip_storage", "1 for the current state of this node's storage");
 const CLOCK: (&str, &str) = (
     "gossip_clock_ahead_seconds",
-    "How far the wall clock of this host is ahead of the voters' median, at least and at most",
+    "Lower and upper bound on how far this host's wall clock is ahead of the voters' median",
 );
 const RTT: (&str, &str) = ("gossip_rtt_seconds", "Round-trip time to neighbours");
 
-/// Why datagrams are refused, and the words for it. Damage has one word.
+/// The `reason` labels of rejected datagrams. All kinds of corruption share one label.
 const REASONS: [(&str, &[Reject]); 5] = [
     ("cluster", &[Reject::Cluster]),
     ("version", &[Reject::Version, Reject::Newer]),
@@ -62,9 +61,9 @@ const REASONS: [(&str, &[Reject]); 5] = [
 ];
 
 #[derive(Default)]
-pub(super) struct Gathered(pub(super) Vec<Metric>);
+pub(super) struct Collector(pub(super) Vec<Metric>);
 
-impl Gathered {
+impl Collector {
     fn add(
         &mut self,
         kind: Kind,
@@ -82,34 +81,34 @@ impl Gathered {
 }
 
 impl Node {
-    /// Figures for monitoring, as of now. The call goes through all members once.
+    /// A snapshot of this node's metrics. The call scans all members once.
     pub fn metrics(&self, now: Now) -> Metrics {
-        let mut all = Gathered::default();
+        let mut all = Collector::default();
         let id = &self.identity().id;
         let labels = [
             ("cluster_name", self.config().cluster()),
             ("node", id.as_str()),
             ("version", env!("CARGO_PKG_VERSION")),
         ];
-        all.add(Kind::Gauge, ("gossip_info", "Who this node is"), &labels, 1.0);
-        self.members_to(&mut all, now);
-        self.quorum_to(&mut all, now);
+        all.add(Kind::Gauge, ("gossip_info", "The cluster, name and version of this node"), &labels, 1.0);
+        self.collect_members(&mut all, now);
+        self.collect_quorum(&mut all, now);
         if let Some(ahead) = self.clock().ahead(now) {
             for (bound, micros) in [("least", ahead.at_least), ("most", ahead.at_most)] {
                 all.add(Kind::Gauge, CLOCK, &[("bound", bound)], micros as f64 / 1e6);
             }
         }
-        count_to(&mut all, &self.counters());
+        collect_counters(&mut all, &self.counters());
         Metrics(all.0)
     }
 
-    fn members_to(&self, all: &mut Gathered, now: Now) {
+    fn collect_members(&self, all: &mut Collector, now: Now) {
         let id = &self.identity().id;
-        let (mut members, mut usable, mut accusers, mut trips) = (0_u32, 0_u32, 0, Vec::new());
+        let (mut members, mut usable, mut accusers, mut rtts) = (0_u32, 0_u32, 0, Vec::new());
         for member in self.members() {
             members += 1;
             usable += u32::from(member.takes_work());
-            trips.extend(member.link.and_then(|link| link.rtt));
+            rtts.extend(member.link.and_then(|link| link.rtt));
             if member.record.identity.id == *id {
                 accusers = member.accusers;
             }
@@ -122,20 +121,20 @@ impl Node {
         );
         all.gauge("gossip_accusers", "Nodes that suspect this one", accusers as f64);
         all.gauge("gossip_phi_max", "Highest suspicion level of a neighbour", self.phi_max(now.boot));
-        trips.sort_unstable();
-        for (of, rtt) in [("median", trips.get(trips.len() / 2)), ("slowest", trips.last())] {
+        rtts.sort_unstable();
+        for (of, rtt) in [("median", rtts.get(rtts.len() / 2)), ("slowest", rtts.last())] {
             if let Some(rtt) = rtt {
                 all.add(Kind::Gauge, RTT, &[("of", of)], rtt.as_secs_f64());
             }
         }
     }
 
-    fn quorum_to(&self, all: &mut Gathered, now: Now) {
+    fn collect_quorum(&self, all: &mut Collector, now: Now) {
         let quorum = self.quorum();
         let standing = quorum.standing();
         for one in [Standing::Unvoted, Standing::InQuorum, Standing::Isolated, Standing::Evicted] {
-            let word = report::Standing::from(one).to_string();
-            all.add(Kind::Gauge, STANDING, &[("standing", &word)], flag(one == standing));
+            let label = report::Standing::from(one).to_string();
+            all.add(Kind::Gauge, STANDING, &[("standing", &label)], flag(one == standing));
         }
         for one in [StorageState::None, StorageState::Good, StorageState::Failed] {
             all.add(Kind::Gauge, STORAGE, &[("state", &one.to_string())], flag(one == quorum.storage()));
@@ -144,24 +143,20 @@ impl Node {
             Standing::InQuorum => quorum.lease_until().boot.saturating_sub(now.boot),
             _ => Duration::ZERO,
         };
-        let help = "How long this node stays in quorum if it hears no voter any more";
+        let help = "How long this node stays in quorum without further vouchers";
         all.gauge("gossip_quorum_left_seconds", help, left.as_secs_f64());
         let (Some(view), Some(votes)) = (quorum.view(), self.votes()) else { return };
         let genesis = view.genesis.to_string();
         all.add(
             Kind::Gauge,
-            ("gossip_view_info", "Which history this node follows"),
+            ("gossip_view_info", "The id of this node's cluster"),
             &[("genesis", &genesis)],
             1.0,
         );
-        all.gauge("gossip_view_epoch", "The number of the newest view", view.epoch.get() as f64);
-        let well = votes.voters.iter().filter(|(_, condition)| *condition == VoterCondition::Well);
+        all.gauge("gossip_view_epoch", "The epoch of the newest view", view.epoch.get() as f64);
+        let healthy = votes.voters.iter().filter(|(_, condition)| *condition == VoterCondition::Well);
         all.gauge("gossip_voters", "Nodes that vote", votes.voters.len() as f64);
-        all.gauge(
-            "gossip_voters_in_touch",
-            "Voters that are well, as far as this node can tell",
-            well.count() as f64,
-        );
+        all.gauge("gossip_voters_in_touch", "Healthy voters, as seen from this node", healthy.count() as f64);
         for (lease, token) in quorum.leases().filter_map(|(lease, _)| Some((lease, quorum.holds(lease)?))) {
             let held = ("gossip_lease_token", "The fencing token of a lease that this node holds");
             all.add(Kind::Gauge, held, &[("lease", lease.as_str())], token.get() as f64);
@@ -169,11 +164,11 @@ impl Node {
     }
 }
 
-pub(super) fn count_to(all: &mut Gathered, counters: &Counters) {
-    for (name, help, of) in COUNTED {
+pub(super) fn collect_counters(all: &mut Collector, counters: &Counters) {
+    for (name, help, of) in COUNTERS {
         all.add(Kind::Counter, (name, help), &[], of(counters) as f64);
     }
-    let paused = ("gossip_paused_seconds_total", "How long this process did not run, in all");
+    let paused = ("gossip_paused_seconds_total", "Total duration of this process's pauses");
     all.add(Kind::Counter, paused, &[], counters.paused_us as f64 / 1e6);
     for (what, received, sent) in
         [(DATAGRAMS, counters.received, counters.sent), (BYTES, counters.received_bytes, counters.sent_bytes)]
@@ -181,9 +176,9 @@ pub(super) fn count_to(all: &mut Gathered, counters: &Counters) {
         all.add(Kind::Counter, what, &[("direction", "received")], received as f64);
         all.add(Kind::Counter, what, &[("direction", "sent")], sent as f64);
     }
-    for (word, reasons) in REASONS {
+    for (label, reasons) in REASONS {
         let refused: u64 = reasons.iter().map(|&reason| counters.rejected(reason)).sum();
-        all.add(Kind::Counter, REJECTED, &[("reason", word)], refused as f64);
+        all.add(Kind::Counter, REJECTED, &[("reason", label)], refused as f64);
     }
 }
 

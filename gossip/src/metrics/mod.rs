@@ -1,6 +1,6 @@
-//! Figures for monitoring: a snapshot that any exporter can pass on.
+//! A snapshot of a node's metrics, for any exporter.
 //!
-//! Prometheus reads its text ([`Metrics`] has `Display`):
+//! [`Metrics`] implements `Display` with the Prometheus text format:
 //!
 //! ```
 //! # #[tokio::main(flavor = "current_thread")]
@@ -12,39 +12,39 @@
 //! # }
 //! ```
 //!
-//! Exporters that are told each figure keep the last one: `gossip_lease_token` of a lease that has ended stays there. Give leases fixed
-//! names, and see which of them have a holder in the text above or in the [view](crate::Node::view).
+//! Push-based exporters retain the last value, so `gossip_lease_token` outlives a lease there. Use fixed lease names, and look up
+//! the current holders in the text above or in the [view](crate::Node::view).
 //!
 //! For the `metrics` facade, call this every few seconds:
 //!
 //! ```
 //! use gossip::metrics::{Kind, Metrics};
 //!
-//! fn pass_on(figures: &Metrics) {
-//!     for figure in figures {
-//!         let labels: Vec<_> = figure.labels.iter().map(|(key, of)| metrics::Label::new(*key, of.clone())).collect();
-//!         match figure.kind {
-//!             Kind::Counter => metrics::counter!(figure.name, labels).absolute(figure.value as u64),
-//!             Kind::Gauge => metrics::gauge!(figure.name, labels).set(figure.value),
+//! fn export(snapshot: &Metrics) {
+//!     for metric in snapshot {
+//!         let labels: Vec<_> = metric.labels.iter().map(|(key, of)| metrics::Label::new(*key, of.clone())).collect();
+//!         match metric.kind {
+//!             Kind::Counter => metrics::counter!(metric.name, labels).absolute(metric.value as u64),
+//!             Kind::Gauge => metrics::gauge!(metric.name, labels).set(metric.value),
 //!         }
 //!     }
 //! }
 //! ```
 //!
-//! For OpenTelemetry, either let its collector read the text above, or pass the figures on as gauges:
+//! For OpenTelemetry, either let its collector scrape the text above, or export the metrics as gauges:
 //!
 //! ```
 //! use opentelemetry::{KeyValue, metrics::Meter};
 //!
-//! fn pass_on(figures: &gossip::metrics::Metrics, meter: &Meter) {
-//!     for figure in figures {
-//!         let labels: Vec<_> = figure.labels.iter().map(|(key, of)| KeyValue::new(*key, of.clone())).collect();
-//!         meter.f64_gauge(figure.name).build().record(figure.value, &labels);
+//! fn export(snapshot: &gossip::metrics::Metrics, meter: &Meter) {
+//!     for metric in snapshot {
+//!         let labels: Vec<_> = metric.labels.iter().map(|(key, of)| KeyValue::new(*key, of.clone())).collect();
+//!         meter.f64_gauge(metric.name).build().record(metric.value, &labels);
 //!     }
 //! }
 //! ```
 //!
-//! `docs/operate.md` in the repository explains each figure.
+//! `docs/operate.md` in the repository explains each metric.
 
 mod gather;
 #[cfg(test)]
@@ -52,39 +52,39 @@ mod tests;
 
 use std::fmt;
 
-/// All figures of a node at one moment. Made by [`Node::metrics`](crate::Node::metrics).
+/// All metrics of a node at one moment. Created by [`Node::metrics`](crate::Node::metrics).
 ///
-/// How many there are depends on the node's own leases, and not on the size of the cluster. No other node's name is among the labels.
+/// Their number depends on the node's own leases, not on the size of the cluster: no label names another node.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Metrics(Vec<Metric>);
 
-/// One figure.
+/// One sample of a metric.
 #[derive(Debug, Clone, PartialEq)]
 #[non_exhaustive]
 pub struct Metric {
-    /// What is measured, with its unit, as Prometheus names it: `gossip_paused_seconds_total`.
+    /// The Prometheus name, including the unit, such as `gossip_paused_seconds_total`.
     pub name: &'static str,
-    /// What it means.
+    /// The description.
     pub help: &'static str,
-    /// How it changes.
+    /// Counter or gauge.
     pub kind: Kind,
-    /// What tells figures of the same name apart.
+    /// The labels, which distinguish samples of the same name.
     pub labels: Vec<(&'static str, String)>,
-    /// The figure.
+    /// The value.
     pub value: f64,
 }
 
-/// How a figure changes.
+/// The type of a metric.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Kind {
-    /// It only grows while the process runs.
+    /// The value only increases while the process runs.
     Counter,
-    /// It goes up and down.
+    /// The value can increase and decrease.
     Gauge,
 }
 
 impl Metrics {
-    /// All figures. Those of the same name follow each other.
+    /// All samples. Those of the same name are adjacent.
     pub fn iter(&self) -> std::slice::Iter<'_, Metric> {
         self.0.iter()
     }
@@ -131,7 +131,7 @@ impl fmt::Display for Metrics {
     }
 }
 
-/// A label's value, as the format demands.
+/// Escapes a label value.
 fn escaped(value: &str) -> String {
     value.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n")
 }

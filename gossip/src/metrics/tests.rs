@@ -40,26 +40,26 @@ fn the_text_is_what_prometheus_reads() {
     );
     let helped: Vec<&str> = text.lines().filter(|line| line.starts_with("# HELP")).collect();
     let names: BTreeSet<&str> = metrics.iter().map(|metric| metric.name).collect();
-    assert_eq!(helped.len(), names.len(), "figures of one name follow each other");
+    assert_eq!(helped.len(), names.len(), "samples of one name are adjacent");
     for Metric { name, kind, .. } in &metrics {
         assert_eq!(*kind == Kind::Counter, name.ends_with("_total"), "{name}");
     }
 }
 
-/// Whoever adds a counter is reminded of the figure.
+/// Fails if a counter is added without a metric.
 #[test]
-fn every_count_is_among_the_figures() {
+fn every_counter_is_exported() {
     let counted = |counters: &Counters| {
-        let mut all = super::gather::Gathered::default();
-        super::gather::count_to(&mut all, counters);
+        let mut all = super::gather::Collector::default();
+        super::gather::collect_counters(&mut all, counters);
         Metrics(all.0)
     };
     let none = counted(&Counters::default());
     let names = format!("{:?}", Counters::default());
     let fields: Vec<&str> =
         names.split(['{', ',']).filter_map(|field| Some(field.split_once(": ")?.0.trim())).collect();
-    let figures = none.iter().filter(|metric| metric.name != "gossip_datagrams_rejected_total").count();
-    assert_eq!(figures, fields.iter().filter(|field| **field != "rejected").count(), "{fields:?}");
+    let exported = none.iter().filter(|metric| metric.name != "gossip_datagrams_rejected_total").count();
+    assert_eq!(exported, fields.iter().filter(|field| **field != "rejected").count(), "{fields:?}");
     let mut every = Counters::default();
     crate::wire::Reject::ALL.into_iter().for_each(|reason| every.reject(reason));
     let refused = counted(&every);

@@ -1,4 +1,4 @@
-//! Datagrams that are received together: asking the system for each one costs more than decoding it.
+//! A batch of received datagrams. A system call per datagram would cost more than decoding it.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -8,32 +8,30 @@ use crate::DATAGRAM_MAX;
 /// One byte more than a datagram may have, so that a longer one is recognised.
 pub(crate) type Buffer = [u8; DATAGRAM_MAX + 1];
 
-/// What the system says about a datagram.
+/// The metadata of a received datagram.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Received {
     /// How many bytes of its buffer the datagram fills.
     pub(crate) len: usize,
     pub(crate) from: SocketAddr,
-    /// When the system got the datagram, by the wall clock at that time. `None` where the system does not note it. In
-    /// the first moments of a process, this may be the time at which the datagram was read.
+    /// The kernel's wall clock timestamp of the arrival, if any. Just after a process starts, it may be the time of the read.
     pub(crate) stamp: Option<Duration>,
 }
 
-/// The error by which Windows reports a datagram longer than its buffer (`WSAEMSGSIZE`). Other systems cut the datagram
-/// instead, and have no error with this number.
+/// Windows reports an oversized datagram with this error. Other systems truncate the datagram, and do not use the number.
 #[cfg(any(test, not(target_os = "linux")))]
-const TOO_LONG: i32 = 10040;
+const WSAEMSGSIZE: i32 = 10040;
 
 /// The datagrams of one receive, and the buffers that hold them.
 #[derive(Debug)]
 pub(crate) struct Batch {
     buffers: Box<[Buffer; Self::CAPACITY]>,
-    /// For each datagram, in order: the index of its buffer, and what the system says about it.
+    /// The buffer index and metadata of each datagram, in order.
     received: Vec<(usize, Received)>,
 }
 
 impl Batch {
-    /// Only Linux hands out several datagrams at a time. Elsewhere one buffer is enough.
+    /// Only Linux receives several datagrams per call.
     pub(crate) const CAPACITY: usize = if cfg!(target_os = "linux") { 16 } else { 1 };
 
     pub(crate) fn new() -> Self {
@@ -55,7 +53,7 @@ impl Batch {
         &mut self.buffers
     }
 
-    /// Receives one datagram into the first buffer. Returns false, because nobody knows whether more are waiting.
+    /// Receives one datagram into the first buffer. Returns false, because more may be queued.
     #[cfg(any(test, not(target_os = "linux")))]
     pub(crate) fn receive_one(
         &mut self,
@@ -63,30 +61,29 @@ impl Batch {
     ) -> std::io::Result<bool> {
         let buffer = &mut self.buffers[0];
         let (len, from) = match receive(buffer) {
-            // Anybody can send a datagram that is too long. It is refused for its length, as on other systems, so it
-            // does not matter who sent it.
-            Err(error) if error.raw_os_error() == Some(TOO_LONG) => {
+            // Any host can send an oversized datagram. As on other systems, it is rejected for its length alone.
+            Err(error) if error.raw_os_error() == Some(WSAEMSGSIZE) => {
                 (buffer.len(), (std::net::Ipv4Addr::UNSPECIFIED, 0).into())
             }
             received => received?,
         };
-        self.note(0, Received { len, from, stamp: None });
+        self.push(0, Received { len, from, stamp: None });
         Ok(false)
     }
 
-    /// Adds a copy of a datagram, cut to its buffer, if there is room for one more.
+    /// Appends a copy of a datagram, truncated to the buffer size, unless the batch is full.
     #[cfg(feature = "faults")]
     pub(crate) fn put(&mut self, from: SocketAddr, bytes: &[u8]) {
         let at = self.received.len();
         if let Some(buffer) = self.buffers.get_mut(at) {
             let len = bytes.len().min(buffer.len());
             buffer[..len].copy_from_slice(&bytes[..len]);
-            self.note(at, Received { len, from, stamp: None });
+            self.push(at, Received { len, from, stamp: None });
         }
     }
 
-    /// Notes what is in one of the buffers.
-    pub(crate) fn note(&mut self, at: usize, received: Received) {
+    /// Records the datagram in the buffer `at`.
+    pub(crate) fn push(&mut self, at: usize, received: Received) {
         self.received.push((at, received));
     }
 
@@ -102,7 +99,7 @@ impl Batch {
         self.received.iter().map(|&(at, received)| (received, &self.buffers[at][..received.len]))
     }
 
-    /// One of the datagrams, in order, to be changed in place.
+    /// The datagram at `index`, for decryption in place.
     pub(crate) fn get_mut(&mut self, index: usize) -> Option<(Received, &mut [u8])> {
         let &(at, received) = self.received.get(index)?;
         Some((received, &mut self.buffers[at][..received.len]))
@@ -116,9 +113,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_too_long_is_a_datagram_and_no_error() {
+    fn an_oversized_datagram_is_not_a_socket_error() {
         let mut batch = Batch::new();
-        let received = batch.receive_one(|_| Err(io::Error::from_raw_os_error(TOO_LONG)));
+        let received = batch.receive_one(|_| Err(io::Error::from_raw_os_error(WSAEMSGSIZE)));
         assert!(received.is_ok(), "{received:?}");
         assert!(batch.iter().map(|(_, bytes)| bytes.len()).eq([DATAGRAM_MAX + 1]));
 

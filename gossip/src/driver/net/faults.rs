@@ -1,6 +1,6 @@
 //! Loss, delay and cuts between a node and its socket. **For tests and demonstrations only.**
 //!
-//! Every link (a peer and a direction) has its own emulator, so that loss on one says nothing about another.
+//! Every link (a peer and a direction) has its own emulator, so losses on different links are independent.
 
 use std::collections::HashMap;
 use std::net::SocketAddr;
@@ -13,14 +13,13 @@ use crate::faults::{Fault, FaultyLink};
 /// Which datagrams a fault concerns, seen from the node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Direction {
-    /// Those it receives.
+    /// Received datagrams.
     In,
-    /// Those it sends.
+    /// Sent datagrams.
     Out,
 }
 
-/// A handle on the faults of one node's links: give one clone to the node's builder, keep another, and change faults at
-/// any time.
+/// Controls the faults of one node's links. Pass a clone to the node's builder, and change the faults at any time.
 ///
 /// ```
 /// use gossip::faults::{Direction, Fault, LinkFaults};
@@ -39,7 +38,7 @@ pub struct LinkFaults {
 #[derive(Debug, Default)]
 struct Shared {
     rules: Mutex<Rules>,
-    /// Grows whenever `rules` change, so that a node without faults checks nothing else.
+    /// Incremented whenever `rules` change, so that a node without faults checks only this.
     version: AtomicU64,
     seed: u64,
     /// How far the wall clock is ahead of the host's, in microseconds.
@@ -50,7 +49,7 @@ struct Shared {
 type Rules = HashMap<(Direction, Option<SocketAddr>), Fault>;
 
 impl LinkFaults {
-    /// Creates a handle without faults. Equal seeds lose the same datagrams of equal streams.
+    /// Creates a handle without faults. The same seed and the same traffic drop the same datagrams.
     pub fn new(seed: u64) -> Self {
         Self { shared: Arc::new(Shared { seed, ..Shared::default() }) }
     }
@@ -68,8 +67,7 @@ impl LinkFaults {
         self.shared.version.fetch_add(1, Ordering::Release);
     }
 
-    /// Sets the node's wall clock ahead of the host's by so many microseconds, or behind it if the number is negative. 0 sets it
-    /// right.
+    /// Offsets the node's wall clock from the host's by `ahead` microseconds, which may be negative. 0 removes the offset.
     pub fn set_clock(&self, ahead: i64) {
         self.shared.clock.store(ahead, Ordering::Relaxed);
     }
@@ -78,7 +76,7 @@ impl LinkFaults {
         self.shared.clock.load(Ordering::Relaxed)
     }
 
-    /// Removes all faults of links, and sets the wall clock right.
+    /// Removes all link faults and the clock offset.
     pub fn heal(&self) {
         self.set_clock(0);
         self.rules().clear();
@@ -110,8 +108,7 @@ impl Emulator {
         Self { faults, version: 0, rules: Rules::new(), links: HashMap::new() }
     }
 
-    /// Takes a datagram over if its link has a fault. If the datagram gets through, [`Self::poll`] returns it. Returns
-    /// false if the link has no fault.
+    /// Takes the datagram if its link has a fault, and returns whether it did. Unless it is lost, [`Self::poll`] returns it.
     pub(crate) fn take(&mut self, direction: Direction, peer: SocketAddr, bytes: &[u8]) -> bool {
         self.refresh();
         if self.rules.is_empty() {
@@ -210,7 +207,7 @@ mod tests {
     }
 
     #[test]
-    fn a_delay_without_end_is_no_reason_to_stop() {
+    fn an_infinite_delay_is_clamped() {
         let faults = LinkFaults::new(1);
         faults.set(Direction::Out, None, Fault { delay: Duration::MAX, ..Fault::default() });
         let before = Instant::now();

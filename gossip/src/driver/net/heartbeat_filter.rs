@@ -1,22 +1,22 @@
-//! Has the kernel put heartbeats into a queue of their own.
+//! Has the kernel put heartbeats into a separate queue.
 //!
-//! Then they can wait until the task wakes up anyway, while a question wakes it at once, and a flood of anything else costs none of them.
-//! On Linux the queue is a second socket at the node's address, and a filter, for which no privilege is needed, chooses between the two.
+//! Heartbeats can then stay queued until the task wakes anyway, while a probe wakes it at once, and a flood of other datagrams
+//! drops none of them. On Linux the queue is a second socket at the same address, selected by an unprivileged BPF filter.
 
 use std::io;
 use std::net::UdpSocket;
 
-/// Where datagrams wait.
+/// A receive queue.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Queue {
-    /// Empty if the system does not sort.
+    /// Empty if the OS cannot separate heartbeats.
     Heartbeats,
     Others,
 }
 
-/// Makes a socket that gets the heartbeats which `first` would get. None if the system cannot do that.
+/// Creates a socket that receives the heartbeats addressed to `first`. `None` if the OS does not support that.
 pub(crate) fn heartbeats_of(first: &UdpSocket) -> Option<UdpSocket> {
-    system::divide(first).inspect_err(|error| tracing::debug!(%error, "gossip.datagrams_not_sorted")).ok()
+    system::split(first).inspect_err(|error| tracing::debug!(%error, "gossip.datagrams_not_sorted")).ok()
 }
 
 #[cfg(target_os = "linux")]
@@ -31,8 +31,8 @@ mod system {
     use crate::wire::classify::{COUNT_AT, FLAGS_AT, KIND_AT};
     use crate::wire::frame::{MAGIC, SEALED};
 
-    /// The first socket is bound before it allows others at its address. So a node still finds an address in use that another node has.
-    pub(crate) fn divide(first: &UdpSocket) -> io::Result<UdpSocket> {
+    /// `SO_REUSEPORT` is set only after the first socket is bound, so binding another node's address still fails.
+    pub(crate) fn split(first: &UdpSocket) -> io::Result<UdpSocket> {
         SockRef::from(first).set_reuse_port(true)?;
         join(first).inspect_err(|_| _ = SockRef::from(first).set_reuse_port(false))
     }
@@ -43,7 +43,7 @@ mod system {
         if addr.is_ipv6() {
             second.set_only_v6(true)?;
         }
-        // Linux grants twice what it is asked for.
+        // Linux doubles the requested size.
         second.set_recv_buffer_size(SockRef::from(first).recv_buffer_size()? / 2)?;
         crate::driver::net::socket::copy_send_options(first, &second)?;
         second.set_nonblocking(true)?;
@@ -55,8 +55,8 @@ mod system {
         Ok(second.into())
     }
 
-    /// [`looks_like_heartbeat`](crate::wire::looks_like_heartbeat) in classic BPF. The result is the number of a socket, in the order
-    /// of binding. Reading beyond the end of a datagram gives the first.
+    /// [`looks_like_heartbeat`](crate::wire::looks_like_heartbeat) in classic BPF. It returns the index of a socket in bind
+    /// order. A read past the end of the datagram selects the first.
     fn filter() -> [sock_filter; 10] {
         let step = |code: u32, k: u32, jt, jf| sock_filter { code: code as u16, jt, jf, k };
         let load = |width, at: u8| step(BPF_LD | width | BPF_ABS, at.into(), 0, 0);
@@ -84,7 +84,7 @@ mod system {
         use super::*;
         use crate::wire::looks_like_heartbeat;
 
-        /// Sends datagrams that differ in everything that the filter reads, and receives each where it belongs.
+        /// Sends datagrams that vary every field that the filter reads, and expects each in the right queue.
         fn check(sockets: [&UdpSocket; 2]) {
             let to = sockets[0].local_addr().expect("bound");
             let sender = UdpSocket::bind((to.ip(), 0)).expect("bound");
@@ -112,14 +112,14 @@ mod system {
             // Not every host has IPv6.
             let v6 = UdpSocket::bind("[::1]:0").ok();
             for first in v6.into_iter().chain([UdpSocket::bind("127.0.0.1:0").expect("bound")]) {
-                check([&first, &divide(&first).expect("divided")]);
+                check([&first, &split(&first).expect("divided")]);
             }
         }
 
         #[test]
         fn the_address_stays_in_use_and_a_third_socket_there_gets_nothing() {
             let first = UdpSocket::bind("127.0.0.1:0").expect("bound");
-            let (addr, second) = (first.local_addr().expect("bound"), divide(&first).expect("divided"));
+            let (addr, second) = (first.local_addr().expect("bound"), split(&first).expect("divided"));
             assert_eq!(UdpSocket::bind(addr).expect_err("in use").kind(), io::ErrorKind::AddrInUse);
             let third = Socket::new(Domain::IPV4, Type::DGRAM, None).expect("made");
             third.set_reuse_port(true).expect("set");
@@ -133,7 +133,7 @@ mod system {
 mod system {
     use super::*;
 
-    pub(crate) fn divide(_: &UdpSocket) -> io::Result<UdpSocket> {
+    pub(crate) fn split(_: &UdpSocket) -> io::Result<UdpSocket> {
         Err(io::ErrorKind::Unsupported.into())
     }
 }

@@ -1,4 +1,4 @@
-//! Between the task and the network: the sockets and, in tests, its emulated faults.
+//! The task's interface to the network: the sockets and, in tests, the fault emulator.
 
 use std::io;
 use std::net::SocketAddr;
@@ -13,14 +13,14 @@ use super::throttle::{Sender, Throttle};
 use super::udp::Udp;
 use crate::Counters;
 
-/// How often a datagram that could not be sent is logged at most.
-const LOG_EVERY: Duration = Duration::from_secs(60);
+/// The minimum time between warnings about unsent datagrams.
+const LOG_INTERVAL: Duration = Duration::from_secs(60);
 
 /// Sends and receives datagrams, and counts those that could not be sent.
 #[derive(Debug)]
 pub(crate) struct Link {
     socket: Udp,
-    /// Where heartbeats arrive, if the system [sorts](super::heartbeat_filter) datagrams. It is also the [throttle](super::throttle)'s spare socket.
+    /// The [heartbeat socket](super::heartbeat_filter), if any. It is also the [throttle](super::throttle)'s spare socket.
     heartbeats: Option<Udp>,
     #[cfg(feature = "faults")]
     emulator: Option<Emulator>,
@@ -69,8 +69,8 @@ impl Link {
         self.heartbeats.is_some()
     }
 
-    /// Whether heartbeats may be left unread for a while, which they may unless a link is emulated.
-    pub(crate) fn is_patient(&self) -> bool {
+    /// Whether heartbeats may stay queued for a while, which is true unless faults are being emulated.
+    pub(crate) fn can_defer(&self) -> bool {
         #[cfg(feature = "faults")]
         return self.emulator.as_ref().is_none_or(Emulator::is_idle);
         #[cfg(not(feature = "faults"))]
@@ -82,7 +82,7 @@ impl Link {
         self.heartbeats.as_mut().map_or(Ok(()), |heartbeats| heartbeats.set_watched(watched))
     }
 
-    /// Receives waiting datagrams, as many as fit in a batch. Returns whether none is left.
+    /// Receives up to a batch of datagrams. Returns whether the queue is now empty.
     pub(crate) fn receive(&mut self, queue: Queue, batch: &mut Batch) -> io::Result<bool> {
         batch.clear();
         #[cfg(feature = "faults")]
@@ -118,7 +118,7 @@ impl Link {
         Ok(all)
     }
 
-    /// Sends one datagram, or loses it: a full queue on this host is no different from a full queue on the way.
+    /// Sends one datagram, or drops it: a full local buffer is treated like loss in the network.
     pub(crate) fn send(&mut self, to: SocketAddr, bytes: &[u8]) {
         #[cfg(feature = "faults")]
         if self.emulator.as_mut().is_some_and(|e| e.take(Direction::Out, to, bytes)) {
@@ -153,7 +153,7 @@ impl Link {
     }
 
     fn may_log(&mut self, now: Instant) -> bool {
-        let may = self.logged.is_none_or(|at| now.duration_since(at) >= LOG_EVERY);
+        let may = self.logged.is_none_or(|at| now.duration_since(at) >= LOG_INTERVAL);
         if may {
             self.logged = Some(now);
         }
@@ -209,7 +209,7 @@ mod tests {
             command
         };
         if !unshare(NETWORK).output().is_ok_and(|output| output.status.success()) {
-            // Not with a macro, whose output tests capture.
+            // The test harness would capture the output of `eprintln!`.
             _ = io::stderr()
                 .write_all(b"\nSKIPPED: dead hosts on the LAN. Needs iproute2 and user namespaces.\n");
             return;

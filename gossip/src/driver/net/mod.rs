@@ -1,4 +1,4 @@
-//! The UDP sockets of a node, and what lies between them and its task.
+//! A node's UDP sockets, and the layers between them and the task.
 
 pub(crate) mod batch;
 #[cfg(feature = "faults")]

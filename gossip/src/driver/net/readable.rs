@@ -1,4 +1,4 @@
-//! Watches a file descriptor for one thing: that there is something to read.
+//! Registers a file descriptor with tokio for read readiness only.
 
 use std::io;
 use std::os::fd::AsRawFd;
@@ -6,8 +6,7 @@ use std::os::fd::AsRawFd;
 use tokio::io::Interest;
 use tokio::io::unix::AsyncFd;
 
-/// Has the tokio runtime watch the descriptor. Call this inside a runtime, and only with a value whose descriptor stays
-/// open for as long as the value lives. All descriptors that the standard library owns do.
+/// Call this inside a runtime. The descriptor must stay open as long as the value lives, as those of the standard library do.
 #[allow(
     deprecated,
     reason = "its successor is unsafe for types that may close early, which none given here does"

@@ -7,8 +7,7 @@ use socket2::{Domain, Protocol, SockRef, Socket, Type};
 
 use crate::driver::error::StartError;
 
-/// The smallest and the largest buffer that a user may ask for. The smallest holds one datagram of the largest size,
-/// with what the system adds to each. The largest is the highest number that the system's own type for it can hold.
+/// Buffer sizes in bytes range from one full datagram with its overhead to the maximum of a C `int`.
 const BUFFER_MIN: usize = 4096;
 const BUFFER_MAX: usize = i32::MAX as usize;
 
@@ -18,7 +17,7 @@ pub(crate) struct SocketOptions {
     pub(crate) bind: SocketAddr,
     pub(crate) buffer: usize,
     pub(crate) dscp: Option<u8>,
-    /// Whether it does not matter who reaches the node.
+    /// Whether the node may listen on a non-loopback address.
     pub(crate) insecure: bool,
 }
 
@@ -35,17 +34,17 @@ pub(crate) fn open(options: &SocketOptions) -> Result<UdpSocket, StartError> {
     let socket =
         Socket::new(Domain::for_address(addr), Type::DGRAM, Some(Protocol::UDP)).map_err(fail("create a"))?;
     if addr.is_ipv6() {
-        // A node speaks one family. Otherwise IPv4 peers would appear under a second, mapped address.
+        // A node uses one address family. Otherwise IPv4 peers would also appear under a mapped address.
         socket.set_only_v6(true).map_err(fail("restrict to IPv6 the"))?;
     }
     // Otherwise, on Windows, any process that sets `SO_REUSEADDR` could take this node's datagrams.
     #[cfg(windows)]
     socket.set_exclusive_address(true).map_err(fail("claim the address of the"))?;
     for granted in [
-        largest(options.buffer, |bytes| socket.set_recv_buffer_size(bytes)),
-        largest(options.buffer, |bytes| socket.set_send_buffer_size(bytes)),
+        set_buffer_size(options.buffer, |bytes| socket.set_recv_buffer_size(bytes)),
+        set_buffer_size(options.buffer, |bytes| socket.set_send_buffer_size(bytes)),
     ] {
-        // A smaller buffer is better than no node.
+        // A smaller buffer is no reason not to start.
         if let Err(error) = granted {
             tracing::debug!(%error, "a socket buffer is left as it was");
         }
@@ -58,9 +57,8 @@ pub(crate) fn open(options: &SocketOptions) -> Result<UdpSocket, StartError> {
     Ok(socket.into())
 }
 
-/// Asks for a buffer of this size. Linux grants what it may; FreeBSD and macOS refuse what is too large, and are asked for half of
-/// it, and so on.
-fn largest(bytes: usize, set: impl Fn(usize) -> io::Result<()>) -> io::Result<()> {
+/// Requests a buffer size. Linux caps it, but FreeBSD and macOS reject one that is too large, so halve it until accepted.
+fn set_buffer_size(bytes: usize, set: impl Fn(usize) -> io::Result<()>) -> io::Result<()> {
     let mut asked = bytes;
     loop {
         match set(asked) {
@@ -70,35 +68,34 @@ fn largest(bytes: usize, set: impl Fn(usize) -> io::Result<()>) -> io::Result<()
     }
 }
 
-/// How many datagrams fit in a socket's buffer. That depends on their size and on what the system adds to each.
+/// How many datagrams fit in a socket buffer, which depends on their size and the kernel's overhead.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Room {
-    /// If all are as large as they can be.
-    pub(crate) least: usize,
-    /// If all are as small as they can be.
-    pub(crate) most: usize,
+pub(crate) struct Capacity {
+    /// With datagrams of the maximum size.
+    pub(crate) min: usize,
+    /// With datagrams of the minimum size.
+    pub(crate) max: usize,
 }
 
-impl Room {
-    /// What Linux counts for one datagram, with all that belongs to it. The largest takes up a page from some network cards, and
-    /// the smallest two of the smallest pieces of memory.
+impl Capacity {
+    /// The bytes that Linux charges per datagram: up to a page with some network cards, and at least two minimal allocations.
     const DATAGRAM_MAX: usize = 4096;
     const DATAGRAM_MIN: usize = 512;
 
-    /// The room in the socket's receive buffer, as the system has granted it.
+    /// The capacity of the receive buffer that the OS has granted.
     pub(crate) fn of(socket: &UdpSocket) -> Self {
-        // A system that does not say may have granted no more than the least.
+        // If the size is unknown, assume the minimum.
         Self::in_bytes(SockRef::from(socket).recv_buffer_size().unwrap_or(BUFFER_MIN))
     }
 
-    /// The room in the socket's send buffer.
+    /// The capacity of the send buffer.
     pub(crate) fn to_send(socket: &Socket) -> Self {
         Self::in_bytes(socket.send_buffer_size().unwrap_or(BUFFER_MIN))
     }
 
     fn in_bytes(bytes: usize) -> Self {
-        // A datagram is taken as long as the buffer is not full, however large it is.
-        Self { least: bytes / Self::DATAGRAM_MAX + 1, most: bytes / Self::DATAGRAM_MIN + 1 }
+        // The kernel accepts a datagram of any size as long as the buffer is not full.
+        Self { min: bytes / Self::DATAGRAM_MAX + 1, max: bytes / Self::DATAGRAM_MIN + 1 }
     }
 }
 
@@ -118,7 +115,7 @@ fn set_dscp(socket: &Socket, addr: SocketAddr, dscp: u8) -> io::Result<()> {
 #[cfg(target_os = "linux")]
 pub(crate) fn copy_send_options(first: &UdpSocket, second: &Socket) -> io::Result<()> {
     let (ipv4, first) = (first.local_addr()?.is_ipv4(), SockRef::from(first));
-    // Linux grants twice what it is asked for.
+    // Linux doubles the requested size.
     second.set_send_buffer_size(first.send_buffer_size()? / 2)?;
     if ipv4 { second.set_tos_v4(first.tos_v4()?) } else { second.set_tclass_v6(first.tclass_v6()?) }
 }
@@ -133,14 +130,13 @@ pub(crate) fn is_own(addr: SocketAddr, bound: SocketAddr) -> bool {
 /// Whether an address is this host's. `binds` says whether a socket can be bound to an address.
 fn is_local(ip: IpAddr, binds: impl Fn(IpAddr) -> bool) -> bool {
     // These addresses are reserved for documentation (RFC 5737, RFC 3849): no host has them.
-    let nobody: IpAddr = match ip {
+    let unassigned: IpAddr = match ip {
         IpAddr::V4(_) => Ipv4Addr::new(192, 0, 2, 1).into(),
         IpAddr::V6(_) => Ipv6Addr::new(0x2001, 0xdb8, 0, 0, 0, 0, 0, 1).into(),
     };
-    // A host that may have to take over another host's address lets sockets bind any address (on Linux,
-    // `net.ipv4.ip_nonlocal_bind`). There, binding proves nothing, and every seed would be taken for this node. So the
-    // interfaces decide.
-    binds(ip) && (ip.is_loopback() || !binds(nobody) || is_on_interface(ip))
+    // With `net.ipv4.ip_nonlocal_bind`, used for address failover, any address can be bound, and every seed would look like this
+    // node. The interface list decides in that case.
+    binds(ip) && (ip.is_loopback() || !binds(unassigned) || is_on_interface(ip))
 }
 
 /// Whether one of this host's interfaces has the address.
@@ -173,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn only_loopback_is_open_to_everybody() {
+    fn only_loopback_is_allowed_without_authentication() {
         for refused in ["0.0.0.0:0", "[::]:0", "192.0.2.1:0"] {
             assert!(matches!(open(&options(refused)), Err(StartError::Insecure { .. })), "{refused}");
         }
@@ -182,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn a_buffer_that_the_system_would_cut_or_take_for_another_number_is_refused() {
+    fn a_buffer_size_out_of_range_is_refused() {
         for buffer in [0, BUFFER_MIN - 1, BUFFER_MAX + 1, usize::MAX] {
             let refused =
                 open(&SocketOptions { buffer, ..options("127.0.0.1:0") }).expect_err("out of range");
@@ -196,13 +192,13 @@ mod tests {
 
     #[test]
     fn a_system_that_refuses_large_buffers_is_asked_for_smaller_ones() {
-        let granted = |most: usize| {
+        let granted = |max: usize| {
             let asked = std::cell::RefCell::new(Vec::new());
             let set = |bytes| {
                 asked.borrow_mut().push(bytes);
-                if bytes > most { Err(io::ErrorKind::OutOfMemory.into()) } else { Ok(()) }
+                if bytes > max { Err(io::ErrorKind::OutOfMemory.into()) } else { Ok(()) }
             };
-            (largest(4 << 20, set).is_ok(), asked.into_inner().last().copied())
+            (set_buffer_size(4 << 20, set).is_ok(), asked.into_inner().last().copied())
         };
         assert_eq!(granted(usize::MAX), (true, Some(4 << 20)), "as asked");
         assert_eq!(granted(2_000_000), (true, Some(1 << 20)), "FreeBSD's default limit is about 2 MB");
@@ -211,16 +207,16 @@ mod tests {
 
     /// Fills the buffer with datagrams of one size, and counts them.
     #[cfg(target_os = "linux")]
-    fn fill(buffer: usize, datagram: &[u8]) -> (usize, Room) {
+    fn fill(buffer: usize, datagram: &[u8]) -> (usize, Capacity) {
         let socket = open(&SocketOptions { buffer, ..options("127.0.0.1:0") }).expect("a socket");
         let sender = UdpSocket::bind("127.0.0.1:0").expect("a socket");
-        let (to, room) = (socket.local_addr().expect("bound"), Room::of(&socket));
-        for _ in 0..2 * room.most {
+        let (to, capacity) = (socket.local_addr().expect("bound"), Capacity::of(&socket));
+        for _ in 0..2 * capacity.max {
             // What does not fit is lost without an error.
             assert_eq!(sender.send_to(datagram, to).expect("sent"), datagram.len());
         }
         let received = std::iter::from_fn(|| socket.recv(&mut [0; crate::DATAGRAM_MAX]).ok()).count();
-        (received, room)
+        (received, capacity)
     }
 
     #[cfg(target_os = "linux")]
@@ -228,11 +224,11 @@ mod tests {
     fn a_buffer_holds_as_many_datagrams_as_its_size_says() {
         for buffer in [BUFFER_MIN, 50_000, 1 << 20] {
             for datagram in [&[0; 1][..], &[0; 40], &[0; crate::DATAGRAM_MAX]] {
-                let (received, room) = fill(buffer, datagram);
-                let expected = room.least..=room.most;
+                let (received, capacity) = fill(buffer, datagram);
+                let expected = capacity.min..=capacity.max;
                 assert!(
                     expected.contains(&received),
-                    "{received} of {} bytes in {buffer}: {room:?}",
+                    "{received} of {} bytes in {buffer}: {capacity:?}",
                     datagram.len()
                 );
             }
@@ -240,7 +236,7 @@ mod tests {
     }
 
     #[test]
-    fn options_are_taken_and_a_second_socket_is_not() {
+    fn options_are_applied_and_the_address_is_exclusive() {
         let first = open(&SocketOptions { dscp: Some(46), ..options("127.0.0.1:0") }).expect("a socket");
         assert_eq!(SockRef::from(&first).tos_v4().expect("readable"), 46 << 2);
         let addr = first.local_addr().expect("bound");
@@ -260,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn one_recognises_oneself_among_the_seeds() {
+    fn a_node_recognises_its_own_address() {
         let addr = |s: &str| s.parse().expect("an address");
         assert!(is_own(addr("127.0.0.1:7001"), addr("127.0.0.1:7001")));
         assert!(is_own(addr("127.0.0.1:7001"), addr("0.0.0.0:7001")));

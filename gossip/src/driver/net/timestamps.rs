@@ -1,5 +1,4 @@
-//! Receives datagrams together with the time at which the system got them. So a node that was busy or asleep, and reads
-//! a datagram late, still learns how punctual its sender was.
+//! Receives datagrams with kernel timestamps, so that a node that reads a heartbeat late still knows when it arrived.
 
 use std::io;
 use std::net::UdpSocket;
@@ -26,16 +25,16 @@ mod system {
     use super::super::batch::Received;
     use super::*;
 
-    /// Where the system writes who sent each datagram of a batch, and when it arrived.
+    /// The buffers into which the kernel writes each datagram's sender and timestamp.
     type Headers = MultiHeaders<SockaddrStorage>;
 
     thread_local! {
-        /// The headers of this thread's last receives: first those for sockets that may have IPv6 senders, then those
-        /// for IPv4 sockets. They belong to the thread, because they cannot move to another thread with a task.
-        static KEPT: [Cell<Option<Headers>>; 2] = const { [const { Cell::new(None) }; 2] };
+        /// Reusable headers: first for sockets that may have IPv6 senders, then for IPv4 sockets. They are thread-local because
+        /// they are not `Send`.
+        static CACHED: [Cell<Option<Headers>>; 2] = const { [const { Cell::new(None) }; 2] };
     }
 
-    /// Receives many datagrams at a time, with the kernel's own time stamps.
+    /// Receives batches of datagrams with kernel timestamps.
     #[derive(Debug)]
     pub(crate) struct Stamps {
         /// Whether the socket is IPv4, so that all senders have the shorter addresses.
@@ -44,33 +43,31 @@ mod system {
 
     impl Stamps {
         pub(crate) fn on(socket: &UdpSocket) -> Self {
-            // A kernel that does not support this is no reason not to run. Some accept it, and stamp nothing all the same.
+            // The node also runs without timestamps. Some kernels accept the option but provide none.
             if let Err(error) = setsockopt(socket, sockopt::ReceiveTimestampns, &true) {
                 tracing::debug!(%error, "datagrams are not stamped");
             }
             Self { v4: socket.local_addr().is_ok_and(|addr| addr.is_ipv4()) }
         }
 
-        /// Fills an empty batch with waiting datagrams. Returns whether none is left, or `WouldBlock` if there was none.
+        /// Fills an empty batch. Returns whether the socket is now empty, or `WouldBlock` if it had no datagram.
         pub(crate) fn receive(&self, socket: &UdpSocket, batch: &mut Batch) -> io::Result<bool> {
             let of_family = usize::from(self.v4);
-            let mut headers = KEPT.with(|kept| kept[of_family].take()).unwrap_or_else(new_headers);
+            let mut headers = CACHED.with(|cached| cached[of_family].take()).unwrap_or_else(new_headers);
             let count = fill(&mut headers, socket, batch);
-            if self.is_roomy(&count, batch) {
-                KEPT.with(|kept| kept[of_family].set(Some(headers)));
+            if self.is_reusable(&count, batch) {
+                CACHED.with(|cached| cached[of_family].set(Some(headers)));
             }
             Ok(count? < Batch::CAPACITY)
         }
 
-        /// Whether the headers can be used again: each must still have room for a stamp, and for an address of its
-        /// family. The system writes into a header how much room it used, and takes that for all the room there is the
-        /// next time. So a header that got a whole stamp has room for another, and one that got an address has room for
-        /// another of the same length. Headers that were not used are unchanged.
-        fn is_roomy(&self, count: &io::Result<usize>, batch: &Batch) -> bool {
+        /// Whether the headers can be reused. The kernel overwrites a header's lengths with what it used, and treats them as the
+        /// capacity in the next call. So each used header must have received a timestamp and an address of the socket's family.
+        fn is_reusable(&self, count: &io::Result<usize>, batch: &Batch) -> bool {
             match count {
                 Ok(count) => {
-                    let roomy = |got: Received| got.stamp.is_some() && got.from.is_ipv4() == self.v4;
-                    *count == batch.len() && batch.iter().all(|(got, _)| roomy(got))
+                    let full_size = |got: Received| got.stamp.is_some() && got.from.is_ipv4() == self.v4;
+                    *count == batch.len() && batch.iter().all(|(got, _)| full_size(got))
                 }
                 Err(error) => error.kind() == io::ErrorKind::WouldBlock,
             }
@@ -78,7 +75,7 @@ mod system {
     }
 
     fn new_headers() -> Headers {
-        // There is room for any address, so that no header ever claims more room than there is.
+        // The buffers fit any address, so no header can claim more capacity than it has.
         Headers::preallocate(Batch::CAPACITY, Some(cmsg_space!(TimeSpec)))
     }
 
@@ -88,13 +85,13 @@ mod system {
         let messages = recvmmsg(socket.as_raw_fd(), headers, &mut parts, MsgFlags::MSG_DONTWAIT, None)?;
         let (mut received, mut count) = ([None; Batch::CAPACITY], 0);
         for (slot, message) in received.iter_mut().zip(messages) {
-            // The system names the sender of every datagram. One without a sender could not be answered, and is left out.
+            // The kernel reports every datagram's sender. One without a sender could not be answered, and is skipped.
             *slot = read(&message);
             count += 1;
         }
         for (at, datagram) in received.into_iter().enumerate() {
             if let Some(datagram) = datagram {
-                batch.note(at, datagram);
+                batch.push(at, datagram);
             }
         }
         Ok(count)
@@ -134,8 +131,7 @@ mod system {
             Self
         }
 
-        /// Receives one datagram into an empty batch. Returns false, because more may be waiting, or `WouldBlock` if
-        /// there was none.
+        /// Receives one datagram into an empty batch. Returns false, because more may be queued, or `WouldBlock`.
         pub(crate) fn receive(&self, socket: &UdpSocket, batch: &mut Batch) -> io::Result<bool> {
             batch.receive_one(|buffer| socket.recv_from(buffer))
         }
@@ -159,8 +155,7 @@ mod tests {
         SystemTime::now().duration_since(UNIX_EPOCH).expect("after 1970")
     }
 
-    /// Sends a datagram to the socket itself, and reads it later. Returns the times right before and right after
-    /// sending, and the stamp.
+    /// Sends a datagram to the socket itself and reads it later. Returns the times before and after sending, and the timestamp.
     fn read_late(socket: &UdpSocket, stamps: &Stamps) -> (Duration, Duration, Duration) {
         let from = socket.local_addr().expect("bound");
         let before = wall();
@@ -176,7 +171,7 @@ mod tests {
         (before, sent, received.stamp.expect("a stamp"))
     }
 
-    /// The kernel begins to stamp a moment after it was asked to. What arrives before that is stamped when it is read.
+    /// The kernel enables timestamps with a short delay. Until then, it stamps datagrams when they are read.
     #[test]
     fn a_datagram_is_stamped_when_it_arrives_and_not_when_it_is_read() {
         for local in ["127.0.0.1:0", "[::1]:0"] {
@@ -246,8 +241,7 @@ mod tests {
         SocketAddr::new(addr.ip().to_canonical(), addr.port())
     }
 
-    /// Sends some datagrams to one socket. They must all be received at once, with the right sender, and either all
-    /// with a stamp or all without.
+    /// Sends datagrams to a socket, and expects them in one batch, with the right sender and with timestamps if `stamped`.
     fn exchange(count: usize, sender: &UdpSocket, receiver: &UdpSocket, stamps: &Stamps, stamped: bool) {
         let from = sender.local_addr().expect("bound");
         let to = SocketAddr::new(from.ip(), receiver.local_addr().expect("bound").port());

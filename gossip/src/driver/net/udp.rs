@@ -1,7 +1,7 @@
-//! A UDP socket that the runtime watches for datagrams to receive, and only while it is told to.
+//! A UDP socket that is registered with the runtime only for reading, and can be deregistered.
 //!
-//! tokio's own socket is also watched for room to send. When a receiver on the same host takes a datagram off its queue,
-//! that makes room at the sender, and would wake the sender's thread once more after nearly every round of heartbeats.
+//! tokio's socket is also registered for writing. A receiver on the same host frees space in the sender's buffer, which would
+//! wake the sender's thread again after nearly every round of heartbeats.
 
 pub(crate) use system::Udp;
 
@@ -18,7 +18,7 @@ mod system {
 
     use super::super::batch::Batch;
     use super::super::readable;
-    use super::super::socket::Room;
+    use super::super::socket::Capacity;
     use super::super::timestamps::Stamps;
 
     #[derive(Debug)]
@@ -38,7 +38,7 @@ mod system {
             Ok(udp)
         }
 
-        /// Sets whether the socket is watched. While it is not, datagrams do not wake the task, which has to look for them.
+        /// Sets whether datagrams wake the task. While they do not, the task has to poll the socket.
         pub(in super::super) fn set_watched(&mut self, watched: bool) -> io::Result<()> {
             match (watched, &self.watch) {
                 (true, None) => self.watch = Some(readable::watch(self.socket.clone())?),
@@ -53,29 +53,29 @@ mod system {
             self.watch.as_ref().map_or(Poll::Pending, |watch| watch.poll_read_ready(cx).map_ok(|_| ()))
         }
 
-        /// Fills an empty batch with waiting datagrams. Returns whether none is left, or `WouldBlock` if there was none.
+        /// Fills an empty batch. Returns whether the socket is now empty, or `WouldBlock` if it had no datagram.
         pub(in super::super) fn receive(&self, batch: &mut Batch) -> io::Result<bool> {
             let Self { socket, watch, stamps } = self;
-            let mut asked = None;
+            let mut result = None;
             if let Some(watch) = watch {
                 _ = watch.try_io(Interest::READABLE, |socket| {
-                    let received = asked.insert(stamps.receive(socket, batch));
-                    // The runtime must be told when nothing is left, or it would wake the task again and again.
+                    let received = result.insert(stamps.receive(socket, batch));
+                    // The runtime must learn that the socket is empty, or it would keep waking the task.
                     if is_empty(received) { Err(io::ErrorKind::WouldBlock.into()) } else { Ok(()) }
                 });
             }
-            // The socket is not watched, or the runtime has not noticed anything yet. Only the system knows.
-            asked.unwrap_or_else(|| stamps.receive(socket, batch))
+            // The socket is not registered, or the runtime has seen no readiness yet, so ask the kernel.
+            result.unwrap_or_else(|| stamps.receive(socket, batch))
         }
 
-        /// Sends one datagram; `WouldBlock` if there is no room.
+        /// Sends one datagram. Returns `WouldBlock` if the send buffer is full.
         pub(in super::super) fn send(&self, to: SocketAddr, bytes: &[u8]) -> io::Result<usize> {
             self.socket.send_to(bytes, to)
         }
 
         /// How many datagrams of the largest size fit in the send buffer.
         pub(in super::super) fn send_capacity(&self) -> usize {
-            Room::to_send(&SockRef::from(&self.socket)).least
+            Capacity::to_send(&SockRef::from(&self.socket)).min
         }
 
         /// Whether at least half of the send buffer is in use. Linux reports a UDP socket as writable only below that.
@@ -88,14 +88,14 @@ mod system {
             poll(&mut [PollFd::new(self.socket.as_fd(), PollFlags::POLLOUT)], PollTimeout::ZERO) == Ok(0)
         }
 
-        /// Only Linux is asked.
+        /// Implemented only on Linux.
         #[cfg(not(target_os = "linux"))]
         pub(in super::super) fn is_half_full(&self) -> bool {
             false
         }
     }
 
-    /// Whether a receive has shown that nothing is left.
+    /// Whether a receive emptied the socket.
     fn is_empty(received: &io::Result<bool>) -> bool {
         match received {
             Ok(all) => *all,
@@ -115,7 +115,7 @@ mod system {
             udp.poll_readable(&mut Context::from_waker(Waker::noop())).is_ready()
         }
 
-        /// Once a socket has been emptied, however many datagrams were waiting, it wakes nobody until more arrive.
+        /// However many datagrams were queued, an emptied socket causes no wake-up until more arrive.
         #[tokio::test]
         async fn an_emptied_socket_is_not_readable() {
             let socket = UdpSocket::bind("127.0.0.1:0").expect("bound");
@@ -159,7 +159,7 @@ mod system {
     use tokio::net::UdpSocket;
 
     use super::super::batch::Batch;
-    use super::super::socket::Room;
+    use super::super::socket::Capacity;
 
     #[derive(Debug)]
     pub(crate) struct Udp(UdpSocket);
@@ -178,8 +178,7 @@ mod system {
             self.0.poll_recv_ready(cx)
         }
 
-        /// Receives one datagram into an empty batch. Returns false, because more may be waiting, or `WouldBlock` if
-        /// there was none.
+        /// Receives one datagram into an empty batch. Returns false, because more may be queued, or `WouldBlock`.
         pub(in super::super) fn receive(&self, batch: &mut Batch) -> io::Result<bool> {
             batch.receive_one(|buffer| self.0.try_recv_from(buffer))
         }
@@ -190,10 +189,10 @@ mod system {
 
         /// How many datagrams of the largest size fit in the send buffer.
         pub(in super::super) fn send_capacity(&self) -> usize {
-            Room::to_send(&SockRef::from(&self.0)).least
+            Capacity::to_send(&SockRef::from(&self.0)).min
         }
 
-        /// Only Linux is asked.
+        /// Implemented only on Linux.
         pub(in super::super) fn is_half_full(&self) -> bool {
             false
         }

@@ -1,20 +1,20 @@
 //! The state file, integers little-endian:
 //!
 //! ```text
-//! "gossip\r\n"  8 bytes   a transfer that changes line ends is found at once
+//! "gossip\r\n"  8 bytes   detects a transfer that converts line endings
 //! format        u16
 //! length        u32       of the body
 //! body          cluster (u8 length, bytes), name (u8 length, bytes), storage id (16 bytes), incarnation (u64),
-//!                         length of what follows (u32), [`Promises`] (as in `wire::pack`)
+//!                         length of what follows (u32), [`StoredState`] (as in `wire::pack`)
 //! checksum      u32       CRC-32C of everything before it
 //! ```
 //!
 //! | format | written |
 //! | --- | --- |
-//! | 2 | at level 0 ([`View::level`](crate::View::level)), by every release. So each can be put back |
-//! | 3 | as soon as the file holds a higher level, which earlier releases could not follow. They name the format, and stop |
+//! | 2 | at cluster version 0 ([`View::level`](crate::View::level)), by every release, so a downgrade is possible |
+//! | 3 | once the file holds a higher version. Releases that do not support it report the format and stop |
 //!
-//! **Every release reads all formats of those before it.** To store something new, add a format for the next level, with types of its own.
+//! **Every release reads all earlier formats.** To store new data, add a format with its own types for the next cluster version.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -33,16 +33,14 @@ const MAGIC: &[u8; 8] = b"gossip\r\n";
 pub(super) const HEAD_LEN: usize = 8 + 2 + 4;
 pub(super) const CHECKSUM_LEN: usize = 4;
 
-/// The format of all files at level 0, and the one of those at a higher level.
+/// The formats for cluster version 0 and for higher versions.
 const FIRST: u16 = 2;
 const RAISED: u16 = 3;
 
-/// What a disk has promised, in formats 2 and 3. This never changes, whatever becomes of [`Durable`].
-///
-/// Neither do the types in it below the next level: they are also packed to be sent and hashed, and nodes of all releases have to agree
-/// on that.
+/// The hard state in formats 2 and 3. It must not change, even if [`Durable`] does. Within a cluster version, neither may the
+/// types in it: they are also sent and hashed, and all releases must agree on their encoding.
 #[derive(Serialize, Deserialize)]
-struct Promises {
+struct StoredState {
     founders: Option<Founders>,
     view: Option<Arc<View>>,
     promised: Option<Ballot>,
@@ -50,7 +48,7 @@ struct Promises {
     vouch_for_max: Option<VouchFor>,
 }
 
-impl From<&Durable> for Promises {
+impl From<&Durable> for StoredState {
     fn from(durable: &Durable) -> Self {
         let Durable { founders, view, ballots, vouch_for_max } = durable.clone();
         let Ballots { promised, accepted } = ballots;
@@ -58,15 +56,15 @@ impl From<&Durable> for Promises {
     }
 }
 
-impl From<Promises> for Durable {
-    fn from(promises: Promises) -> Self {
-        let Promises { founders, view, promised, accepted, vouch_for_max } = promises;
+impl From<StoredState> for Durable {
+    fn from(stored: StoredState) -> Self {
+        let StoredState { founders, view, promised, accepted, vouch_for_max } = stored;
         Self { founders, view, ballots: Ballots { promised, accepted }, vouch_for_max }
     }
 }
 
-impl Promises {
-    /// The format that says who can read this.
+impl StoredState {
+    /// The oldest format that can hold this state.
     fn format(&self) -> u16 {
         let view = self.view.as_ref().map_or(Minor::FIRST, |view| view.level());
         let accepted = self.accepted.as_ref().map_or(Minor::FIRST, |(_, delta)| delta.level());
@@ -83,22 +81,21 @@ pub(super) fn serialize(state: &State) -> Vec<u8> {
     }
     body.extend_from_slice(&state.storage.0);
     body.extend_from_slice(&state.incarnation.to_le_bytes());
-    let promises = Promises::from(&state.durable);
-    let durable = wire::pack(&promises);
+    let stored = StoredState::from(&state.durable);
+    let durable = wire::pack(&stored);
     body.extend_from_slice(&(durable.len() as u32).to_le_bytes());
     body.extend_from_slice(&durable);
 
     let mut file = Vec::with_capacity(HEAD_LEN + body.len() + CHECKSUM_LEN);
     file.extend_from_slice(MAGIC);
-    file.extend_from_slice(&promises.format().to_le_bytes());
+    file.extend_from_slice(&stored.format().to_le_bytes());
     file.extend_from_slice(&(body.len() as u32).to_le_bytes());
     file.extend_from_slice(&body);
     file.extend_from_slice(&crc32c::crc32c(&file).to_le_bytes());
     file
 }
 
-/// Checks the parts of the file in the order that gives the most helpful error: is it a state file, of a known format,
-/// complete, undamaged?
+/// Checks magic, format, length and checksum, in the order that gives the most helpful error.
 pub(super) fn parse(file: &[u8], path: &Path) -> Result<State, StorageError> {
     let at = || path.to_owned();
     let length = |found: usize| StorageError::Length { path: path.to_owned(), found: found as u64 };
@@ -120,7 +117,7 @@ pub(super) fn parse(file: &[u8], path: &Path) -> Result<State, StorageError> {
     if crc32c::crc32c(checked).to_le_bytes() != *checksum {
         return Err(StorageError::Checksum { path: at() });
     }
-    // The checksum is right, so what follows cannot fail on a file that this release or an earlier one wrote.
+    // The checksum matches, so this fails only on a file from a later release.
     parse_body(&checked[HEAD_LEN..]).ok_or(StorageError::Unknown { path: at() })
 }
 
@@ -133,7 +130,7 @@ fn parse_body(body: &[u8]) -> Option<State> {
         incarnation: u64::from_le_bytes(body.array()?),
         durable: body.durable()?,
     };
-    // A later release may decide by other rules although it stores the same.
+    // A later release may use the same encoding with different rules.
     let level = state.durable.view.as_ref().map_or(Minor::FIRST, |view| view.level());
     (body.0.is_empty() && level <= Minor::LEVEL).then_some(state)
 }
@@ -154,8 +151,8 @@ impl<'a> Cursor<'a> {
 
     fn durable(&mut self) -> Option<Durable> {
         let len = u32::from_le_bytes(self.array()?);
-        let promises: Promises = wire::unpack(self.take(usize::try_from(len).ok()?)?).ok()?;
-        Some(promises.into())
+        let stored: StoredState = wire::unpack(self.take(usize::try_from(len).ok()?)?).ok()?;
+        Some(stored.into())
     }
 
     fn name(&mut self) -> Option<&'a str> {

@@ -1,10 +1,8 @@
-//! What a node must remember across restarts: which disk it runs from, how often it has started, and what it has promised.
+//! The state that survives restarts: the storage id, the last incarnation and the voter's hard state.
 //!
-//! All of it is in one small file that is replaced as a whole (temporary file, fsync, rename, fsync of the directory).
-//! So after a crash the file holds either the old state or the new one. Anything else in it is an error that a person
-//! has to look at: a node that quietly started afresh would break promises that it no longer knows of.
-//!
-//! `format` says what is in the file.
+//! It is one small file (see `format`) that is replaced atomically: temporary file, fsync, rename, fsync of the directory. A
+//! crash leaves either the old or the new state. Any other content is an error for the operator, because a voter that silently
+//! started with empty state could break its promises and vouchers.
 
 mod format;
 
@@ -17,7 +15,7 @@ use crate::core::quorum::Durable;
 use crate::driver::error::StorageError;
 use crate::{GenesisId, Incarnation, NodeId, StorageId};
 
-/// Far more than any real state needs. A larger file is not read.
+/// The largest file that is read, in bytes. Real states are far smaller.
 const FILE_LEN_MAX: u64 = 256 * 1024;
 
 const STATE: &str = "state";
@@ -29,13 +27,12 @@ const LOCK: &str = "lock";
 pub(crate) struct Storage {
     dir: PathBuf,
     state: State,
-    /// Held, never read. The lock is a separate file, because every write replaces the state file. The system releases
-    /// the lock however the process ends.
+    /// A separate file, because every write replaces the state file. The OS releases the lock however the process ends.
     _lock: Lock,
 }
 
-/// A locked file, unlocked when this is dropped. Closing the file would not be enough: a program that is being started at that
-/// moment holds a copy of every open file of its parent, and the lock lasts until the last copy is closed.
+/// A file lock that is released explicitly on drop. Closing is not enough: a child process holds copies of its parent's
+/// descriptors between fork and exec, and the lock lasts until the last copy is closed.
 #[derive(Debug)]
 struct Lock(File);
 
@@ -92,13 +89,13 @@ impl Storage {
         self.state.storage
     }
 
-    /// Whether the latest incarnation that began from this storage is that one.
+    /// Whether `identity` is the latest incarnation that started from this storage.
     pub(crate) fn is_of(&self, identity: &crate::Identity) -> bool {
         (self.state.storage, self.state.incarnation) == (identity.storage, identity.incarnation.get())
     }
 
-    /// Gives up a founding that can never be complete, because a disk on its list is lost. This disk gets another id,
-    /// and may then agree to another list (I1). Once a history has begun, that is an error.
+    /// Aborts a bootstrap that cannot complete because an initial voter's storage is lost. This storage gets a new id, and may
+    /// then accept another list of voters (I1). Fails if the bootstrap has completed.
     pub(crate) fn abandon_founding(&mut self, fresh: StorageId) -> Result<(), StorageError> {
         if self.state.durable.view.is_some() {
             return Err(StorageError::Founded { path: self.dir.join(STATE) });
@@ -106,25 +103,25 @@ impl Storage {
         self.replace(State { storage: fresh, durable: Durable::default(), ..self.state.clone() })
     }
 
-    /// Gives up a history of which most disks are lost. This disk gets another id: the same founders would otherwise found a history
-    /// with the same number, in which tokens begin anew. The view stays until the node has read it, and goes with the next write.
+    /// Discards a cluster that has lost most voters' storage. This storage gets a new id: the same voters would otherwise
+    /// bootstrap the same cluster id again and reuse its tokens. The view remains until the node has read it, and the next write
+    /// removes it.
     pub(crate) fn abandon_history(
         &mut self,
-        history: GenesisId,
+        cluster_id: GenesisId,
         fresh: StorageId,
     ) -> Result<(), StorageError> {
         let Durable { view, vouch_for_max, .. } = self.state.durable.clone();
-        if view.as_ref().is_none_or(|view| view.genesis != history) {
+        if view.as_ref().is_none_or(|view| view.genesis != cluster_id) {
             return Ok(());
         }
         let durable = Durable { view, vouch_for_max, ..Durable::default() };
         self.replace(State { storage: fresh, durable, ..self.state.clone() })
     }
 
-    /// Begins a new life as another disk, because others have seen later lives of this disk than it remembers (I3). It
-    /// may have made promises that it no longer knows of, so it must not vote under its old id again. The view is a
-    /// decided fact, and stays.
-    pub(crate) fn renounce(&mut self, seen: u64) -> Result<Incarnation, StorageError> {
+    /// Starts a new incarnation under a new storage id, because other nodes have seen later incarnations than this storage
+    /// records (I3). It may have lost promises, so it must not vote under its old id again. The view is decided, and remains.
+    pub(crate) fn reset_after_rollback(&mut self, seen: u64) -> Result<Incarnation, StorageError> {
         let mut fresh = StorageId::default();
         getrandom::fill(&mut fresh.0)
             .map_err(|e| StorageError::io("draw another id for", &self.dir.join(STATE), e.into()))?;
@@ -137,8 +134,8 @@ impl Storage {
         &self.state.durable
     }
 
-    /// Keeps what must not be forgotten. It is on the disk when this returns.
-    pub(crate) fn keep(&mut self, durable: Durable) -> Result<(), StorageError> {
+    /// Stores the hard state, and fsyncs it before returning.
+    pub(crate) fn store(&mut self, durable: Durable) -> Result<(), StorageError> {
         self.replace(State { durable, ..self.state.clone() })
     }
 
@@ -148,7 +145,7 @@ impl Storage {
         Ok(())
     }
 
-    /// Begins a new life above every earlier one, and above `seen`. Its incarnation is on the disk when this returns.
+    /// Starts an incarnation above all earlier ones and above `seen`, and fsyncs it before returning.
     pub(crate) fn next_incarnation(&mut self, seen: u64) -> Result<Incarnation, StorageError> {
         self.begin(seen, self.state.clone())
     }
@@ -163,8 +160,7 @@ impl Storage {
     }
 }
 
-/// Creates the directory if it is missing. Each directory created is an entry in its parent, which is synced too:
-/// otherwise a power failure could remove the entry.
+/// Creates the directory if necessary, and fsyncs the parent of each new directory so that a power failure cannot remove it.
 fn create(dir: &Path) -> Result<(), StorageError> {
     #[cfg(unix)]
     let missing: Vec<&Path> = dir.ancestors().take_while(|path| !path.exists()).collect();
@@ -214,7 +210,7 @@ fn write(dir: &Path, bytes: &[u8]) -> Result<(), StorageError> {
     file.write_all(bytes).map_err(fail("write", &temporary))?;
     file.sync_all().map_err(fail("sync", &temporary))?;
     fs::rename(&temporary, &path).map_err(fail("replace", &path))?;
-    // Only Unix lets a directory be opened and synced; elsewhere the rename is all there is.
+    // Only Unix can fsync a directory.
     #[cfg(unix)]
     File::open(dir).and_then(|d| d.sync_all()).map_err(fail("sync the directory", dir))?;
     Ok(())

@@ -1,4 +1,4 @@
-//! Each way in which a state file can be wrong gives its own error, and none leads to a fresh start.
+//! Each kind of invalid state file gives its own error, and none leads to a start with empty state.
 
 use super::format::{CHECKSUM_LEN, HEAD_LEN};
 use super::*;
@@ -17,7 +17,7 @@ fn open(dir: &Path) -> Result<Storage, StorageError> {
     Storage::open(dir, "demo", &id("n1"), FRESH)
 }
 
-/// A voter's state with something in each part: founders, a view, promises.
+/// A hard state in which every field is set.
 fn promised() -> Durable {
     let voters = || {
         let mut voters = Voters::default();
@@ -46,13 +46,13 @@ fn promised() -> Durable {
 }
 
 /// A directory whose state file has seen three starts and some promises.
-fn lived_in() -> (tempfile::TempDir, Vec<u8>) {
+fn used_dir() -> (tempfile::TempDir, Vec<u8>) {
     let dir = tempfile::tempdir().expect("a temporary directory");
     let mut storage = open(dir.path()).expect("opens");
     for _ in 0..3 {
         storage.next_incarnation(0).expect("writes");
     }
-    storage.keep(promised()).expect("writes");
+    storage.store(promised()).expect("writes");
     let bytes = fs::read(dir.path().join(STATE)).expect("the state");
     (dir, bytes)
 }
@@ -88,13 +88,12 @@ fn the_format_never_changes_within_a_version() {
     let mut expected = b"gossip\r\n\x02\x00\x29\x00\x00\x00\x04demo\x02n1".to_vec();
     expected.extend_from_slice(&[7; 16]);
     expected.extend_from_slice(&[3, 0, 0, 0, 0, 0, 0, 0]);
-    // Nothing promised: no founders, no view, no ballots, nothing vouched for.
+    // The empty hard state: no initial voters, view, ballots or lease length.
     expected.extend_from_slice(&[5, 0, 0, 0, 0, 0, 0, 0, 0]);
     assert_eq!(bytes[..bytes.len() - CHECKSUM_LEN], expected);
 }
 
-/// What the body holds is written by serde. Whoever changes a type in it needs another format, and a copy of the types as they were, to
-/// read the files that exist.
+/// serde encodes the body. Changing a type in it requires a new format, and a copy of the old types to read existing files.
 #[test]
 fn the_types_in_the_file_never_change_within_a_format() {
     let golden = include_str!("../../../tests/golden/durable.hex");
@@ -104,19 +103,19 @@ fn the_types_in_the_file_never_change_within_a_format() {
     assert_eq!(crc32c::crc32c(&golden), 0x6fc9_4dd7, "what was released stays as it is");
     let dir = tempfile::tempdir().expect("a directory");
     let durable: Durable = wire::unpack(&golden).expect("it is read");
-    open(dir.path()).and_then(|mut storage| storage.keep(durable)).expect("writes");
+    open(dir.path()).and_then(|mut storage| storage.store(durable)).expect("writes");
     let bytes = fs::read(dir.path().join(STATE)).expect("the state");
     assert!(bytes[..bytes.len() - CHECKSUM_LEN].ends_with(&golden));
     assert_eq!(bytes[8], 2);
 }
 
-/// An earlier release must neither guess what a view of a higher level means nor take it for damage: it knows the format's number only.
+/// The format number keeps an earlier release from misreading a higher cluster version, or reporting it as corruption.
 #[test]
 fn the_format_says_that_there_is_a_higher_level() {
     let dir = tempfile::tempdir().expect("a directory");
     let mut storage = open(dir.path()).expect("opens");
-    let mut keep = |durable: &Durable| {
-        storage.keep(durable.clone()).expect("writes");
+    let mut store = |durable: &Durable| {
+        storage.store(durable.clone()).expect("writes");
         fs::read(dir.path().join(STATE)).expect("the state")[8]
     };
     let low = promised();
@@ -125,32 +124,28 @@ fn the_format_says_that_there_is_a_higher_level() {
     let (ballot, _) = low.ballots.accepted.clone().expect("accepted");
     let accepted = Ballots { promised: Some(ballot), accepted: Some((ballot, raise.clone())) };
     let raised = Durable { view: Some(view.after(&raise).expect("it follows")), ..low.clone() };
-    assert_eq!(keep(&low), 2);
-    assert_eq!(
-        keep(&Durable { ballots: accepted, ..low.clone() }),
-        3,
-        "it may be decided with this voter's word"
-    );
-    assert_eq!(keep(&low), 2, "something else was decided");
-    assert_eq!(keep(&raised), 3);
+    assert_eq!(store(&low), 2);
+    assert_eq!(store(&Durable { ballots: accepted, ..low.clone() }), 3, "this voter's vote may decide it");
+    assert_eq!(store(&low), 2, "something else was decided");
+    assert_eq!(store(&raised), 3);
     drop(storage);
     let read = open(dir.path()).expect("opens").durable().view.clone().expect("a view");
     assert_eq!((read.level(), read.hash()), (Minor::LEVEL, raised.view.expect("a view").hash()));
 }
 
 #[test]
-fn what_was_promised_is_there_again_after_a_restart_and_another_life() {
-    let (dir, _) = lived_in();
+fn the_hard_state_survives_restarts_and_new_incarnations() {
+    let (dir, _) = used_dir();
     let mut storage = open(dir.path()).expect("opens");
     assert_eq!(*storage.durable(), promised());
     assert_eq!(storage.next_incarnation(0).expect("writes").get(), 4);
     drop(storage);
-    assert_eq!(*open(dir.path()).expect("opens").durable(), promised(), "counting lives forgets nothing");
+    assert_eq!(*open(dir.path()).expect("opens").durable(), promised(), "the hard state is unchanged");
 }
 
 #[test]
-fn a_file_of_the_first_version_is_told_by_its_version() {
-    let (dir, _) = lived_in();
+fn a_format_1_file_is_rejected_by_version() {
+    let (dir, _) = used_dir();
     // The first version of the format, which had no promises.
     let mut old = b"gossip\r\n\x01\x00\x20\x00\x00\x00\x04demo\x02n1".to_vec();
     old.extend_from_slice(&[7; 16]);
@@ -163,7 +158,7 @@ fn a_file_of_the_first_version_is_told_by_its_version() {
 
 #[test]
 fn a_whole_file_that_cannot_be_read_is_from_another_release_and_is_not_to_be_removed() {
-    let (dir, bytes) = lived_in();
+    let (dir, bytes) = used_dir();
     let body_end = bytes.len() - CHECKSUM_LEN;
     // One byte of the promises is missing, but all lengths and the checksum fit. Only the decoder can notice.
     let durable_len = wire::pack(&promised()).len();
@@ -177,22 +172,22 @@ fn a_whole_file_that_cannot_be_read_is_from_another_release_and_is_not_to_be_rem
     assert!(!error.to_string().contains("Remove"), "{error}");
 }
 
-/// A later release may store the same, and decide by other rules.
+/// A later release may use the same encoding with different rules.
 #[test]
-fn a_file_with_views_of_a_higher_level_is_refused() {
-    let (dir, _) = lived_in();
+fn a_file_with_a_higher_cluster_version_is_refused() {
+    let (dir, _) = used_dir();
     let mut durable = promised();
     let level = u32::from(Minor::LEVEL.get() + 1) << 24;
     let higher = Delta::SetVouch(wire::unpack(&wire::pack(&(level | 1_000))).expect("in range"));
     durable.view = durable.view.map(|view| view.after(&higher).expect("it follows"));
-    open(dir.path()).expect("opens").keep(durable).expect("writes");
+    open(dir.path()).expect("opens").store(durable).expect("writes");
     let bytes = fs::read(dir.path().join(STATE)).expect("the state");
     assert!(matches!(refused(dir.path(), &bytes), StorageError::Unknown { .. }));
 }
 
 #[test]
 fn a_second_process_is_locked_out_until_the_first_is_gone() {
-    let (dir, _) = lived_in();
+    let (dir, _) = used_dir();
     let first = open(dir.path()).expect("opens");
     assert!(matches!(open(dir.path()), Err(StorageError::Locked { .. })));
     drop(first);
@@ -201,7 +196,7 @@ fn a_second_process_is_locked_out_until_the_first_is_gone() {
 
 #[test]
 fn every_truncation_is_found() {
-    let (dir, bytes) = lived_in();
+    let (dir, bytes) = used_dir();
     for len in 0..bytes.len() {
         assert!(matches!(refused(dir.path(), &bytes[..len]), StorageError::Length { .. }), "cut to {len}");
     }
@@ -213,7 +208,7 @@ fn every_truncation_is_found() {
 
 #[test]
 fn every_flipped_bit_is_found() {
-    let (dir, bytes) = lived_in();
+    let (dir, bytes) = used_dir();
     for at in 0..bytes.len() * 8 {
         let mut damaged = bytes.clone();
         damaged[at / 8] ^= 1 << (at % 8);
@@ -232,7 +227,7 @@ fn every_flipped_bit_is_found() {
 
 #[test]
 fn a_torn_write_is_found_and_a_torn_temporary_file_does_not_matter() {
-    let (dir, bytes) = lived_in();
+    let (dir, bytes) = used_dir();
     // A block of zeros where data should be: what some file systems leave after a power cut.
     let mut torn = bytes.clone();
     torn[HEAD_LEN..].fill(0);
@@ -245,7 +240,7 @@ fn a_torn_write_is_found_and_a_torn_temporary_file_does_not_matter() {
 
 #[test]
 fn a_file_of_another_node_or_cluster_is_refused() {
-    let (dir, _) = lived_in();
+    let (dir, _) = used_dir();
     let error = Storage::open(dir.path(), "demo", &id("n2"), FRESH).expect_err("foreign");
     assert!(matches!(&error, StorageError::Foreign { what: "node", found, .. } if found == "n1"), "{error}");
     let error = Storage::open(dir.path(), "prod", &id("n1"), FRESH).expect_err("foreign");
@@ -254,7 +249,7 @@ fn a_file_of_another_node_or_cluster_is_refused() {
 
 #[test]
 fn a_write_that_fails_leaves_the_old_state() {
-    let (dir, bytes) = lived_in();
+    let (dir, bytes) = used_dir();
     let mut storage = open(dir.path()).expect("opens");
     // A directory in place of the temporary file stands for a read-only disk, since root may write everywhere else.
     fs::create_dir(dir.path().join(TEMPORARY)).expect("made");
@@ -266,10 +261,10 @@ fn a_write_that_fails_leaves_the_old_state() {
 
 #[test]
 fn promises_that_cannot_be_written_leave_the_old_ones() {
-    let (dir, bytes) = lived_in();
+    let (dir, bytes) = used_dir();
     let mut storage = open(dir.path()).expect("opens");
     fs::create_dir(dir.path().join(TEMPORARY)).expect("made");
-    assert!(matches!(storage.keep(Durable::default()), Err(StorageError::Io { action: "create", .. })));
+    assert!(matches!(storage.store(Durable::default()), Err(StorageError::Io { action: "create", .. })));
     assert_eq!(*storage.durable(), promised());
     assert_eq!(fs::read(dir.path().join(STATE)).expect("still there"), bytes);
 }
@@ -277,7 +272,7 @@ fn promises_that_cannot_be_written_leave_the_old_ones() {
 #[cfg(target_os = "linux")]
 #[test]
 fn a_full_disk_is_reported_and_leaves_the_old_state() {
-    let (dir, bytes) = lived_in();
+    let (dir, bytes) = used_dir();
     let mut storage = open(dir.path()).expect("opens");
     std::os::unix::fs::symlink("/dev/full", dir.path().join(TEMPORARY)).expect("linked");
     let error = storage.next_incarnation(0).expect_err("no space");
@@ -288,7 +283,7 @@ fn a_full_disk_is_reported_and_leaves_the_old_state() {
 #[cfg(target_os = "linux")]
 #[test]
 fn what_cannot_be_synced_or_put_in_place_is_reported_and_leaves_the_old_state() {
-    let (dir, bytes) = lived_in();
+    let (dir, bytes) = used_dir();
     let (temporary, state) = (dir.path().join(TEMPORARY), dir.path().join(STATE));
     let mut storage = open(dir.path()).expect("opens");
     // `/dev/null` takes whatever is written, and cannot be synced.
@@ -300,7 +295,7 @@ fn what_cannot_be_synced_or_put_in_place_is_reported_and_leaves_the_old_state() 
     // A file cannot replace a directory.
     fs::remove_file(&state).expect("removed");
     fs::create_dir(&state).expect("made");
-    let error = storage.keep(Durable::default()).expect_err("not replaced");
+    let error = storage.store(Durable::default()).expect_err("not replaced");
     assert!(matches!(&error, StorageError::Io { action: "replace", .. }), "{error}");
     assert_eq!(*storage.durable(), promised());
     fs::remove_dir(&state).expect("removed");
@@ -313,51 +308,51 @@ fn a_directory_that_cannot_be_written_is_reported() {
     // Nobody, not even root, can create a file there.
     let error = open(Path::new("/proc/self")).expect_err("read-only");
     assert!(matches!(&error, StorageError::Io { action: "open", .. }), "{error}");
-    let (dir, _) = lived_in();
+    let (dir, _) = used_dir();
     let error = open(&dir.path().join(STATE).join("below-a-file")).expect_err("not a directory");
     assert!(matches!(&error, StorageError::Io { action: "create the directory", .. }), "{error}");
 }
 
 #[test]
-fn only_a_founding_that_is_not_complete_can_be_given_up() {
+fn only_an_incomplete_bootstrap_can_be_aborted() {
     let dir = tempfile::tempdir().expect("a directory");
     let other = StorageId([9; 16]);
     let mut storage = open(dir.path()).expect("opens");
     storage.next_incarnation(0).expect("writes");
-    storage.keep(Durable { view: None, ballots: Ballots::default(), ..promised() }).expect("writes");
+    storage.store(Durable { view: None, ballots: Ballots::default(), ..promised() }).expect("writes");
     storage.abandon_founding(other).expect("nothing has begun");
     assert_eq!((storage.id(), storage.durable()), (other, &Durable::default()));
-    storage.keep(promised()).expect("writes");
+    storage.store(promised()).expect("writes");
     assert!(matches!(storage.abandon_founding(FRESH), Err(StorageError::Founded { .. })));
     drop(storage);
     let storage = open(dir.path()).expect("opens");
-    assert_eq!((storage.id(), storage.state.incarnation), (other, 1), "the count of lives goes on");
+    assert_eq!((storage.id(), storage.state.incarnation), (other, 1), "the incarnation is kept");
     assert_eq!(*storage.durable(), promised());
 }
 
-/// The same founders found another history, and not one with the same number.
+/// The same initial voters must bootstrap a cluster with a different id.
 #[test]
-fn a_disk_that_gives_up_its_history_becomes_another() {
+fn abandoning_a_cluster_changes_the_storage_id() {
     let dir = tempfile::tempdir().expect("a directory");
     let mut storage = open(dir.path()).expect("opens");
-    storage.keep(promised()).expect("writes");
-    let history = promised().view.expect("a view").genesis;
+    storage.store(promised()).expect("writes");
+    let cluster_id = promised().view.expect("a view").genesis;
     let other = StorageId([9; 16]);
-    storage.abandon_history(GenesisId(history.0 ^ 1), other).expect("nothing to do");
+    storage.abandon_history(GenesisId(cluster_id.0 ^ 1), other).expect("nothing to do");
     assert_eq!((storage.id(), storage.durable()), (FRESH, &promised()));
-    storage.abandon_history(history, other).expect("writes");
+    storage.abandon_history(cluster_id, other).expect("writes");
     let kept =
         Durable { view: promised().view, vouch_for_max: promised().vouch_for_max, ..Durable::default() };
     assert_eq!((storage.id(), storage.durable()), (other, &kept));
 }
 
 #[test]
-fn a_disk_that_was_rewound_becomes_another_above_what_others_have_seen() {
+fn rolled_back_storage_gets_a_new_id_and_a_higher_incarnation() {
     let dir = tempfile::tempdir().expect("a directory");
     let mut storage = open(dir.path()).expect("opens");
     storage.next_incarnation(0).expect("writes");
-    storage.keep(promised()).expect("writes");
-    assert_eq!(storage.renounce(7).expect("writes").get(), 8);
+    storage.store(promised()).expect("writes");
+    assert_eq!(storage.reset_after_rollback(7).expect("writes").get(), 8);
     let id = storage.id();
     assert!(id != FRESH && id != StorageId::default(), "{id:?}");
     drop(storage);

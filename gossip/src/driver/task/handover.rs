@@ -5,7 +5,7 @@ use std::time::Duration;
 use tokio::sync::oneshot;
 
 use super::Task;
-use crate::driver::encryption::Sealing;
+use crate::driver::encryption::Encryption;
 use crate::driver::error::StopReason;
 use crate::driver::handover::{Handover, Parts};
 
@@ -37,7 +37,7 @@ impl Task {
         Some(Handover(Box::new(Parts {
             cluster: self.config.cluster().to_owned(),
             core,
-            counts: self.sealing.as_ref().map(Sealing::counts).unwrap_or_default(),
+            counts: self.encryption.as_ref().map(Encryption::counts).unwrap_or_default(),
             origin: [origin.boot, origin.raw],
             written: [now.boot, now.wall?],
             until: [until.boot, until.raw],

@@ -1,7 +1,7 @@
-//! The one task of a node.
+//! The node's task: the event loop around the core.
 //!
-//! Each round, the task waits for something to happen, receives what has arrived, a flood aside, and runs commands. Only
-//! then does it let time pass, so that what was heard counts before what was not. Finally it sends and publishes.
+//! Each iteration waits for a wake-up, receives pending datagrams (up to a limit), and runs commands. Only then does it handle
+//! timers, so that a heartbeat that has arrived is never counted as missing. Finally it sends datagrams and publishes events.
 
 mod handover;
 mod receive;
@@ -28,11 +28,11 @@ use super::no_voters::NoVotersWarning;
 use super::seeds::Seeds;
 use super::wrong_clock::{OnWrongClock, WrongClock};
 use crate::core::{Comebacks, End, Node as Core, Over, Setup, Why};
-use crate::driver::blocked_runtime::Blocked;
-use crate::driver::encryption::{self, Sealing};
+use crate::driver::blocked_runtime::BlockDetector;
+use crate::driver::encryption::{self, Encryption};
 use crate::driver::net::batch::Batch;
 use crate::driver::net::link::Link;
-use crate::driver::net::socket::Room;
+use crate::driver::net::socket::Capacity;
 use crate::driver::net::udp::Udp;
 use crate::driver::shared_status::SharedStatus;
 use crate::driver::storage_writer::{Failed, Opened, StorageWriter};
@@ -42,17 +42,17 @@ use crate::output::advice;
 use crate::seal::Keys;
 use crate::{Config, DATAGRAM_MAX, Event, GenesisId, Identity, Incarnation, LeaseState, Metadata, Refusal};
 
-/// The most datagrams received in one round, however many the receive buffer can hold: a flood delays timers by as long as they take.
+/// The most datagrams received per iteration, whatever the buffer size. This bounds how long a flood delays timers.
 const RECEIVE_MAX: usize = 1 << 16;
-/// The most commands run in one round.
+/// The most commands run per iteration.
 const COMMANDS_MAX: usize = 64;
-/// How often names are looked up even if nothing seems wrong: the host behind a name may have been replaced.
-const LOOKUP_EVERY: Duration = Duration::from_secs(60);
+/// How often seed names are resolved even if nothing seems wrong, because a host may have been replaced.
+const LOOKUP_INTERVAL: Duration = Duration::from_secs(60);
 
-/// What a node does once it is on record as dead.
+/// What a node does after the voters have declared it dead.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub enum OnEviction {
-    /// The node comes back by itself, as a new life with a higher incarnation.
+    /// The node rejoins automatically with a higher incarnation.
     #[default]
     Return,
     /// The node stops, and its operator decides what to do.
@@ -62,25 +62,25 @@ pub enum OnEviction {
 /// The task's ends of the channels from the handles.
 #[derive(Debug)]
 pub(crate) struct Handles {
-    /// For helpers of the task that answer with a command. Weak, because the task must not keep itself alive.
-    pub(crate) commander: mpsc::WeakSender<Command>,
+    /// For background work that replies with a command. Weak, so that the task does not keep itself alive.
+    pub(crate) sender: mpsc::WeakSender<Command>,
     pub(crate) commands: mpsc::Receiver<Command>,
-    /// Whether the task is to stop, since commands are not always read. The task also stops when no handle is left.
-    pub(crate) ending: watch::Receiver<bool>,
+    /// Tells the task to stop even while it is not reading commands. The task also stops when no handle is left.
+    pub(crate) shutdown: watch::Receiver<bool>,
 }
 
-/// What handles can see of the task at any time.
+/// The task's state that handles can watch.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Status {
-    /// Changes whenever members or opinions change, and keeps growing when the core begins another life.
+    /// Increases whenever members or opinions change, also across incarnations.
     pub(crate) revision: u64,
-    /// Whether the core has said that it is ready.
+    /// Whether the core has been ready.
     pub(crate) ready: bool,
-    /// The history that the node follows, once it knows one.
+    /// The cluster id, once known.
     pub(crate) genesis: Option<GenesisId>,
-    /// The incarnation in which the core lives now; `None` before its first life has begun.
+    /// The current incarnation; `None` before the first.
     pub(crate) incarnation: Option<Incarnation>,
-    /// Why the task has ended, if it has. By then the socket and the storage are free again.
+    /// Why the task ended. By the time this is set, the socket is closed and the storage is unlocked.
     pub(crate) stopped: Option<StopReason>,
 }
 
@@ -89,39 +89,39 @@ pub(crate) struct Status {
 pub(crate) struct Launch {
     pub(crate) config: Config,
     pub(crate) identity: Identity,
-    /// Where others reach this node.
+    /// The advertised address.
     pub(crate) addr: SocketAddr,
     pub(crate) seeds: Seeds,
     /// The addresses of the seeds at the start.
     pub(crate) resolved: Vec<SocketAddr>,
     pub(crate) metadata: Metadata,
     pub(crate) socket: Udp,
-    /// Where heartbeats arrive, if the system sorts datagrams.
+    /// The socket for heartbeats, if the kernel separates them.
     pub(crate) heartbeats: Option<Udp>,
-    /// How much a socket's receive buffer holds.
-    pub(crate) room: Room,
+    /// The capacity of a socket's receive buffer.
+    pub(crate) capacity: Capacity,
     /// The cluster's keys, and the file that they come from.
     pub(crate) keys: Option<(Keys, KeyFile)>,
     pub(crate) storage: Option<Opened>,
-    /// The state of the previous process, which has been checked against all the above.
+    /// The state of the previous process, already validated against the fields above.
     pub(crate) handover: Option<Handover>,
     pub(crate) on_eviction: OnEviction,
     pub(crate) on_wrong_clock: OnWrongClock,
     /// Whether the runtime runs nothing but this node.
-    pub(crate) apart: bool,
-    pub(crate) board: Arc<SharedStatus>,
+    pub(crate) own_thread: bool,
+    pub(crate) shared_status: Arc<SharedStatus>,
     #[cfg(feature = "faults")]
     pub(crate) faults: Option<crate::driver::net::faults::LinkFaults>,
 }
 
-/// Starts the task, which gets its ends of the channels to the handles, and returns a handle to it.
+/// Spawns the task.
 pub(crate) fn start(
     launch: Launch,
     handles: Handles,
     events: broadcast::Sender<Event>,
     status: watch::Sender<Status>,
 ) -> Result<JoinHandle<()>, StartError> {
-    let clocks = launch.board.clocks();
+    let clocks = launch.shared_status.clocks();
     let addr = launch.addr;
     let alarm = Alarm::new();
     let alarm = alarm.map_err(|source| StartError::Socket { action: "set a timer for the", addr, source })?;
@@ -130,17 +130,17 @@ pub(crate) fn start(
     let mut link = Link::new(launch.socket, launch.heartbeats, launch.config.watch_interval);
     #[cfg(feature = "faults")]
     link.set_emulator(launch.faults.map(crate::driver::net::faults::Emulator::new));
-    let mut sealing = match launch.keys {
+    let mut encryption = match launch.keys {
         None => None,
         Some((keys, file)) => {
             let fail = |source| StartError::Thread { purpose: "read the key file", source };
-            let reader = Reader::start(file, &keys, handles.commander.clone()).map_err(fail)?;
-            Some(Sealing::new(&launch.config, keys, &launch.identity, reader))
+            let reader = Reader::start(file, &keys, handles.sender.clone()).map_err(fail)?;
+            Some(Encryption::new(&launch.config, keys, &launch.identity, reader))
         }
     };
     let writer = StorageWriter::new(launch.storage);
-    let wakeups = Wakeups::new(launch.config.interval(), launch.room.least);
-    let blocked = (!launch.apart).then(|| Blocked::new(launch.config.interval()));
+    let wakeups = Wakeups::new(launch.config.interval(), launch.capacity.min);
+    let blocked = (!launch.own_thread).then(|| BlockDetector::new(launch.config.interval()));
     let setup = Setup {
         config: launch.config.clone(),
         identity: launch.identity,
@@ -152,23 +152,22 @@ pub(crate) fn start(
     };
     let core = match launch.handover {
         Some(Handover(parts)) => {
-            sealing.iter_mut().for_each(|sealing| sealing.continue_after(parts.counts.clone()));
+            encryption.iter_mut().for_each(|encryption| encryption.continue_after(parts.counts.clone()));
             #[expect(clippy::expect_used, reason = "invariant: `Launch::handover` has been checked")]
             Core::take_over(clocks.now(), setup, parts.core).expect("the handover fits")
         }
         None => Core::new(clocks.now(), setup),
     };
-    let leases = Leases::new(launch.board, handles.commander.clone()).inherit(&core);
+    let leases = Leases::new(launch.shared_status, handles.sender.clone()).inherit(&core);
     status.send_modify(|s| s.incarnation = Some(core.identity().incarnation));
     let seed_changes = launch.seeds.can_change().then(|| {
-        let forward =
-            launch.seeds.clone().forward_changes(launch.resolved.clone(), handles.commander.clone());
+        let forward = launch.seeds.clone().forward_changes(launch.resolved.clone(), handles.sender.clone());
         tokio::spawn(forward)
     });
     let task = Task {
         clocks,
         link,
-        sealing,
+        encryption,
         core,
         config: launch.config,
         seeds: launch.seeds,
@@ -176,8 +175,8 @@ pub(crate) fn start(
         writer,
         on_eviction: launch.on_eviction,
         wrong_clock: WrongClock::new(launch.on_wrong_clock),
-        comebacks: Comebacks::default(),
-        comeback: None,
+        backoff: Comebacks::default(),
+        rejoin_at: None,
         feeds: Feeds::default(),
         no_voters: NoVotersWarning::default(),
         leases,
@@ -188,13 +187,13 @@ pub(crate) fn start(
         seen_revision: 0,
         receive_errors: 0,
         seed_changes,
-        lookup_due: LOOKUP_EVERY,
+        lookup_due: LOOKUP_INTERVAL,
         outgoing: Box::new([0; DATAGRAM_MAX]),
         incoming: Batch::new(),
         alarm,
         alarm_at: None,
         wakeups,
-        receive_max: launch.room.most.min(RECEIVE_MAX),
+        receive_max: launch.capacity.max.min(RECEIVE_MAX),
         blocked,
     };
     let span = tracing::info_span!("gossip", node = %task.core.identity().id);
@@ -204,8 +203,8 @@ pub(crate) fn start(
 struct Task {
     clocks: Clocks,
     link: Link,
-    /// Between the core and the link, if the cluster has keys.
-    sealing: Option<Sealing>,
+    /// Present if the cluster has keys.
+    encryption: Option<Encryption>,
     core: Core,
     config: Config,
     seeds: Seeds,
@@ -214,9 +213,9 @@ struct Task {
     writer: StorageWriter,
     on_eviction: OnEviction,
     wrong_clock: WrongClock,
-    comebacks: Comebacks,
-    /// When the next life begins, if this one is over.
-    comeback: Option<Duration>,
+    backoff: Comebacks,
+    /// When the next incarnation starts, if this one has ended.
+    rejoin_at: Option<Duration>,
     leases: Leases,
     feeds: Feeds,
     no_voters: NoVotersWarning,
@@ -228,57 +227,57 @@ struct Task {
     receive_errors: u32,
     /// Sends new addresses of the seeds as commands, if any seed is a name.
     seed_changes: Option<JoinHandle<()>>,
-    /// On the `boot` clock, as all times here.
+    /// On the `boot` clock, like all times here.
     lookup_due: Duration,
     outgoing: Box<[u8; DATAGRAM_MAX]>,
     incoming: Batch,
     alarm: Alarm,
-    /// When it will ring, if it is set.
+    /// When the alarm fires, if it is set.
     alarm_at: Option<Duration>,
     wakeups: Wakeups,
-    /// The most datagrams received from one queue in a round: as many as it can hold. So each round takes in all heartbeats that had
-    /// arrived when it began.
+    /// The most datagrams received from one queue per iteration. This is the queue's capacity, so an iteration receives all
+    /// heartbeats that had arrived when it began.
     receive_max: usize,
     /// Present if other tasks may block the runtime.
-    blocked: Option<Blocked>,
+    blocked: Option<BlockDetector>,
 }
 
 impl Task {
     async fn run(mut self) {
-        let reason = self.live().await;
+        let reason = self.run_loop().await;
         tracing::info!(%reason, "gossip.stopped");
-        // The handles of leases must be dead before anything else ends.
+        // Lease handles must be invalid before anything else shuts down.
         let Self { link, mut writer, status, seed_changes, leases, feeds, core, handles, .. } = self;
         drop(leases);
-        // A disk may hang. Nobody who waits for the address, or for the end of a lease, is to wait for the disk too.
+        // The disk may hang, so free the address and wake the callers that wait for leases before waiting for it.
         drop((feeds, link, handles));
         if let Some(seed_changes) = seed_changes {
             seed_changes.abort();
         }
         if core.is_rewound() {
-            // Whatever ended the process, its next start must not take this disk for what it was (I3).
+            // Whatever stopped the node, its next start must not reuse the id of the rolled-back storage (I3).
             let highest = core.over().map_or(core.identity().incarnation, |over| over.highest);
             if let Err(failed) = writer.next_incarnation(highest, true).await {
                 tracing::error!(?failed, "gossip.storage_still_rewound");
             }
         }
-        // Whoever waits for the end may open the same directory at once, so the write has to be over.
-        writer.settle().await;
+        // A caller may reopen the directory as soon as `stopped` is set, so the write must have finished.
+        writer.finish().await;
         drop(writer);
         status.send_modify(|s| s.stopped = Some(reason));
     }
 
-    async fn live(&mut self) -> StopReason {
+    async fn run_loop(&mut self) -> StopReason {
         loop {
             if let Some(reason) = self.drain_core() {
                 return reason;
             }
-            if *self.handles.ending.borrow() {
+            if *self.handles.shutdown.borrow() {
                 return StopReason::Shutdown;
             }
-            self.comebacks.note(self.clocks.boot(), self.core.is_well());
+            self.backoff.note(self.clocks.boot(), self.core.is_well());
             if let Some(over) = self.core.over()
-                && self.may_come_back(over.why)
+                && self.may_rejoin(over.why)
                 && let Err(reason) = self.start_incarnation(over.highest).await
             {
                 return reason;
@@ -287,14 +286,14 @@ impl Task {
             let alarm = matches!(wake, Wake::Alarm);
             match self.receive() {
                 Ok(true) => {}
-                // More datagrams are waiting. Other tasks of this thread run before they are fetched.
+                // More datagrams are waiting. Let this thread's other tasks run first.
                 Ok(false) => yield_now().await,
                 Err(error) => return StopReason::Socket(Arc::new(error)),
             }
-            if let Wake::Written(good) = wake {
-                self.core.handle_written(self.clocks.now(), good);
+            if let Wake::Written(ok) = wake {
+                self.core.handle_written(self.clocks.now(), ok);
             }
-            if let Some(reason) = self.obey(wake) {
+            if let Some(reason) = self.run_commands(wake) {
                 return reason;
             }
             if alarm {
@@ -303,21 +302,21 @@ impl Task {
         }
     }
 
-    /// Whether it is time for the next life.
-    fn may_come_back(&mut self, why: Why) -> bool {
+    /// Whether the rejoin backoff has elapsed.
+    fn may_rejoin(&mut self, why: Why) -> bool {
         let now = self.clocks.boot();
-        let at = *self.comeback.get_or_insert_with(|| {
-            let wait = self.comebacks.wait(why);
+        let at = *self.rejoin_at.get_or_insert_with(|| {
+            let wait = self.backoff.wait(why);
             if wait > Duration::ZERO {
-                let advice = "hardly anybody hears this node: look at its network, and at firewalls between it and the voters";
+                let advice = "few nodes receive this node's datagrams: check its network, and the firewalls between it and the voters";
                 tracing::warn!(?wait, advice, "gossip.comes_back_later");
             }
             now + wait
         });
-        self.comeback.take_if(|_| now >= at).is_some()
+        self.rejoin_at.take_if(|_| now >= at).is_some()
     }
 
-    /// Lets time pass in the core if a timer of the core is due, and looks names up if it is time for that.
+    /// Handles the core's timeout and resolves seed names, each if it is due.
     fn on_alarm(&mut self) {
         let now = self.clocks.now();
         if self.core.poll_timeout().is_some_and(|at| at <= now.boot) {
@@ -328,32 +327,32 @@ impl Task {
         }
     }
 
-    /// Waits for a timer, a write, a datagram or a command. Timers come first, so that a flood cannot hide them.
+    /// Waits for a timer, a write, a datagram or a command. Timers are polled first, so that a flood cannot starve them.
     async fn wait(&mut self) -> Wake {
-        self.attend();
+        self.update_wakeups();
         if let Err(error) = self.set_alarm() {
-            return Wake::Broken(error);
+            return Wake::Error(error);
         }
         let due = self.alarm_at;
-        self.blocked.iter_mut().for_each(Blocked::waits);
+        self.blocked.iter_mut().for_each(BlockDetector::begin_wait);
         let wake = poll_fn(|cx| {
             match self.alarm.poll(cx) {
                 Poll::Ready(Ok(())) => {
                     self.alarm_at = None;
                     return Poll::Ready(Wake::Alarm);
                 }
-                Poll::Ready(Err(error)) => return Poll::Ready(Wake::Broken(error)),
+                Poll::Ready(Err(error)) => return Poll::Ready(Wake::Error(error)),
                 Poll::Pending => {}
             }
-            if let Poll::Ready(good) = self.writer.poll(cx) {
-                return Poll::Ready(Wake::Written(good));
+            if let Poll::Ready(ok) = self.writer.poll(cx) {
+                return Poll::Ready(Wake::Written(ok));
             }
             match self.link.poll_readable(cx) {
                 Poll::Ready(Ok(())) => return Poll::Ready(Wake::Datagrams),
-                Poll::Ready(Err(error)) => return Poll::Ready(Wake::Broken(error)),
+                Poll::Ready(Err(error)) => return Poll::Ready(Wake::Error(error)),
                 Poll::Pending => {}
             }
-            self.handles.commands.poll_recv(cx).map(|command| command.map_or(Wake::Abandoned, Wake::Command))
+            self.handles.commands.poll_recv(cx).map(|command| command.map_or(Wake::NoHandles, Wake::Command))
         })
         .await;
         if let (Wake::Alarm, Some(due), Some(blocked)) = (&wake, due, &mut self.blocked) {
@@ -362,27 +361,28 @@ impl Task {
         wake
     }
 
-    /// Decides whether heartbeats wake the task from now on, or wait until something else does.
-    fn attend(&mut self) {
+    /// Decides whether heartbeats wake the task, or stay queued until something else does.
+    fn update_wakeups(&mut self) {
         let now = self.clocks.boot();
-        let rests = self.wakeups.rests(now, self.link.is_patient() && self.core.heartbeats_can_wait(now));
-        if let Err(error) = self.link.set_watched(!rests) {
-            // The system has no room to watch the socket now. Looking at each timer is enough until the next attempt.
+        let may_defer =
+            self.wakeups.may_defer(now, self.link.can_defer() && self.core.heartbeats_can_wait(now));
+        if let Err(error) = self.link.set_watched(!may_defer) {
+            // The OS cannot register the socket now. Until the next attempt, it is enough to read it whenever a timer fires.
             tracing::debug!(%error, "gossip.socket_not_watched");
         }
     }
 
-    /// Sets the alarm anew if it would ring too late. An alarm that would ring too early is left alone until that moment
-    /// is near, because the wanted moment often moves further on by then, as it does with each heartbeat that arrives.
+    /// Resets the alarm if it would fire too late. An alarm that would fire too early is left alone until it is nearly due,
+    /// because the deadline often moves again, for example with each heartbeat.
     fn set_alarm(&mut self) -> io::Result<()> {
         let now = self.clocks.boot();
         let lookup = self.seeds.can_change().then_some(self.lookup_due);
         let link = self.link.due().map(|due| now + due.saturating_duration_since(Instant::now()));
-        // Only a core that has stopped has no timer, and the task does not wait for such a core.
+        // Only a stopped core has no timer, and the task never waits for one.
         let far = now + Duration::from_secs(3600);
-        let neglect = self.leases.next_neglect();
+        let watchdog = self.leases.next_watchdog_deadline();
         let feeds = self.feeds.due(&self.core);
-        let wanted = [self.core.poll_timeout(), link, lookup, neglect, feeds, self.comeback]
+        let wanted = [self.core.poll_timeout(), link, lookup, watchdog, feeds, self.rejoin_at]
             .into_iter()
             .flatten()
             .fold(far, Duration::min);
@@ -395,10 +395,10 @@ impl Task {
     }
 
     /// Runs the command that ended the wait, and those that are queued behind it.
-    fn obey(&mut self, wake: Wake) -> Option<StopReason> {
+    fn run_commands(&mut self, wake: Wake) -> Option<StopReason> {
         let mut next = match wake {
-            Wake::Broken(error) => return Some(StopReason::Socket(Arc::new(error))),
-            Wake::Abandoned => return Some(StopReason::Shutdown),
+            Wake::Error(error) => return Some(StopReason::Socket(Arc::new(error))),
+            Wake::NoHandles => return Some(StopReason::Shutdown),
             Wake::Command(command) => Some(command),
             Wake::Alarm | Wake::Datagrams | Wake::Written(_) => None,
         };
@@ -415,13 +415,13 @@ impl Task {
                     self.resolved.clone_from(&addrs);
                     self.core.set_seeds(self.clocks.now(), addrs);
                 }
-                Command::Settle(done) => {
-                    self.leases.settle(&mut self.core);
+                Command::Reconcile(done) => {
+                    self.leases.reconcile(&mut self.core);
                     _ = done.map(|done| done.send(()));
                 }
-                Command::Keys(ask) => match &mut self.sealing {
-                    Some(sealing) => sealing.obey(&self.core, ask),
-                    None => encryption::refuse(ask),
+                Command::Keys(ask) => match &mut self.encryption {
+                    Some(encryption) => encryption.handle(&self.core, ask),
+                    None => encryption::reply_without_keys(ask),
                 },
                 Command::Feeds(request) => self.feeds.handle(&self.core, self.clocks.boot(), request),
                 Command::HandOver(pause, answer) => {
@@ -439,13 +439,13 @@ impl Task {
         None
     }
 
-    /// Sends what the core wants to send, and publishes what has happened. Returns the reason to stop, if there is one.
+    /// Sends the core's datagrams, and publishes its events and status. Returns the reason to stop, if any.
     fn drain_core(&mut self) -> Option<StopReason> {
         let barred = self.wrong_clock.bars(self.core.is_clock_off(), self.clocks.boot());
         self.leases.bar(&mut self.core, barred);
-        // This comes first: handles must be dead before anybody else is told that their leases are free (T1).
-        self.leases.settle(&mut self.core);
-        // The write begins before anything is sent. Messages that depend on it stay in the core until it has succeeded.
+        // This comes first: lease handles must be invalid before other nodes learn that the leases are free (T1).
+        self.leases.reconcile(&mut self.core);
+        // The write starts before anything is sent. The core holds back messages that depend on it until it succeeds.
         if self.writer.is_idle()
             && let Some(durable) = self.core.poll_write()
         {
@@ -453,14 +453,14 @@ impl Task {
         }
         while let Some(transmit) = self.core.poll_transmit(&mut self.outgoing) {
             let plain = &self.outgoing[..transmit.len];
-            match &mut self.sealing {
-                Some(sealing) => {
-                    sealing.seal(&mut self.core, plain, |sealed| self.link.send(transmit.to, sealed));
+            match &mut self.encryption {
+                Some(encryption) => {
+                    encryption.seal(&mut self.core, plain, |sealed| self.link.send(transmit.to, sealed));
                 }
                 None => self.link.send(transmit.to, plain),
             }
         }
-        self.sealing.iter_mut().for_each(Sealing::answered);
+        self.encryption.iter_mut().for_each(Encryption::answered);
         self.link.flush();
         self.link.update_counters(self.core.counters_mut());
         self.feeds.refresh(&self.core, || self.clocks.boot());
@@ -468,7 +468,7 @@ impl Task {
         while let Some(event) = self.core.poll_event() {
             self.publish(event);
         }
-        // Taken from the core's state, not from its events, since events may have been lost.
+        // Read from the core's state, because events may be dropped.
         let ready = self.core.is_ready();
         let genesis = self.core.quorum().view().map(|view| view.genesis);
         self.status.send_if_modified(|s| {
@@ -484,7 +484,7 @@ impl Task {
         self.reason_to_stop()
     }
 
-    /// The reason to stop, if there is one: the core has stopped, or was evicted and is not to return.
+    /// The reason to stop, if the core has ended, or was evicted and must not rejoin.
     fn reason_to_stop(&self) -> Option<StopReason> {
         match self.core.end() {
             Some(End::Superseded { incarnation }) => return Some(StopReason::Superseded { incarnation }),
@@ -500,19 +500,19 @@ impl Task {
     }
 
     fn publish(&mut self, event: Event) {
-        self.note(&event);
+        self.on_event(&event);
         // There may be no subscribers.
         _ = self.events.send(event);
     }
 
-    /// Does what an event requires of the driver itself. Events may be lost, so nothing here depends on seeing each one.
-    fn note(&mut self, event: &Event) {
+    /// The driver's own reaction to an event. Events may be dropped, so nothing here may depend on seeing each one.
+    fn on_event(&mut self, event: &Event) {
         tracing::debug!(?event, "gossip.event");
         match *event {
             Event::Lease { ref lease, state: LeaseState::Denied(denial), .. } => {
                 self.leases.on_denied(&self.core, lease, denial);
             }
-            Event::Lagged { .. } => self.leases.insist(&mut self.core),
+            Event::Lagged { .. } => self.leases.repeat_requests(&mut self.core),
             Event::SeedsSilent { .. } if self.seeds.can_change() => self.look_up(),
             Event::Refused { by, reason: Refusal::Rewound { highest } } if self.core.is_rewound() => {
                 tracing::error!(%by, %highest, "gossip.storage_rewound");
@@ -521,26 +521,26 @@ impl Task {
         }
     }
 
-    /// Looks all names up again. The core gets each change as a command.
+    /// Resolves all seed names again. Changes reach the core as commands.
     fn look_up(&mut self) {
-        self.lookup_due = self.clocks.boot() + LOOKUP_EVERY;
+        self.lookup_due = self.clocks.boot() + LOOKUP_INTERVAL;
         self.seeds.look_up();
     }
 
-    /// Begins another life above the incarnation that others have seen. The last one was evicted or began too low, for example
-    /// because the storage was older than what others remember, or because there is none and the wall clock went back.
+    /// Starts a new incarnation above `seen`. The previous one was evicted or had too low a number, for example because the
+    /// storage was rolled back, or because there is none and the wall clock went back.
     async fn start_incarnation(&mut self, seen: Incarnation) -> Result<(), StopReason> {
-        let rewound = self.core.is_rewound();
-        let instance = tokio::select! {
-            instance = self.writer.next_incarnation(seen, rewound) => instance.map_err(|failed| match failed {
+        let rolled_back = self.core.is_rewound();
+        let next = tokio::select! {
+            next = self.writer.next_incarnation(seen, rolled_back) => next.map_err(|failed| match failed {
                 Failed::Lost => StopReason::Lost,
                 Failed::Storage(error) => StopReason::Storage(Arc::new(error)),
             })?,
-            // All other commands wait for the next life.
-            _ = self.handles.ending.wait_for(|ending| *ending) => return Err(StopReason::Shutdown),
+            // Other commands wait for the new incarnation.
+            _ = self.handles.shutdown.wait_for(|shutdown| *shutdown) => return Err(StopReason::Shutdown),
         };
         let record = self.core.record().clone();
-        let incarnation = instance.incarnation;
+        let incarnation = next.incarnation;
         tracing::info!(%seen, %incarnation, "gossip.incarnation_raised");
         self.rng_seed = self.rng_seed.wrapping_add(1);
         let setup = Setup {
@@ -548,7 +548,7 @@ impl Task {
             // The boot id stays, because it identifies the process.
             identity: Identity {
                 incarnation,
-                storage: instance.storage.unwrap_or(record.identity.storage),
+                storage: next.storage.unwrap_or(record.identity.storage),
                 ..record.identity.clone()
             },
             addr: record.addr,
@@ -557,23 +557,23 @@ impl Task {
             durable: self.writer.durable(),
             rng_seed: self.rng_seed,
         };
-        // The former life owns nothing any more, so its handles must be dead before another life begins.
-        self.leases.kill_all();
+        // The previous incarnation holds no leases any more, so its handles must be invalid before the next one starts.
+        self.leases.invalidate_all();
         let (counters, follows) = (self.core.counters(), self.core.follows_place());
         self.core = Core::new(self.clocks.now(), setup);
         self.core.count_on(counters);
-        if let Some(sealing) = &mut self.sealing {
-            sealing.begin(self.core.identity());
+        if let Some(encryption) = &mut self.encryption {
+            encryption.begin(self.core.identity());
         }
         if follows {
             self.core.follow_place();
         }
-        self.leases.begin_again(&mut self.core);
+        self.leases.handle_rejoin(&mut self.core);
         self.feeds.handle_rejoin(&self.core, self.clocks.boot());
         self.status.send_modify(|s| s.incarnation = Some(incarnation));
         self.seen_revision = u64::MAX;
         if self.seeds.can_change() {
-            // The node may have been alone for long, and those it knew may have moved.
+            // The node may have been isolated for a long time, during which the seeds may have moved.
             self.look_up();
         }
         Ok(())
@@ -584,12 +584,11 @@ impl Task {
 enum Wake {
     /// A timer may be due.
     Alarm,
-    /// There may be datagrams. The socket is looked at after every wait, whatever ended it.
+    /// There may be datagrams. The socket is read after every wake-up, whatever its cause.
     Datagrams,
     Command(Command),
-    /// A write has ended. True if it succeeded.
+    /// A write has finished; true if it succeeded.
     Written(bool),
-    /// No handle is left.
-    Abandoned,
-    Broken(io::Error),
+    NoHandles,
+    Error(io::Error),
 }

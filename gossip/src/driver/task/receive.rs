@@ -1,4 +1,4 @@
-//! Receiving: what has arrived at the socket goes to the core, with the time at which it came.
+//! Passes received datagrams to the core, with their arrival times.
 
 use std::io;
 use std::time::Duration;
@@ -8,34 +8,37 @@ use crate::Now;
 use crate::driver::net::batch::Batch;
 use crate::driver::net::heartbeat_filter::Queue;
 
-/// The socket is given up after this many errors without a single datagram in between.
+/// The socket counts as failed after this many consecutive errors.
 const RECEIVE_ERRORS_MAX: u32 = 64;
 
-/// If the system sorts datagrams, a round stops receiving others than heartbeats once it has had so many, and has lasted so long. A flood of
-/// them must not make this node's own heartbeats late: its observers would learn to expect that, and notice its death later.
+/// If heartbeats have their own queue, an iteration stops reading the other queue once it has reached both limits. A flood must
+/// not delay this node's own heartbeats, or its observers would adapt to the delay and detect a crash later.
 const OTHERS_MIN: usize = 256;
-const ROUND: Duration = Duration::from_millis(4);
+const RECEIVE_TIME_MAX: Duration = Duration::from_millis(4);
 
 impl Task {
-    /// Hands what has arrived to the core. Returns whether none is left.
+    /// Passes pending datagrams to the core. Returns whether the queues are now empty.
     pub(super) fn receive(&mut self) -> io::Result<bool> {
         let began = self.clocks.boot();
         let (heartbeats, all_heartbeats) = self.receive_from(Queue::Heartbeats, None)?;
-        let until = self.link.sorts().then_some(began + ROUND);
+        let until = self.link.sorts().then_some(began + RECEIVE_TIME_MAX);
         let (_, all_others) = self.receive_from(Queue::Others, until)?;
         let all = all_heartbeats && all_others;
-        self.wakeups.looked(began, heartbeats, all);
+        self.wakeups.polled(began, heartbeats, all);
         Ok(all)
     }
 
-    /// Hands datagrams of one queue to the core. Returns how many, and whether none is left.
+    /// Passes one queue's datagrams to the core. Returns their number, and whether the queue is now empty.
     fn receive_from(&mut self, queue: Queue, until: Option<Duration>) -> io::Result<(usize, bool)> {
         let mut received = 0;
         for _ in 0..self.receive_max.div_ceil(Batch::CAPACITY) {
-            match timed(|| self.link.receive(queue, &mut self.incoming), || self.clocks.now()) {
+            match receive_then_read_clock(
+                || self.link.receive(queue, &mut self.incoming),
+                || self.clocks.now(),
+            ) {
                 Ok((all, now)) => {
                     received += self.incoming.len();
-                    self.hand_in(now);
+                    self.deliver(now);
                     if all {
                         return Ok((received, true));
                     }
@@ -44,7 +47,7 @@ impl Task {
                     }
                 }
                 Err(error) => {
-                    self.receive_errors += u32::from(is_own_trouble(&error));
+                    self.receive_errors += u32::from(is_socket_failure(&error));
                     if self.receive_errors >= RECEIVE_ERRORS_MAX {
                         return Err(error);
                     }
@@ -54,15 +57,15 @@ impl Task {
         Ok((received, false))
     }
 
-    /// Hands the datagrams of one receive to the core.
-    fn hand_in(&mut self, now: Now) {
+    /// Passes one batch to the core.
+    fn deliver(&mut self, now: Now) {
         for index in 0..self.incoming.len() {
             let Some((datagram, bytes)) = self.incoming.get_mut(index) else { break };
             self.receive_errors = 0;
             let ago = datagram.stamp.and_then(|stamp| self.clocks.ago(now, stamp));
             let arrived = self.wakeups.arrived(now.boot, ago);
-            let opened = match &mut self.sealing {
-                Some(sealing) => sealing.open(&mut self.core, now, datagram.from, bytes),
+            let opened = match &mut self.encryption {
+                Some(encryption) => encryption.open(&mut self.core, now, datagram.from, bytes),
                 None => Ok(&*bytes),
             };
             match opened {
@@ -73,21 +76,22 @@ impl Task {
     }
 }
 
-/// The error by which Windows reports that an earlier datagram expired on the way (`WSAENETRESET`). Other systems have
-/// no error with this number.
-const EXPIRED: i32 = 10052;
+/// Windows reports with this error that an earlier datagram expired in transit. Other systems do not use the number.
+const WSAENETRESET: i32 = 10052;
 
-/// Whether an error on receiving says anything about this socket. Some systems also report there that an earlier
-/// datagram found no receiver: Windows does so for each heartbeat to a process that has died.
-fn is_own_trouble(error: &io::Error) -> bool {
+/// Whether a receive error concerns this socket. Some systems also report there that an earlier datagram was not delivered, as
+/// Windows does for each heartbeat to a dead process.
+fn is_socket_failure(error: &io::Error) -> bool {
     !matches!(error.kind(), io::ErrorKind::ConnectionReset | io::ErrorKind::ConnectionRefused)
-        && error.raw_os_error() != Some(EXPIRED)
+        && error.raw_os_error() != Some(WSAENETRESET)
 }
 
-/// Receives, then reads the clocks. A voter's promise counts from that reading, which must not be before the datagram
-/// was sent, or the voter would promise less than the sender relies on (V4, V6). If the process is stopped on the way,
-/// the reading is later, which is safe.
-fn timed<T>(receive: impl FnOnce() -> io::Result<T>, read: impl FnOnce() -> Now) -> io::Result<(T, Now)> {
+/// A voucher counts from this clock reading, so the reading must not precede the sending of the datagram: the voter would
+/// otherwise guarantee less than the sender relies on (V4, V6). A process pause makes the reading later, which is safe.
+fn receive_then_read_clock<T>(
+    receive: impl FnOnce() -> io::Result<T>,
+    read: impl FnOnce() -> Now,
+) -> io::Result<(T, Now)> {
     let received = receive()?;
     Ok((received, read()))
 }
@@ -100,19 +104,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn that_a_datagram_found_nobody_is_not_this_socket_s_trouble() {
+    fn an_undelivered_datagram_is_not_a_socket_failure() {
         for (kind, counts) in [
             (io::ErrorKind::ConnectionReset, false),
             (io::ErrorKind::ConnectionRefused, false),
             (io::ErrorKind::OutOfMemory, true),
             (io::ErrorKind::Other, true),
         ] {
-            assert_eq!(is_own_trouble(&kind.into()), counts, "{kind}");
+            assert_eq!(is_socket_failure(&kind.into()), counts, "{kind}");
         }
-        assert!(!is_own_trouble(&io::Error::from_raw_os_error(EXPIRED)));
+        assert!(!is_socket_failure(&io::Error::from_raw_os_error(WSAENETRESET)));
     }
 
-    /// The process may be stopped before each step.
+    /// The process may be paused before each step.
     #[test]
     fn nothing_is_received_before_it_was_sent() {
         let clock = Cell::new(Duration::ZERO);
@@ -127,7 +131,7 @@ mod tests {
             stopped();
             Now::from(clock.get())
         };
-        let (sent, now) = timed(receive, read).expect("something");
+        let (sent, now) = receive_then_read_clock(receive, read).expect("something");
         assert!(now.boot >= sent, "sent at {sent:?}, and received at {:?}", now.boot);
     }
 }
