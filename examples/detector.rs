@@ -1,5 +1,5 @@
-//! The detector in thirty lines: it hears a peer's heartbeats, says how suspicious its silence is, and shows what a threshold
-//! costs.
+//! The failure detector on its own: it records a peer's heartbeats, computes the suspicion level φ
+//! of a silence, and shows how the threshold trades detection time against false suspicions.
 //!
 //!     cargo run --release --example detector
 //!
@@ -15,10 +15,10 @@ fn main() -> Result<(), ConfigError> {
     // A day of heartbeats. Each is delayed a little, one in fifty by up to 40 ms more, and one in a hundred is lost.
     let mut last = Duration::ZERO;
     for seq in 0..864_000 {
-        let luck = (f64::from(seq) * 0.618_033_988_749_895).fract();
-        let stall_ms = if luck < 0.02 { luck * 2_000.0 } else { 0.0 };
-        if luck < 0.99 {
-            last = interval * seq + Duration::from_secs_f64((20.0 + 5.0 * luck + stall_ms) / 1e3);
+        let sample = (f64::from(seq) * 0.618_033_988_749_895).fract();
+        let stall_ms = if sample < 0.02 { sample * 2_000.0 } else { 0.0 };
+        if sample < 0.99 {
+            last = interval * seq + Duration::from_secs_f64((20.0 + 5.0 * sample + stall_ms) / 1e3);
             detector.heartbeat(u64::from(seq), last);
         }
     }
@@ -45,7 +45,7 @@ fn main() -> Result<(), ConfigError> {
 
     let (kept, level) = (detector.calibration(), 2);
     println!(
-        "\nThe detector checks its own promise: φ had passed {level} before {} of {} heartbeats; {:.0} are allowed.",
+        "\nThe detector checks its own calibration: φ had exceeded {level} before {} of {} heartbeats; {:.0} are allowed.",
         kept.exceeded(level).unwrap_or_default(),
         kept.heartbeats(),
         kept.expected(level),

@@ -1,11 +1,13 @@
-//! A whole service: five nodes, of which one leads and writes the journal, and each sends work to whoever does it.
+//! A complete service of five nodes: an elected leader writes a journal, and every node routes work
+//! to the members that have the right role.
 //!
 //! ```text
 //! cargo run --release --example service
 //! ```
 //!
-//! Here all nodes share a process, and two of the three voters crash on the way. On real hosts each process starts one node, and the
-//! journal is a program that asks its gate in the same way.
+//! Here all nodes share a process, and two of the three voters crash during the run. In a real
+//! deployment each process starts one node, and the journal is a separate program that checks its
+//! fencing gate in the same way.
 
 use std::path::Path;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -15,11 +17,11 @@ use anyhow::ensure;
 use fencing_gate::{GateError, PersistentGate};
 use gossip::{Node, Permit};
 
-/// Each node, and what it does. The first three vote.
+/// The name and role of each node. The first three are the voters.
 const NODES: [(&str, &str); 5] =
     [("n1", "store"), ("n2", "store"), ("n3", "store"), ("n4", "resize"), ("n5", "resize")];
 
-/// Starts a node that calls those which are there already.
+/// Starts a node, with the running nodes as its seeds.
 async fn start((name, role): (&str, &str), others: &[Node], dir: &Path) -> anyhow::Result<Node> {
     let node = Node::builder("pictures", name)
         .seeds(others.iter().map(|other| other.addr().to_string()))
@@ -30,7 +32,7 @@ async fn start((name, role): (&str, &str), others: &[Node], dir: &Path) -> anyho
     Ok(node.await?)
 }
 
-/// Whom to send work of this kind. It does not take a majority to know that.
+/// The names of the members that take work for this role. This needs no majority of the voters.
 async fn route(node: &Node, role: &str) -> anyhow::Result<Vec<String>> {
     let mut workers = node.workers().await?;
     workers.retain(|worker| worker.record.metadata.value("role") == Some(role));
@@ -39,7 +41,7 @@ async fn route(node: &Node, role: &str) -> anyhow::Result<Vec<String>> {
     Ok(names)
 }
 
-/// What only the leader may write. Its gate refuses whoever led before.
+/// A resource that only the leader may write to. Its fencing gate rejects former leaders.
 struct Journal {
     gate: PersistentGate,
     entries: Vec<String>,
@@ -59,13 +61,13 @@ fn entries(journal: &Shared) -> usize {
     journal.lock().unwrap_or_else(PoisonError::into_inner).entries.len()
 }
 
-/// Leads whenever a majority of the voters says so.
+/// Acquires the lease, writes to the journal while the lease is valid, and repeats.
 async fn lead(node: Node, journal: Shared) -> anyhow::Result<()> {
     loop {
         let lease = node.acquire("leader").await?;
         println!("{} leads", node.id());
         while let Ok(permit) = lease.check() {
-            let entry = format!("{} was here with token {}", node.id(), permit.token());
+            let entry = format!("written by {} with token {}", node.id(), permit.token());
             if let Err(error) = journal.lock().unwrap_or_else(PoisonError::into_inner).write(&permit, entry) {
                 println!("{}: {error}", node.id());
             }
@@ -75,11 +77,11 @@ async fn lead(node: Node, journal: Shared) -> anyhow::Result<()> {
     }
 }
 
-/// Waits until something is so.
+/// Waits until a condition holds.
 async fn until(what: &str, mut is: impl AsyncFnMut() -> anyhow::Result<bool>) -> anyhow::Result<()> {
     let began = Instant::now();
     while !is().await? {
-        ensure!(began.elapsed() < Duration::from_secs(30), "after half a minute still not so: {what}");
+        ensure!(began.elapsed() < Duration::from_secs(30), "timed out after 30 s waiting for: {what}");
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
     println!("{what}");
@@ -102,16 +104,16 @@ async fn main() -> anyhow::Result<()> {
     until("n4 and n5 resize pictures", async || Ok(route(&nodes[0], "resize").await? == ["n4", "n5"]))
         .await?;
 
-    nodes[1].shutdown().await; // a crash: it says no farewell
+    nodes[1].shutdown().await; // like a crash: no graceful leave
     nodes[2].shutdown().await;
     until("n1 alone stores pictures", async || Ok(route(&nodes[3], "store").await? == ["n1"])).await?;
     until("no majority, no leader", async || Ok(nodes[0].standing() == gossip::Standing::Isolated)).await?;
     let written = entries(&journal);
-    ensure!(route(&nodes[0], "resize").await? == ["n4", "n5"], "work goes on without a majority");
+    ensure!(route(&nodes[0], "resize").await? == ["n4", "n5"], "routing must continue without a majority");
 
     nodes[1] = start(NODES[1], &nodes[..1], dir.path()).await?;
     tokio::spawn(lead(nodes[1].clone(), journal.clone()));
-    until("the journal goes on", async || Ok(entries(&journal) > written)).await
+    until("the journal is written again", async || Ok(entries(&journal) > written)).await
 }
 
 #[test]

@@ -1,10 +1,11 @@
-//! What the user has broken: links and clocks. A process that is started again does not know it, and is told anew.
+//! The link and clock faults that the user has injected. A restarted process has lost them, so they
+//! are applied to it again.
 
 use std::collections::BTreeSet;
 
 use crate::nodes::Nodes;
 
-/// The faults that are set at present.
+/// The active faults.
 #[derive(Debug, Default)]
 pub(crate) struct Broken {
     /// The links that are cut, as pairs with the lower index first.
@@ -48,25 +49,25 @@ impl Broken {
         cut
     }
 
-    /// Has every node drop this share of what it sends.
+    /// Makes every node drop this share of the datagrams that it sends.
     pub(crate) fn lose(&mut self, nodes: &mut Nodes, share: f64) {
         self.loss = share;
         (0..nodes.len()).for_each(|index| nodes.command(index, &format!("fault loss {share}")));
     }
 
-    /// Sets the clock of a node a second ahead, or right.
+    /// Sets a node's clock one second ahead, or corrects it.
     pub(crate) fn set_clock(&mut self, nodes: &mut Nodes, index: usize, wrong: bool) {
         _ = if wrong { self.clocks.insert(index) } else { self.clocks.remove(&index) };
         nodes.command(index, if wrong { "fault clock 1s" } else { "fault clock 0s" });
     }
 
-    /// Mends everything.
+    /// Removes all faults.
     pub(crate) fn heal(&mut self, nodes: &mut Nodes) {
         *self = Self::default();
         (0..nodes.len()).for_each(|index| nodes.command(index, "fault heal"));
     }
 
-    /// Breaks anew what was broken at a node that has just been started again.
+    /// Applies the active clock and loss faults to a node that has just restarted.
     pub(crate) fn restore(&self, nodes: &mut Nodes, index: usize) {
         if self.has_wrong_clock(index) {
             nodes.command(index, "fault clock 1s");

@@ -1,4 +1,4 @@
-//! Shows the cluster while somebody watches: on a terminal as a table controlled by single keys, elsewhere line by line.
+//! The live display: on a terminal a table controlled by single keys, elsewhere one line per event.
 
 use std::io::{self, Write};
 use std::sync::mpsc::{Receiver, TryRecvError, sync_channel};
@@ -13,11 +13,11 @@ use crate::nodes::{LEASE, Nodes};
 use crate::screen::Screen;
 use crate::table::{Shown, Table};
 
-/// How often keys are looked for. The table is redrawn after each, and at every fifth look.
-const LOOK_EVERY: Duration = Duration::from_millis(20);
+/// How often the keyboard is polled. The table is redrawn after each key, and at every fifth poll.
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
 const REDRAW_EVERY: u32 = 5;
-/// The nodes are asked for their suspicions and their clocks at every second redraw.
-const ASK_EVERY: u32 = 2 * REDRAW_EVERY;
+/// The display queries the nodes' suspicions and clocks at every second redraw.
+const QUERY_EVERY: u32 = 2 * REDRAW_EVERY;
 const LOSSES: [f64; 4] = [0.0, 0.1, 0.3, 0.6];
 
 /// Prints events line by line until the reader closes standard output.
@@ -26,7 +26,7 @@ pub(crate) fn print(nodes: &mut Nodes, model: &mut Model) -> anyhow::Result<()> 
         nodes.start(index)?;
     }
     loop {
-        let Some(heard) = nodes.hear(Instant::now() + LOOK_EVERY)? else { continue };
+        let Some(heard) = nodes.hear(Instant::now() + POLL_INTERVAL)? else { continue };
         if let Some(fact) = model.hear(heard) {
             let (at, name, text) = (fact.at.as_secs_f64(), Nodes::name(fact.by), &fact.text);
             if writeln!(io::stdout(), "{at:8.3} s  {name:>4} {text}").is_err() {
@@ -48,13 +48,13 @@ pub(crate) fn show(nodes: &mut Nodes, model: &mut Model) -> anyhow::Result<()> {
     let mut look = 0_u32;
     loop {
         look = look.wrapping_add(1);
-        let until = Instant::now() + LOOK_EVERY;
+        let until = Instant::now() + POLL_INTERVAL;
         while let Some(heard) = live.nodes.hear(until)? {
             live.model.hear(heard);
         }
         live.model.keep_latest_facts();
         let key = match keys.try_recv() {
-            // The terminal hands it over as any other key.
+            // In raw mode, the terminal delivers Ctrl-C as an ordinary key.
             Ok(key) if key.code == KeyCode::Char('c') && key.modifiers.contains(KeyModifiers::CONTROL) => {
                 return Err(Interrupted.into());
             }
@@ -67,7 +67,7 @@ pub(crate) fn show(nodes: &mut Nodes, model: &mut Model) -> anyhow::Result<()> {
         if let Some(key) = key {
             live.shown.message = live.on_key(key.code).unwrap_or_else(|error| format!("{error:#}"));
         }
-        if look.is_multiple_of(ASK_EVERY) {
+        if look.is_multiple_of(QUERY_EVERY) {
             for index in live.nodes.in_state(State::Running) {
                 live.nodes.command(index, "suspicions");
                 live.nodes.command(index, "clocks");
@@ -104,7 +104,7 @@ struct Live<'a> {
 }
 
 impl Live<'_> {
-    /// Does what a key asks for, and returns a message for the user.
+    /// Executes the command for a key, and returns a message for the user.
     fn on_key(&mut self, key: KeyCode) -> anyhow::Result<String> {
         let count = self.nodes.len();
         let chosen = self.shown.chosen;

@@ -1,4 +1,4 @@
-//! A cluster of real processes on this machine, to watch and to break.
+//! A cluster of real processes on this machine, with a live display and fault injection.
 //!
 //! ```text
 //! cargo run --release --example cluster              a live table; single keys kill, pause, cut …
@@ -6,8 +6,8 @@
 //! cargo run --release --example cluster -- --tour    a scripted demonstration that checks itself
 //! ```
 //!
-//! Each node is a process of its own, which does what the `node` example does. The nodes' own driver emulates broken links, so no
-//! privileges are needed.
+//! Each node is a separate process that runs the code of the `node` example. The nodes' own driver
+//! emulates link faults, so no privileges are needed.
 
 mod broken;
 mod live;
@@ -32,7 +32,8 @@ use nodes::{Nodes, Plan, TimeIsOver};
 /// Starts a cluster of node processes on this machine, shows which node suspects which, and lets you kill, pause and disconnect
 /// nodes
 ///
-/// Without a terminal, prints events line by line until interrupted. All node processes end with this one, however it ends.
+/// Without a terminal, prints events line by line until interrupted. All node processes exit with
+/// this one, however it exits.
 ///
 /// Exit status: 0, also with the key q; 1 after an error or if a check of the tour failed; 130 if interrupted, also by Ctrl-C.
 #[derive(Debug, Parser)]
@@ -52,7 +53,8 @@ struct Args {
     /// leaves. Needs at least 5 nodes
     #[arg(long)]
     tour: bool,
-    /// Show the cluster in a browser, with buttons that break it, at this port of 127.0.0.1 or at a free one
+    /// Show the cluster in a browser, with buttons that inject faults, on this port of 127.0.0.1 or
+    /// on a free one
     #[arg(long, value_name = "PORT", num_args = 0..=1, require_equals = true, default_missing_value = "0")]
     #[arg(conflicts_with_all = ["tour", "plain"])]
     page: Option<u16>,
@@ -67,10 +69,10 @@ struct Args {
     role: Option<Role>,
 }
 
-/// The role in which this program starts itself: then nothing else has to be built or found.
+/// The subcommand with which this program starts its nodes, so that it needs no second executable.
 #[derive(Debug, Subcommand)]
 enum Role {
-    /// Be one of the nodes
+    /// Run one of the nodes
     #[command(name = NODE, hide = true)]
     Node(Box<node::Args>),
 }

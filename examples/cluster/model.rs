@@ -9,7 +9,7 @@ use gossip::{Epoch, GenesisId, Incarnation, LeaseName, NodeId};
 
 use crate::nodes::Nodes;
 
-/// More than fit on any terminal.
+/// How many events are kept: more than fit on any terminal.
 const FACTS_KEPT: usize = 1_000;
 
 /// An observer's opinion of another node, as the observer itself reports it.
@@ -19,7 +19,7 @@ pub(crate) struct Held {
     pub(crate) phi: f64,
 }
 
-/// Something that happened, also described for people.
+/// An event, with a human-readable description.
 #[derive(Debug, Clone)]
 pub(crate) struct Fact {
     pub(crate) at: Duration,
@@ -34,9 +34,9 @@ pub(crate) struct Fact {
 #[derive(Debug, Clone)]
 pub(crate) enum What {
     Reported(Report),
-    /// The process printed something on standard error, or what nobody can read.
+    /// The process printed something on standard error, or a line that cannot be parsed.
     Complained,
-    /// The process has ended by itself.
+    /// The process has exited by itself.
     Ended,
 }
 
@@ -58,7 +58,7 @@ impl Quorum {
         self.view.as_ref().map(|view| view.epoch)
     }
 
-    /// The node's standing in words.
+    /// The node's quorum status as text.
     pub(crate) fn stands(&self) -> String {
         self.standing.map_or(String::new(), |standing| standing.to_string().replace('_', " "))
     }
@@ -73,7 +73,8 @@ pub(crate) struct Model {
     /// The nodes' incarnations, once they have reported one.
     pub(crate) incarnations: Vec<Option<Incarnation>>,
     pub(crate) quorum: Vec<Quorum>,
-    /// How many seconds each node's clock is ahead of the cluster's time, at least and at most, as the node itself says.
+    /// The lower and upper bound of each node's offset from cluster time, in seconds, as the node
+    /// reports them.
     pub(crate) clocks: Vec<Option<[f64; 2]>>,
     /// All events so far, oldest first.
     pub(crate) facts: Vec<Fact>,
@@ -112,14 +113,14 @@ impl Model {
         self.clocks[index] = None;
     }
 
-    /// Forgets all but the latest facts, for a cluster that runs for days.
+    /// Drops all but the latest events, to bound the memory of a long run.
     pub(crate) fn keep_latest_facts(&mut self) {
         if self.facts.len() > 2 * FACTS_KEPT {
             self.facts.drain(..self.facts.len() - FACTS_KEPT);
         }
     }
 
-    /// Takes in what a process printed. Returns the event if there is something to show.
+    /// Processes one line of a node's output. Returns the event if there is something to show.
     pub(crate) fn hear(&mut self, heard: Heard) -> Option<&Fact> {
         let Heard { at, by, what } = heard;
         let (what, node, text) = match what {
@@ -129,7 +130,9 @@ impl Model {
                     let text = describe(&report, &line)?;
                     (What::Reported(report), node, text)
                 }
-                Err(error) => (What::Complained, None, format!("printed what is no event ({error}): {line}")),
+                Err(error) => {
+                    (What::Complained, None, format!("printed a line that is not an event ({error}): {line}"))
+                }
             },
             Printed::Complaint(line) => (What::Complained, None, line),
             Printed::End => {
@@ -141,7 +144,7 @@ impl Model {
         self.facts.last()
     }
 
-    /// Takes in what a node reports. Returns the node that it is about.
+    /// Applies a node's report. Returns the node that the report is about.
     fn learn(&mut self, by: usize, report: &Report) -> Option<usize> {
         let (node, held) = match report {
             Report::Suspected { node, phi, .. } => {
@@ -151,7 +154,8 @@ impl Model {
             Report::Unsure { node, phi, .. } => (node, Some(Held { opinion: Opinion::Unsure, phi: *phi })),
             Report::Left { node, .. } | Report::Unobserved { node, .. } => (node, None),
             Report::Started { node, incarnation, .. } => {
-                // The same process may have begun another life, which has no opinions yet.
+                // The same process may have rejoined under a new incarnation, which has no opinions
+                // yet.
                 self.forget(by);
                 self.incarnations[by] = Some(*incarnation);
                 return self.index(node);
@@ -175,7 +179,7 @@ impl Model {
         Some(target)
     }
 
-    /// Takes in what a node reports about decisions.
+    /// Applies a node's report about the voters' decisions.
     fn learn_decided(&mut self, by: usize, report: &Report) -> Option<usize> {
         let about = match report {
             Report::Verdict { node, .. } => self.index(node),
@@ -206,12 +210,12 @@ impl Model {
     pub(crate) fn dead_since(&self, by: usize, node: usize) -> Option<Epoch> {
         let (name, incarnation) = (Nodes::name(node), self.incarnations[node]);
         let dead = &self.quorum[by].view.as_ref()?.dead;
-        let life =
-            dead.iter().find(|life| life.node.as_str() == name && Some(life.incarnation) >= incarnation);
-        life.map(|life| life.epoch)
+        let entry =
+            dead.iter().find(|entry| entry.node.as_str() == name && Some(entry.incarnation) >= incarnation);
+        entry.map(|entry| entry.epoch)
     }
 
-    /// Whether nobody holds the lease, according to `by`'s newest view.
+    /// Whether the lease is free in `by`'s newest view.
     pub(crate) fn is_free(&self, by: usize, lease: &str) -> bool {
         let view = self.quorum[by].view.as_ref();
         view.is_some_and(|view| view.leases.iter().all(|grant| grant.name.as_str() != lease))
@@ -237,7 +241,8 @@ impl Model {
         self.quorum[by].verdicts.get(&node).copied()
     }
 
-    /// Takes in the opinions that a node lists. It lists those of other observers too, but only its own are first hand.
+    /// Applies the opinions that a node lists. It lists those of other observers too, but only its
+    /// own are first-hand.
     fn learn_matrix(&mut self, by: usize, suspicions: &[Suspicion]) {
         for said in suspicions {
             if let (Some(observer), Some(target)) = (self.index(&said.observer), self.index(&said.node))
@@ -253,7 +258,7 @@ impl Model {
     }
 }
 
-/// Describes an event for people. `None` for answers that the table shows in another way.
+/// Describes an event for the user. Returns `None` for replies that the table shows in another way.
 fn describe(report: &Report, line: &str) -> Option<String> {
     Some(match report {
         Report::Started { incarnation, .. } => format!("has started, incarnation {incarnation}"),

@@ -9,7 +9,7 @@ use anyhow::Context;
 use fleet::{Fleet, Heard, State, interrupt};
 use tempfile::TempDir;
 
-/// The lease that the user has nodes acquire and release.
+/// The lease that the user can make nodes acquire and release.
 pub(crate) const LEASE: &str = "lead";
 
 /// The settings that all nodes share.
@@ -18,7 +18,7 @@ pub(crate) struct Plan {
     pub(crate) count: usize,
     pub(crate) interval: Duration,
     pub(crate) threshold: f64,
-    /// Whether each node also reports what the others think.
+    /// Whether each node also reports the opinions of other observers.
     pub(crate) opinions: bool,
 }
 
@@ -32,27 +32,27 @@ impl Plan {
 /// All nodes of the cluster. Dropping them kills their processes.
 pub(crate) struct Nodes {
     program: PathBuf,
-    /// The role in which it is a node. `None` if it is nothing else.
+    /// The subcommand that makes the program run a node. `None` if it needs none.
     role: Option<&'static str>,
     plan: Plan,
     addrs: Vec<SocketAddr>,
     fleet: Fleet,
-    /// When to stop, whatever is going on.
+    /// The deadline of the whole run.
     end: Option<Instant>,
     /// The nodes' data directories, removed when the nodes are dropped.
     data: TempDir,
 }
 
-/// The time that the user gave the cluster is over.
+/// The time given with `--seconds` has elapsed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("the time is over")]
+#[error("the time limit has been reached")]
 pub(crate) struct TimeIsOver;
 
 impl Nodes {
     /// Finds a free address for each node. Starts no node yet.
     pub(crate) fn new(plan: Plan, longest: Option<Duration>) -> anyhow::Result<Self> {
         Ok(Self {
-            program: std::env::current_exe().context("cannot find out where this program is")?,
+            program: std::env::current_exe().context("cannot determine the path of this executable")?,
             role: Some(crate::NODE),
             addrs: fleet::free_addrs(plan.count)?,
             fleet: Fleet::new(plan.count),
@@ -65,7 +65,7 @@ impl Nodes {
         })
     }
 
-    /// Has another program be the nodes.
+    /// Runs the nodes from another executable.
     #[cfg(all(test, unix))]
     pub(crate) fn of_program(mut self, program: PathBuf) -> Self {
         (self.program, self.role) = (program, None);
@@ -84,7 +84,7 @@ impl Nodes {
         format!("n{}", index + 1)
     }
 
-    /// How long ago the cluster was made: what is heard counts from then.
+    /// The time since the cluster was created, which is also the origin of event timestamps.
     pub(crate) fn elapsed(&self) -> Duration {
         self.fleet.begun().elapsed()
     }
@@ -115,7 +115,7 @@ impl Nodes {
             .arg("--data")
             .arg(self.data.path().join(&name))
             .args(self.plan.opinions.then_some("--opinions"));
-        self.fleet.start(index, command).with_context(|| format!("{name} does not start"))
+        self.fleet.start(index, command).with_context(|| format!("cannot start {name}"))
     }
 
     /// Sends SIGKILL, which also ends a paused process.
@@ -144,13 +144,14 @@ impl Nodes {
         }
     }
 
-    /// Waits for the next thing that a node prints. `None` if there is nothing in time.
+    /// Waits for the next output of any node. Returns `None` on timeout.
     ///
-    /// Returns an error if a signal has arrived, or [`TimeIsOver`]: then the program has to end.
+    /// Returns an error if a signal has arrived, or [`TimeIsOver`]. In both cases the program must
+    /// exit.
     pub(crate) fn hear(&mut self, until: Instant) -> anyhow::Result<Option<Heard>> {
         let soonest = self.end.map_or(until, |end| end.min(until));
         let left = soonest.saturating_duration_since(Instant::now());
-        // Who has waited long enough is told so, even if there is always something to hear.
+        // Honour the deadline even if more output is always waiting.
         let heard = if left.is_zero() { None } else { self.fleet.hear(left) };
         interrupt::check()?;
         if self.end.is_some_and(|end| Instant::now() >= end) {

@@ -1,6 +1,7 @@
-//! What stands on each line of the screen: a picture of 80 by 24 characters, or a larger one that says more.
+//! The layout of the table: a compact form for 80 by 24 characters, and a more detailed one for
+//! larger terminals.
 //!
-//! Nodes that do not fit are out of sight until the selection comes near them.
+//! If not all nodes fit, the table scrolls with the selection.
 
 use std::ops::Range;
 
@@ -47,13 +48,13 @@ const HELP: [&str; 12] = [
     "h heal all",
     "q quit",
 ];
-/// From this width on, each node's life, view and standing have columns of their own.
+/// From this width on, each node's incarnation, view and quorum status have their own columns.
 const WIDE: usize = 110;
-/// How many events are always in sight.
+/// How many events are always visible.
 const FACTS_MIN: usize = 3;
 
-/// Which part of the table is in sight.
-struct Sight {
+/// The visible part of the table.
+struct Viewport {
     wide: bool,
     /// The width of a cell.
     cell: usize,
@@ -67,10 +68,10 @@ impl Table<'_> {
         let help = help(width);
         // Besides the rows: four lines above them, and the legend with what belongs to it.
         let rows = height.saturating_sub(4 + 3 + FACTS_MIN + help.len());
-        let sight = self.sight(width, rows);
-        let mut lines = self.head(&sight, width);
-        lines.extend(sight.rows.clone().map(|index| self.row(&sight, index)));
-        lines.extend(self.legend(&sight));
+        let viewport = self.viewport(width, rows);
+        let mut lines = self.head(&viewport, width);
+        lines.extend(viewport.rows.clone().map(|index| self.row(&viewport, index)));
+        lines.extend(self.legend(&viewport));
         let facts = self.facts(height.saturating_sub(lines.len() + help.len()));
         lines.extend(facts);
         lines.extend(help.into_iter().map(|text| vec![(Color::Reset, Attribute::Reverse, text)]));
@@ -78,15 +79,15 @@ impl Table<'_> {
         lines
     }
 
-    fn sight(&self, width: usize, rows: usize) -> Sight {
+    fn viewport(&self, width: usize, rows: usize) -> Viewport {
         let (count, chosen) = (self.states.len(), self.shown.chosen);
         let wide = width >= WIDE;
         let (before, cell) = if wide { (84, 7) } else { (33, 5) };
         let columns = width.saturating_sub(before) / cell;
-        Sight { wide, cell, rows: around(chosen, count, rows), columns: around(chosen, count, columns) }
+        Viewport { wide, cell, rows: around(chosen, count, rows), columns: around(chosen, count, columns) }
     }
 
-    fn head(&self, sight: &Sight, width: usize) -> Vec<Vec<Piece>> {
+    fn head(&self, viewport: &Viewport, width: usize) -> Vec<Vec<Piece>> {
         let Plan { count, interval, threshold, .. } = self.plan;
         let (loss, seconds) = (100.0 * self.shown.broken.loss, self.model.elapsed().as_secs_f64());
         let title = format!(
@@ -95,14 +96,14 @@ impl Table<'_> {
         let long = " A majority of the voters (*) decides verdicts, in numbered views. Cells: how strongly the row suspects the column (φ).";
         let short = " Cells: how strongly the row suspects the column (φ). * votes.";
         let meaning = if long.chars().count() <= width { long } else { short };
-        let names: String = sight
+        let names: String = viewport
             .columns
             .clone()
-            .map(|i| format!("{:>width$}", Nodes::name(i), width = sight.cell))
+            .map(|i| format!("{:>width$}", Nodes::name(i), width = viewport.cell))
             .collect();
-        let (heads, last) = match sight.wide {
+        let (heads, last) = match viewport.wide {
             true => (
-                "   node    process   life  verdict     standing    view  clock       suspected by   ",
+                "   node    process   inc.  verdict     quorum      view  clock       suspected by   ",
                 "   lease (token)",
             ),
             false => ("  node is                accusers", ""),
@@ -115,17 +116,17 @@ impl Table<'_> {
         ]
     }
 
-    fn row(&self, sight: &Sight, index: usize) -> Vec<Piece> {
+    fn row(&self, viewport: &Viewport, index: usize) -> Vec<Piece> {
         let chosen = index == self.shown.chosen;
         let voter = if index < self.plan.voters() { "*" } else { "" };
         let name = Nodes::name(index) + voter;
-        let mut pieces = if sight.wide {
+        let mut pieces = if viewport.wide {
             self.in_columns(index, &name, chosen)
         } else {
             self.in_words(index, &name, chosen)
         };
-        pieces.extend(sight.columns.clone().map(|target| self.cell(sight, index, target)));
-        if sight.wide && self.states[index] != State::Down {
+        pieces.extend(viewport.columns.clone().map(|target| self.cell(viewport, index, target)));
+        if viewport.wide && self.states[index] != State::Down {
             let held = self.model.quorum[index].held.iter();
             pieces.extend(
                 held.map(|(lease, token)| (Color::Cyan, Attribute::Bold, format!("   {lease} ({token})"))),
@@ -134,11 +135,11 @@ impl Table<'_> {
         pieces
     }
 
-    /// Everything about a node, each thing in its column.
+    /// A node's state in the wide layout, one column per field.
     fn in_columns(&self, index: usize, name: &str, chosen: bool) -> Vec<Piece> {
         let quorum = &self.model.quorum[index];
         let epoch = quorum.epoch().map_or(String::new(), |epoch| epoch.to_string());
-        let life = self.model.incarnations[index].map_or(String::new(), |life| life.to_string());
+        let incarnation = self.model.incarnations[index].map_or(String::new(), |number| number.to_string());
         let (process, verdict) = (self.process(index), self.verdict(index));
         let (standing, clock, accused) = (self.standing(index), self.clock(index), self.accused(index));
         let plain = Attribute::Reset;
@@ -146,7 +147,7 @@ impl Table<'_> {
             (Color::Cyan, Attribute::Bold, if chosen { " ▸ " } else { "   " }.to_owned()),
             (Color::Reset, Attribute::Bold, format!("{name:<8}")),
             (process.0, plain, format!("{:<10}", process.1)),
-            (Color::Reset, plain, format!("{life:>4}  ")),
+            (Color::Reset, plain, format!("{incarnation:>4}  ")),
             (verdict.0, plain, format!("{:<12}", verdict.1)),
             (standing.0, plain, format!("{:<10}", standing.1)),
             (Color::Reset, plain, format!("{epoch:>6}  ")),
@@ -155,7 +156,7 @@ impl Table<'_> {
         ]
     }
 
-    /// What is special about a node, in a few words.
+    /// A node's state in the compact layout: only what is unusual.
     fn in_words(&self, index: usize, name: &str, chosen: bool) -> Vec<Piece> {
         let (process, verdict, standing) = (self.process(index), self.verdict(index), self.standing(index));
         let mut said = Vec::new();
@@ -207,7 +208,8 @@ impl Table<'_> {
         (color, verdict.map_or(String::new(), |verdict| verdict.to_string()))
     }
 
-    /// A node's standing as the node itself reports it. A paused node still shows its standing from before the pause.
+    /// A node's quorum status as the node itself reports it. A paused node still shows its status
+    /// from before the pause.
     fn standing(&self, index: usize) -> (Color, String) {
         let quorum = &self.model.quorum[index];
         let color = match (self.states[index], quorum.standing) {
@@ -218,7 +220,8 @@ impl Table<'_> {
         (color, quorum.stands())
     }
 
-    /// How far a node's clock is from the cluster's time, as the node itself says: by so much at least, or by no more than that.
+    /// A node's offset from cluster time as the node itself reports it: the minimum offset if the
+    /// bounds exclude zero, otherwise the maximum.
     fn clock(&self, index: usize) -> (Color, String) {
         let ms = |seconds: f64| format!("{:.1} ms", 1e3 * seconds);
         match self.model.clocks[index].filter(|_| self.states[index] == State::Running) {
@@ -229,7 +232,7 @@ impl Table<'_> {
         }
     }
 
-    /// How many suspect a node.
+    /// How many observers suspect a node.
     fn accused(&self, index: usize) -> (Color, String) {
         let suspects =
             |by: &usize| self.held(*by, index).is_some_and(|held| held.opinion == Opinion::Suspect);
@@ -241,13 +244,14 @@ impl Table<'_> {
         }
     }
 
-    /// What a running node thinks of another. Nobody suspects a node that is known to be gone: it is dead, or has left.
+    /// A running node's opinion of another. There is none about a node that it knows to be dead or
+    /// to have left.
     fn held(&self, by: usize, target: usize) -> Option<Held> {
         let gone = matches!(self.model.verdict(by, target), Some(Verdict::Dead | Verdict::Left));
         self.model.held(by, target).filter(|_| self.states[by] == State::Running && !gone)
     }
 
-    fn cell(&self, sight: &Sight, index: usize, target: usize) -> Piece {
+    fn cell(&self, viewport: &Viewport, index: usize, target: usize) -> Piece {
         let mark = if self.shown.broken.is_cut(index, target) { "╱" } else { " " };
         let (color, text) = match self.held(index, target) {
             _ if index == target => (Color::DarkGrey, "·".to_owned()),
@@ -258,11 +262,11 @@ impl Table<'_> {
             Some(Held { phi, .. }) => (Color::Green, format!("{} ", level(phi))),
         };
         let bold = if color == Color::Red { Attribute::Bold } else { Attribute::Reset };
-        (color, bold, format!("{mark}{text:>width$}", width = sight.cell - 1))
+        (color, bold, format!("{mark}{text:>width$}", width = viewport.cell - 1))
     }
 
-    fn legend(&self, sight: &Sight) -> [Vec<Piece>; 3] {
-        let (count, rows) = (self.states.len(), &sight.rows);
+    fn legend(&self, viewport: &Viewport) -> [Vec<Piece>; 3] {
+        let (count, rows) = (self.states.len(), &viewport.rows);
         let scroll = match rows.len() < count && !rows.is_empty() {
             true => format!(
                 "   ↑↓ scroll: {} to {} of {count}",
@@ -275,7 +279,7 @@ impl Table<'_> {
         [dim(&format!(" ! suspects   ? unsure   ╱ link cut{scroll}")), vec![message], Vec::new()]
     }
 
-    /// The latest events, in so many lines.
+    /// The latest events that fit in `room` lines.
     fn facts(&self, room: usize) -> Vec<Vec<Piece>> {
         let facts = &self.model.facts[self.model.facts.len().saturating_sub(room)..];
         let line = |fact: &crate::model::Fact| {
@@ -298,7 +302,7 @@ impl Table<'_> {
     }
 }
 
-/// So many of `count` things that `chosen` is among them, in the middle if possible.
+/// A range of at most `room` out of `count` items that contains `chosen`, centred if possible.
 fn around(chosen: usize, count: usize, room: usize) -> Range<usize> {
     let room = room.clamp(1, count);
     let start = chosen.saturating_sub(room / 2).min(count - room);
@@ -313,7 +317,7 @@ fn level(phi: f64) -> String {
     if phi < 10.0 { format!("{phi:.1}") } else { format!("{:.0}", phi.min(999.0)) }
 }
 
-/// All keys, on as many lines as they need, each filled to its end.
+/// The key help, wrapped to this width.
 fn help(width: usize) -> Vec<String> {
     let mut lines = vec![String::new()];
     for key in HELP {
@@ -339,7 +343,8 @@ mod tests {
 
     use super::*;
 
-    /// A cluster in which all nodes run and suspect each other, at a level that takes all of a cell.
+    /// Draws a cluster in which all nodes run and suspect each other, at a level that fills a whole
+    /// cell.
     fn draw(count: usize, chosen: usize, (width, height): (usize, usize)) -> Vec<String> {
         let plan = Plan { count, interval: Duration::from_millis(100), threshold: 5.0, opinions: false };
         let mut model = Model::new(count);

@@ -1,4 +1,5 @@
-//! A client: acquires the lease, reads the balance, adds its deposit and writes the sum. It makes no mistake.
+//! A client that uses its lease correctly: it acquires the lease, reads the balance, adds its
+//! deposit and writes the sum.
 
 use std::net::SocketAddr;
 
@@ -14,7 +15,7 @@ pub(crate) async fn run(member: &Member, deposit: i64) -> anyhow::Result<()> {
     let node = member.start("fencing-example").await?;
     let mut input = BufReader::new(tokio::io::stdin()).lines();
     // The first line of input is the address of the storage.
-    let addr: SocketAddr = input.next_line().await?.context("the story is over")?.parse()?;
+    let addr: SocketAddr = input.next_line().await?.context("standard input was closed")?.parse()?;
     let mut connection =
         BufReader::new(TcpStream::connect(addr).await.context("cannot connect to the storage")?);
     loop {
@@ -41,7 +42,8 @@ async fn transact(
         Ok(permit) => println!("is about to write {}: {permit}", balance + deposit),
         Err(error) => bail!("{error}"),
     }
-    // ... but there is always some time between check and write. The story makes this time long.
+    // ... but some time always passes between the check and the write. The demo pauses the client
+    // here.
     wait_for(input, "go on").await?;
     let answer = ask(storage, &format!("write {genesis} {token} {}", balance + deposit)).await?;
     println!("writes {}, and the storage answers: {answer}", balance + deposit);
@@ -58,11 +60,11 @@ async fn conclude(lease: Lease) {
 }
 
 async fn wait_for(input: &mut Lines<BufReader<Stdin>>, word: &str) -> anyhow::Result<()> {
-    while input.next_line().await?.context("the story is over")? != word {}
+    while input.next_line().await?.context("standard input was closed")? != word {}
     Ok(())
 }
 
-/// Sends a request and returns the storage's answer: the balance, or why it refuses.
+/// Sends a request and returns the storage's reply: the balance, or the reason for a rejection.
 async fn ask(storage: &mut BufReader<TcpStream>, request: &str) -> anyhow::Result<String> {
     storage.write_all(format!("{request}\n").as_bytes()).await?;
     let mut answer = String::new();

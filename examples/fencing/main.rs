@@ -1,12 +1,12 @@
-//! Why a lease alone is not enough: the story of the paused client (Kleppmann, *How to do distributed locking*, 2016), with real
-//! processes and a real pause.
+//! Why a lease alone is not enough: the paused client from Kleppmann's *How to do distributed
+//! locking* (2016), with real processes and a real pause.
 //!
 //! ```text
 //! cargo run --release --example fencing
 //! ```
 //!
-//! The story is told twice. Without a gate in front of the storage, an update is lost; with a gate, it is not. The exit status is
-//! 0 only if both versions end like that.
+//! The scenario runs twice. Without a fencing gate in front of the storage, an update is lost; with
+//! a gate, it is not. The exit status is 0 only if both runs have that outcome.
 
 mod client;
 mod storage;
@@ -20,10 +20,10 @@ use fleet::interrupt;
 
 /// Shows with real processes why a storage must check fencing tokens: without them, a paused client overwrites newer data
 ///
-/// Starts a storage and two clients, and tells the story twice: without a gate in front of the storage, and with one. Takes
-/// no options.
+/// Starts a storage and two clients, and runs the scenario twice: without a fencing gate in front
+/// of the storage, and with one. Takes no options.
 ///
-/// Exit status: 0 if both versions end as expected, 1 if not, 130 if interrupted.
+/// Exit status: 0 if both runs end as expected, 1 if not, 130 if interrupted.
 #[derive(Debug, Parser)]
 #[command(name = "fencing", version)]
 struct Args {
@@ -31,10 +31,10 @@ struct Args {
     role: Option<Role>,
 }
 
-/// The roles in which the program starts itself.
+/// The subcommands with which the program starts its child processes.
 #[derive(Debug, Subcommand)]
 enum Role {
-    /// Be the storage
+    /// Run the storage
     #[command(hide = true)]
     Storage {
         #[command(flatten)]
@@ -43,7 +43,7 @@ enum Role {
         #[arg(long)]
         without_gate: bool,
     },
-    /// Be one of the clients
+    /// Run one of the clients
     #[command(hide = true)]
     Client {
         #[command(flatten)]
@@ -57,11 +57,11 @@ enum Role {
 fn main() -> ExitCode {
     stage::exit_status(match Args::parse().role {
         None => interrupt::listen().and_then(|()| story::tell()),
-        Some(role) => be(role).map(|()| true),
+        Some(role) => run_role(role).map(|()| true),
     })
 }
 
-fn be(role: Role) -> anyhow::Result<()> {
+fn run_role(role: Role) -> anyhow::Result<()> {
     fleet::die_with_parent()?;
     match role {
         Role::Storage { member, without_gate } => stage::perform(storage::run(&member, !without_gate)),

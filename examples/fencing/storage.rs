@@ -1,7 +1,8 @@
 //! The storage: a balance that clients read and write, with or without a gate in front of it.
 //!
-//! Clients send one request per line over TCP: `read GENESIS TOKEN` or `write GENESIS TOKEN BALANCE`. The storage answers
-//! `ok BALANCE`, or `refused` and the reason.
+//! Clients send one request per line over TCP: `read GENESIS TOKEN` or `write GENESIS TOKEN
+//! BALANCE`, where `GENESIS` is the cluster id. The storage replies `ok BALANCE`, or `refused` and
+//! the reason.
 
 use std::sync::Arc;
 
@@ -40,10 +41,10 @@ async fn serve(stream: TcpStream, storage: Arc<Mutex<Storage>>) -> anyhow::Resul
     let (read, mut write) = stream.into_split();
     let mut lines = BufReader::new(read).lines();
     while let Some(line) = lines.next_line().await? {
-        // The gate may wait for the disk, which must not hold up other clients.
+        // The gate may block on fsync, which must not stall the runtime.
         let storage = storage.clone();
-        let obey = move || storage.blocking_lock().obey(&line);
-        let answer = match tokio::task::spawn_blocking(obey).await? {
+        let execute = move || storage.blocking_lock().execute(&line);
+        let answer = match tokio::task::spawn_blocking(execute).await? {
             Ok(balance) => format!("ok {balance}\n"),
             Err(error) => format!("refused {error:#}\n"),
         };
@@ -53,12 +54,12 @@ async fn serve(stream: TcpStream, storage: Arc<Mutex<Storage>>) -> anyhow::Resul
 }
 
 impl Storage {
-    fn obey(&mut self, line: &str) -> anyhow::Result<i64> {
+    fn execute(&mut self, line: &str) -> anyhow::Result<i64> {
         let words: Vec<&str> = line.split_whitespace().collect();
         let (genesis, token, balance) = match words[..] {
             ["read", genesis, token] => (genesis, token, None),
             ["write", genesis, token, balance] => (genesis, token, Some(balance.parse()?)),
-            _ => anyhow::bail!("write: read GENESIS TOKEN, or write GENESIS TOKEN BALANCE"),
+            _ => anyhow::bail!("expected `read GENESIS TOKEN` or `write GENESIS TOKEN BALANCE`"),
         };
         if let Some(gate) = &mut self.gate {
             // Reads pass the gate too: once the new holder has read, the former holder must not be able to write any more (T3).

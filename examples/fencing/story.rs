@@ -1,4 +1,4 @@
-//! The story, told twice: without a gate and with one.
+//! The scenario, which runs twice: without a fencing gate and with one.
 
 use anyhow::Context;
 use examples::stage::{Cast, Checks, Member, say};
@@ -22,14 +22,14 @@ pub(crate) fn tell() -> anyhow::Result<bool> {
     Ok(checks.conclude())
 }
 
-/// One version of the story.
-struct Play {
+/// One run of the scenario.
+struct Scenario {
     cast: Cast,
-    /// The processes' data directories, removed when the play is dropped.
+    /// The processes' data directories, removed when this value is dropped.
     _dir: tempfile::TempDir,
 }
 
-impl Play {
+impl Scenario {
     fn start(options: &[&str]) -> anyhow::Result<Self> {
         let dir = tempfile::Builder::new()
             .prefix("gossip-fencing-")
@@ -47,7 +47,7 @@ impl Play {
             args.extend(more.iter().map(ToString::to_string));
             cast.start(index, &args)?;
         }
-        // The storage tells its address once its node has formed a cluster with both clients.
+        // The storage prints its address once its node has formed a cluster with both clients.
         let addr = cast.says(STORAGE, "listens")?;
         for client in [FIRST, SECOND] {
             cast.fleet.tell(client, &addr);
@@ -55,8 +55,8 @@ impl Play {
         Ok(Self { cast, _dir: dir })
     }
 
-    /// Plays the story up to the moment when the first client wakes up. By then both clients have read 100, and the second has
-    /// written.
+    /// Runs the scenario up to the moment when the first client resumes. By then both clients have
+    /// read 100, and the second has written.
     fn pause_the_first(&mut self, checks: &mut Checks) -> anyhow::Result<()> {
         self.cast.fleet.tell(FIRST, "deposit");
         let first = token(&self.cast.says(FIRST, "holds the lease, token")?)?;
@@ -64,9 +64,9 @@ impl Play {
         say(
             "\n  … At this very moment the first client is paused (SIGSTOP). Garbage collection or a busy host can do the same.",
         );
-        say("  While it is paused, its lease runs out, and the second client acquires the lease.\n");
+        say("  While it is paused, its lease expires, and the second client acquires the lease.\n");
         self.cast.fleet.pause(FIRST)?;
-        // The first client reads this line when it wakes up, and goes on exactly where it was.
+        // The first client reads this line when it resumes, and continues exactly where it was.
         self.cast.fleet.tell(FIRST, "go on");
         self.cast.fleet.tell(SECOND, "deposit");
         let second = token(&self.cast.says(SECOND, "holds the lease, token")?)?;
@@ -79,17 +79,17 @@ impl Play {
         self.cast.says(SECOND, "writes 120")?;
         self.cast.says(SECOND, "still holds")?;
         say(
-            "\n  … Now the first client wakes up (SIGCONT). It checked its lease before the pause, so it goes on and writes.\n",
+            "\n  … Now the first client resumes (SIGCONT). It checked its lease before the pause, so it goes on and writes.\n",
         );
         self.cast.fleet.resume(FIRST)
     }
 }
 
 fn without(checks: &mut Checks) -> anyhow::Result<()> {
-    let mut play = Play::start(&["--without-gate"])?;
-    play.pause_the_first(checks)?;
-    let answer = play.cast.says(FIRST, "writes 110, and the storage answers:")?;
-    play.cast.says(FIRST, "checks its lease again")?;
+    let mut scenario = Scenario::start(&["--without-gate"])?;
+    scenario.pause_the_first(checks)?;
+    let answer = scenario.cast.says(FIRST, "writes 110, and the storage answers:")?;
+    scenario.cast.says(FIRST, "checks its lease again")?;
     checks.check(
         "the late write was accepted, and the second client's deposit is lost: the balance is 110, not 130",
         answer == "110",
@@ -101,10 +101,10 @@ fn without(checks: &mut Checks) -> anyhow::Result<()> {
 }
 
 fn with(checks: &mut Checks) -> anyhow::Result<()> {
-    let mut play = Play::start(&[])?;
-    play.pause_the_first(checks)?;
-    let answer = play.cast.says(FIRST, "writes 110, and the storage answers:")?;
-    play.cast.says(FIRST, "checks its lease again")?;
+    let mut scenario = Scenario::start(&[])?;
+    scenario.pause_the_first(checks)?;
+    let answer = scenario.cast.says(FIRST, "writes 110, and the storage answers:")?;
+    scenario.cast.says(FIRST, "checks its lease again")?;
     checks.check(
         "the gate refused the late write, because its token is outdated",
         answer.starts_with("refused") && answer.contains("outdated"),
@@ -112,11 +112,11 @@ fn with(checks: &mut Checks) -> anyhow::Result<()> {
     say(
         "\n  … The first client does what the error message says: it acquires the lease again and starts over.\n",
     );
-    play.cast.fleet.tell(FIRST, "deposit");
-    play.cast.says(FIRST, "read 120")?;
-    play.cast.says(FIRST, "is about to write 130")?;
-    play.cast.fleet.tell(FIRST, "go on");
-    let answer = play.cast.says(FIRST, "writes 130, and the storage answers:")?;
+    scenario.cast.fleet.tell(FIRST, "deposit");
+    scenario.cast.says(FIRST, "read 120")?;
+    scenario.cast.says(FIRST, "is about to write 130")?;
+    scenario.cast.fleet.tell(FIRST, "go on");
+    let answer = scenario.cast.says(FIRST, "writes 130, and the storage answers:")?;
     checks.check("no deposit is lost: the balance is 130", answer == "130");
     Ok(())
 }

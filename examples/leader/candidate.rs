@@ -1,4 +1,5 @@
-//! A candidate: waits until it is the leader, works as long as it leads, and steps down when its lease is over.
+//! A candidate: waits until it is the leader, works as long as it leads, and steps down when its
+//! lease expires.
 
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
@@ -6,7 +7,7 @@ use examples::stage::Member;
 use gossip::{Lease, NodeError};
 
 /// The time between two pieces of work.
-const PACE: Duration = Duration::from_millis(50);
+const WORK_INTERVAL: Duration = Duration::from_millis(50);
 
 pub(crate) async fn run(member: &Member) -> anyhow::Result<()> {
     let node = member.start("leader-example").await?;
@@ -27,7 +28,8 @@ pub(crate) async fn run(member: &Member) -> anyhow::Result<()> {
     }
 }
 
-/// Works as long as this process leads. Checks the lease before every piece of work, and never remembers the answer.
+/// Works as long as this process leads. Checks the lease before every piece of work, and never
+/// caches the result.
 async fn lead(lease: &Lease) {
     while let Ok(permit) = lease.check() {
         // All processes run on one host and share its clock, so the tour can put their work in order. Nothing else depends on
@@ -35,7 +37,7 @@ async fn lead(lease: &Lease) {
         let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
         println!("works {} {}", permit.token(), now.as_micros());
         tokio::select! {
-            () = tokio::time::sleep(PACE) => {}
+            () = tokio::time::sleep(WORK_INTERVAL) => {}
             _ = lease.expired() => {}
         }
     }

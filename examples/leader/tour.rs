@@ -8,7 +8,7 @@ use examples::stage::{Cast, Checks, Member, say};
 use fleet::free_addrs;
 
 const NAMES: [&str; 3] = ["anna", "boris", "clara"];
-/// How long each expected reaction may take, generous enough for a busy machine.
+/// The timeout for each expected reaction, long enough for a busy machine.
 const LIMIT: Duration = Duration::from_secs(20);
 
 pub(crate) fn play() -> anyhow::Result<bool> {
@@ -55,7 +55,7 @@ enum Said {
     Other,
 }
 
-/// The chapters.
+/// The stages of the demo.
 impl Tour {
     fn kill(&mut self, leader: Leader) -> anyhow::Result<Leader> {
         let name = NAMES[leader.index];
@@ -78,14 +78,14 @@ impl Tour {
         let what = format!("{} took over with token {} > {}", NAMES[next.index], next.token, leader.token);
         self.checks.check(&what, next.index != leader.index && next.token > leader.token);
         self.listen(Duration::from_secs(1))?;
-        say(&format!("\n  … {name} wakes up (SIGCONT)."));
+        say(&format!("\n  … {name} resumes (SIGCONT)."));
         self.cast.fleet.resume(leader.index)?;
         let end = Instant::now() + LIMIT;
         loop {
             match self.hear(end)? {
                 Some((by, Said::SteppedDown(token))) if by == leader.index => {
                     self.checks.check(
-                        &format!("{name} saw by its own clock that its lease is over, and stepped down"),
+                        &format!("{name} saw by its own clock that its lease has expired, and stepped down"),
                         token == leader.token,
                     );
                     return Ok(next);
@@ -112,7 +112,7 @@ impl Tour {
     }
 }
 
-/// The steps that chapters are made of.
+/// Helpers that the stages share.
 impl Tour {
     fn start(&mut self, index: usize) -> anyhow::Result<()> {
         let mut args = vec!["run".to_owned(), "--exit-with-parent".to_owned()];
@@ -155,7 +155,7 @@ impl Tour {
         }
     }
 
-    /// Lets time pass while taking in what the candidates print.
+    /// Processes the candidates' output for this long.
     fn listen(&mut self, length: Duration) -> anyhow::Result<()> {
         let end = Instant::now() + length;
         while self.hear(end)?.is_some() {}

@@ -1,4 +1,5 @@
-//! What the example programs share; see the `[[example]]` entries in `Cargo.toml` for the programs.
+//! Code that the example programs share. The `[[example]]` entries in `Cargo.toml` list the
+//! programs.
 
 pub mod list;
 pub mod node;
@@ -14,7 +15,7 @@ pub struct Readme;
 #[doc = include_str!("../../docs/guide.md")]
 pub struct Guide;
 
-/// The code examples among the settings, likewise.
+/// The code examples in the configuration reference, likewise.
 #[cfg(doctest)]
 #[doc = include_str!("../../docs/configure.md")]
 pub struct Configure;

@@ -1,15 +1,16 @@
-//! Arguments that list something.
+//! Command-line arguments whose value is a list.
 
 use anyhow::ensure;
 
-/// What one argument lists. An alias, because `clap` takes a plain `Vec` for what several arguments say.
+/// The list in one argument. This is an alias because `clap` treats a plain `Vec` as a repeated
+/// argument.
 pub type List = Vec<String>;
 
 /// Parses a list whose parts are separated by commas, blanks or both: `n1,n2`, `n1 n2` or `n1, n2`.
 ///
 /// # Errors
 ///
-/// If there is nothing between two commas, or nothing at all: a variable of the shell may be empty.
+/// If the text is empty or has an empty item, which happens when a shell variable is unset.
 pub fn parse_list(text: &str) -> anyhow::Result<List> {
     let parts = text.split(',').map(str::split_whitespace);
     ensure!(

@@ -1,5 +1,5 @@
-//! What the documents point to is there: the target of every relative link, with its heading, and every path in backticks that
-//! begins with a folder of this repository.
+//! Checks that the documentation has no broken references: the target and heading of every relative
+//! link exist, and so does every path in backticks that begins with a folder of this repository.
 
 #![allow(clippy::unwrap_used, reason = "helpers of tests may panic as tests do")]
 
@@ -11,7 +11,7 @@ fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap().to_path_buf()
 }
 
-/// All documents below `folder`, but for what is built, downloaded or hidden.
+/// Collects all documents below `folder`, except in build output and hidden folders.
 fn documents(folder: &Path, found: &mut Vec<PathBuf>) {
     for entry in fs::read_dir(folder).unwrap() {
         let path = entry.unwrap().path();
@@ -38,7 +38,7 @@ fn prose(text: &str) -> String {
     lines.collect::<Vec<_>>().join("\n")
 }
 
-/// What stands between `open` and `close`, each time.
+/// Every piece of text between `open` and `close`.
 fn between<'a>(text: &'a str, open: &'a str, close: char) -> impl Iterator<Item = &'a str> {
     text.split(open).skip(1).filter_map(move |rest| rest.split(close).next())
 }
@@ -51,7 +51,7 @@ fn links(prose: &str) -> Vec<String> {
     found.filter(|target| !target.contains("://")).map(str::to_owned).collect()
 }
 
-/// Paths in backticks that begin with one of `folders`. Patterns and placeholders are none.
+/// Paths in backticks that begin with one of `folders`, excluding patterns and placeholders.
 fn paths<'a>(prose: &'a str, folders: &'a [&str]) -> impl Iterator<Item = &'a str> {
     let is_path = |code: &&str| {
         code.split_once('/').is_some_and(|(first, _)| folders.contains(&first))
@@ -60,7 +60,7 @@ fn paths<'a>(prose: &'a str, folders: &'a [&str]) -> impl Iterator<Item = &'a st
     prose.split('`').skip(1).step_by(2).filter(is_path)
 }
 
-/// The names under which headings can be linked to, as GitHub makes them.
+/// The anchors of the headings, as GitHub generates them.
 fn anchors(text: &str) -> BTreeSet<String> {
     let mut anchors = BTreeSet::new();
     for line in prose(text).lines().filter(|line| line.starts_with('#')) {
@@ -73,7 +73,7 @@ fn anchors(text: &str) -> BTreeSet<String> {
     anchors
 }
 
-/// Why `target`, linked to in `document`, is not there.
+/// Why the link to `target` in `document` is broken, if it is.
 fn broken(document: &Path, target: &str) -> Option<&'static str> {
     let (path, anchor) = target.split_once('#').unwrap_or((target, ""));
     let file = if path.is_empty() { document.to_path_buf() } else { document.parent()?.join(path) };

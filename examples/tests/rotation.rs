@@ -1,6 +1,6 @@
-//! Five real nodes, whose keys are replaced while they run, and while one of them is away.
+//! Key rotation in a running cluster of five real nodes, one of which is down meanwhile.
 //!
-//! Nodes read their files every ten seconds, so this takes a minute. It runs on request:
+//! Nodes reload their key files every ten seconds, so this takes a minute. It runs on request:
 //!
 //!     cargo test -p examples --test rotation -- --ignored --nocapture
 #![cfg(unix)]
@@ -19,10 +19,10 @@ use tempfile::TempDir;
 const KEYS: [&str; 2] =
     ["key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=", "key ICEiIyQlJicoKSorLC0uLzAxMjM0NTY3ODk6Ozw9Pj8="];
 const NODES: usize = 5;
-/// The one that is away, and the one that holds a lease all the time.
+/// The node that is down during the rotation, and the node that holds a lease throughout.
 const AWAY: usize = 4;
 const HOLDER: usize = 3;
-/// Longer than two readings of a file.
+/// Longer than two reloads of a key file.
 const LONGEST: Duration = Duration::from_secs(40);
 
 struct Cluster {
@@ -51,7 +51,8 @@ impl Cluster {
         self.fleet.start(node, command).expect("starts");
     }
 
-    /// Hears all nodes until one says what is wanted. Nobody may lose trust or the lease meanwhile.
+    /// Reads all nodes' reports until `wanted` returns a value. Fails if a node suspects another or
+    /// loses the lease meanwhile.
     fn hear<T>(&mut self, what: &str, mut wanted: impl FnMut(usize, Report) -> Option<T>) -> T {
         let until = Instant::now() + LONGEST;
         while Instant::now() < until {
@@ -59,7 +60,7 @@ impl Cluster {
             let Printed::Line(line) = heard.what else { continue };
             let Line { report, .. } = serde_json::from_str(&line).expect("a line");
             let by = heard.by;
-            // A node that leaves is told nothing more.
+            // A node that is leaving receives no more heartbeats, so it may suspect the others.
             assert!(by == AWAY || !matches!(report, Report::Suspected { .. }), "n{by}: {line}");
             let lost = matches!(&report, Report::Lease { state, .. } if *state != LeaseState::Granted);
             assert!(!lost && !matches!(report, Report::KeyUnknown { .. }), "n{by}: {line}");
@@ -70,7 +71,8 @@ impl Cluster {
         panic!("{what} took more than {LONGEST:?}");
     }
 
-    /// Waits until each of these nodes has a list of so many entries, and all others speak to it in the first.
+    /// Waits until each of these nodes has this many entries in its key list, and all other nodes
+    /// use the first one for it.
     fn speak(&mut self, nodes: &[usize], entries: usize) {
         for &node in nodes {
             self.fleet.tell(node, "keys");
@@ -81,7 +83,7 @@ impl Cluster {
                 _ => None,
             }) {
                 std::thread::sleep(Duration::from_millis(200));
-                // Something changes all the time.
+                // Keep metadata updates flowing.
                 self.fleet.tell(node, &format!("set now {:?}", self.fleet.begun().elapsed()));
                 self.fleet.tell(node, "keys");
             }

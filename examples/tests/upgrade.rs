@@ -1,5 +1,5 @@
-//! A running cluster of each release is upgraded one node after the other, and one of them goes back. A node that is not upgraded
-//! holds a lease all the time.
+//! A rolling upgrade of a running cluster from each release, including the rollback of one node. A
+//! node that is not yet upgraded holds a lease throughout.
 //!
 //! `.ci/upgrade` builds the releases' programs and runs this.
 #![cfg(unix)]
@@ -17,7 +17,7 @@ use gossip::report::{LeaseState, Line, Report, Standing, Verdict};
 use tempfile::TempDir;
 
 const VOTERS: [usize; 3] = [0, 1, 2];
-/// It does not vote, and is upgraded last.
+/// The lease holder. It does not vote, and is upgraded last.
 const HOLDER: usize = 3;
 const NODES: usize = 4;
 const LONGEST: Duration = Duration::from_secs(60);
@@ -34,11 +34,11 @@ struct Cluster {
     dir: TempDir,
     addrs: Vec<SocketAddr>,
     fleet: Fleet,
-    /// In which incarnation each node runs, if it does.
-    lives: [Option<Incarnation>; NODES],
+    /// The incarnation of each running node.
+    incarnations: [Option<Incarnation>; NODES],
     /// Whether the holder has to keep its lease.
     held: bool,
-    /// Who was said to be unable to follow.
+    /// The nodes that were reported as unable to follow the cluster version.
     outdated: BTreeSet<String>,
 }
 
@@ -67,7 +67,8 @@ impl Cluster {
         self.fleet.start(node, command).expect("starts");
     }
 
-    /// Hears all nodes until one says what is wanted. Meanwhile nobody that runs may be declared dead, and the lease must last.
+    /// Reads all nodes' output until `wanted` returns a value. Fails if a running node is declared
+    /// dead or the lease is lost meanwhile.
     fn hear<T>(&mut self, what: &str, mut wanted: impl FnMut(usize, Said) -> Option<T>) -> T {
         let until = Instant::now() + LONGEST;
         while Instant::now() < until {
@@ -92,13 +93,13 @@ impl Cluster {
     fn check(&mut self, by: usize, report: &Report, line: &str) {
         match report {
             Report::Started { incarnation, .. } => {
-                let former = self.lives[by].replace(*incarnation);
-                assert_eq!(former, None, "n{by} has begun another life: {line}");
+                let former = self.incarnations[by].replace(*incarnation);
+                assert_eq!(former, None, "n{by} has started a new incarnation: {line}");
             }
-            Report::Stopped { .. } => self.lives[by] = None,
+            Report::Stopped { .. } => self.incarnations[by] = None,
             Report::Verdict { node, incarnation, verdict: Verdict::Dead, .. } => {
                 let of = (0..NODES).find(|of| format!("n{of}") == node.as_str()).expect("a node");
-                assert!(self.lives[of].is_none_or(|runs| runs > *incarnation), "n{by}: {line}");
+                assert!(self.incarnations[of].is_none_or(|runs| runs > *incarnation), "n{by}: {line}");
             }
             Report::Outdated { node, .. } => _ = self.outdated.insert(node.to_string()),
             Report::Lease { state, .. } if self.held && by == HOLDER => {
@@ -123,7 +124,7 @@ impl Cluster {
         self.fleet.await_end(node, Duration::from_secs(10)).expect("it ends");
     }
 
-    /// As the manual has it: one node after the other, each in quorum before the next.
+    /// Follows the manual: replaces one node, and waits until it is in quorum before the next.
     fn replace(&mut self, node: usize, release: Release) {
         self.stop(node);
         self.start(node, release);
@@ -136,7 +137,7 @@ impl Cluster {
         });
     }
 
-    /// The level that this node sees, and who is in the way of a higher one.
+    /// The cluster version that this node sees, and the nodes that prevent a higher one.
     fn level(&mut self, node: usize) -> (u8, Vec<String>) {
         self.fleet.tell(node, "level");
         self.await_report("a level", node, |report| match report {
@@ -160,12 +161,13 @@ enum Said {
     Complaint(String),
 }
 
-/// Starts a cluster of a release, and upgrades its voters: there, back, and there. The holder still runs the release.
+/// Starts a cluster of a release, and upgrades its voters, with a rollback and a second upgrade.
+/// The holder still runs the release.
 fn upgrade_voters(from: Release) -> Cluster {
     let addrs = fleet::free_addrs(NODES).expect("free ports");
     let (dir, fleet) = (tempfile::tempdir().expect("a directory"), Fleet::new(NODES));
     let mut cluster =
-        Cluster { dir, addrs, fleet, lives: [None; NODES], held: false, outdated: BTreeSet::new() };
+        Cluster { dir, addrs, fleet, incarnations: [None; NODES], held: false, outdated: BTreeSet::new() };
     for node in 0..NODES {
         cluster.start(node, from);
     }
@@ -179,7 +181,7 @@ fn upgrade_voters(from: Release) -> Cluster {
     cluster
 }
 
-/// Raises the level without waiting for the nodes that are `behind`.
+/// Raises the cluster version without waiting for the nodes that are `behind`.
 fn raise_level(cluster: &mut Cluster, behind: &[String]) {
     assert_eq!(cluster.level(0), (0, behind.to_vec()));
     cluster.fleet.tell(1, "level raise");
@@ -192,7 +194,7 @@ fn raise_level(cluster: &mut Cluster, behind: &[String]) {
     }
 }
 
-/// The old node has held its lease all the time. It gives it back, and is upgraded too.
+/// The old node has held its lease throughout. It releases the lease, and is upgraded too.
 fn upgrade_holder(cluster: &mut Cluster) {
     cluster.fleet.tell(HOLDER, "standing");
     cluster.await_quorum(HOLDER);
@@ -214,7 +216,8 @@ fn a_cluster_of_0_1_is_upgraded_while_it_runs() {
         cluster.hear("who cannot follow", |_, _| Some(()));
     }
 
-    // There is no way back for a voter now, and its program says so. Its disk is as it was.
+    // A voter can no longer be rolled back: the old program refuses to start, and leaves the data
+    // directory unchanged.
     cluster.stop(2);
     cluster.start(2, V0_1);
     let refusal = cluster.hear("a refusal", |by, said| match said {
@@ -232,7 +235,8 @@ fn a_cluster_of_0_1_is_upgraded_while_it_runs() {
 fn a_cluster_of_0_2_is_upgraded_while_it_runs() {
     let mut cluster = upgrade_voters(V0_2);
     raise_level(&mut cluster, &[]);
-    // This release follows level 1, so a voter can still go back, with a state file of format 3.
+    // This release supports cluster version 1, so a voter can still be rolled back, with a state
+    // file of format 3.
     cluster.replace(2, V0_2);
     cluster.replace(2, Today);
     upgrade_holder(&mut cluster);

@@ -1,9 +1,9 @@
-// Buttons that break the cluster. `page.js` loads this file if a picture has `controls`.
+// Buttons that inject faults. `page.js` loads this file if the overview has `controls`.
 import { el } from './page.js'
 
 document.head.append(el('link', { rel: 'stylesheet', href: 'controls.css' }))
 
-/** A button for an order. One that cannot be obeyed now stays where it is, and keeps the focus. */
+/** A button for a command. A disabled button stays in place and keeps the focus. */
 const button = (order, text, label, { off, pressed, title } = {}) => el('button', {
   type: 'button', 'data-order': JSON.stringify(order), 'aria-label': label, title, 'aria-disabled': off ? 'true' : null,
   'aria-pressed': pressed == null ? null : String(pressed),

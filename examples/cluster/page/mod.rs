@@ -1,4 +1,4 @@
-//! Shows the cluster in a browser, as `gossipd` does, with buttons that break it.
+//! Shows the cluster in a browser with `gossipd`'s dashboard, plus buttons that inject faults.
 
 mod order;
 mod server;
@@ -16,22 +16,23 @@ use crate::nodes::Nodes;
 use server::Server;
 use watched::Watched;
 
-/// How often orders of the user are looked for.
-const LOOK_EVERY: Duration = Duration::from_millis(20);
-/// How often the nodes are asked for what events do not tell.
-const ASK_EVERY: Duration = Duration::from_millis(500);
-/// After an event they are asked sooner, once for all that happens together.
-const ASK_SOON: Duration = Duration::from_millis(60);
+/// How often the main loop polls for the user's commands.
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
+/// How often the main loop queries the nodes for state that events do not carry.
+const QUERY_INTERVAL: Duration = Duration::from_millis(500);
+/// The shorter delay of the query after an event. One query covers a burst of events.
+const QUERY_AFTER_EVENT: Duration = Duration::from_millis(60);
 
-/// Serves the page at a port of this machine, or at any free one if it is 0, until the user ends the program.
+/// Serves the page on a local port, or on any free one if `port` is 0, until the user ends the
+/// program.
 pub(crate) fn show(nodes: &mut Nodes, port: u16) -> anyhow::Result<()> {
     let server = Server::open(port)?;
-    // If nobody reads standard output, the page is there all the same.
+    // The page is served even if standard output is closed.
     _ = writeln!(io::stdout(), "open {} in a browser; Ctrl-C ends the cluster", server.address());
     run(nodes, &server)
 }
 
-/// Starts the nodes, and shows them until the time is over.
+/// Starts the nodes, and shows them until the time limit.
 fn run(nodes: &mut Nodes, server: &Server) -> anyhow::Result<()> {
     for index in 0..nodes.len() {
         nodes.start(index)?;
@@ -41,16 +42,16 @@ fn run(nodes: &mut Nodes, server: &Server) -> anyhow::Result<()> {
     loop {
         while let Some(order) = server.next_order() {
             watched.obey(nodes, order);
-            ask_at = ask_at.min(Instant::now() + ASK_SOON);
+            ask_at = ask_at.min(Instant::now() + QUERY_AFTER_EVENT);
         }
         if Instant::now() >= ask_at {
-            // Nobody has to answer while nobody looks.
+            // Query the nodes only while a browser is connected.
             if server.is_watched() {
                 watched.ask(nodes);
             }
-            ask_at = Instant::now() + ASK_EVERY;
+            ask_at = Instant::now() + QUERY_INTERVAL;
         }
-        let until = ask_at.min(Instant::now() + LOOK_EVERY);
+        let until = ask_at.min(Instant::now() + POLL_INTERVAL);
         while let Some(Heard { at, by, what }) = nodes.hear(until)? {
             let report = match what {
                 Printed::Line(line) => serde_json::from_str::<Line>(&line).map(|line| line.report).ok(),
@@ -66,10 +67,10 @@ fn run(nodes: &mut Nodes, server: &Server) -> anyhow::Result<()> {
             let Some(report) = report else { continue };
             let is_answer = watched.hear(at, by, &report);
             if matches!(report, Report::Members { .. }) && watched.seen_by(nodes) == by {
-                // It was asked for the members last.
+                // The member list is the reply to the last query.
                 server.publish(&watched.picture(nodes)?);
             } else if !is_answer {
-                ask_at = ask_at.min(Instant::now() + ASK_SOON);
+                ask_at = ask_at.min(Instant::now() + QUERY_AFTER_EVENT);
             }
         }
     }

@@ -1,11 +1,11 @@
-//! What the buttons of the page ask for.
+//! The commands that the page's buttons send.
 
 use anyhow::{Context, ensure};
 use serde::Deserialize;
 
 use crate::nodes::Nodes;
 
-/// An order from the page, as JSON: `{"do":"kill","node":"n3"}`.
+/// A command from the page, as JSON: `{"do":"kill","node":"n3"}`.
 #[derive(Debug, Clone, PartialEq, Deserialize)]
 #[serde(tag = "do", rename_all = "snake_case", deny_unknown_fields)]
 pub(crate) enum Order {
@@ -13,34 +13,34 @@ pub(crate) enum Order {
     Kill { node: String },
     /// Kill a process, if it runs, and start it again.
     Restart { node: String },
-    /// Stop a process for a while.
+    /// Pause a process.
     Pause { node: String },
-    /// Let it go on.
+    /// Resume a paused process.
     Resume { node: String },
-    /// Have a node ask for the lease.
+    /// Make a node request the lease.
     Acquire { node: String },
-    /// Have it give the lease back.
+    /// Make a node release the lease.
     Release { node: String },
-    /// Have a node leave the cluster.
+    /// Make a node leave the cluster gracefully.
     Leave { node: String },
-    /// Set a node's clock a second ahead, or right.
+    /// Set a node's clock one second ahead, or correct it.
     Clock { node: String, wrong: bool },
     /// Cut a link, or restore it.
     Link { node: String, other: String, cut: bool },
     /// Cut one half of the cluster off from the other, or connect both again.
     Split,
-    /// Have every node drop this share of what it sends.
+    /// Make every node drop this share of the datagrams that it sends.
     Lose { share: f64 },
-    /// Mend all links and clocks.
+    /// Remove all link and clock faults.
     Heal,
     /// Show the cluster as this node sees it.
     See { node: String },
 }
 
 impl Order {
-    /// Reads an order from the page.
+    /// Parses and validates a command from the page.
     pub(crate) fn read(text: &str) -> anyhow::Result<Self> {
-        let order: Self = serde_json::from_str(text).context("this is no order")?;
+        let order: Self = serde_json::from_str(text).context("invalid command")?;
         if let Self::Lose { share } = order {
             ensure!((0.0..=0.9).contains(&share), "share = {share} is outside 0..=0.9");
         }
@@ -48,7 +48,7 @@ impl Order {
     }
 }
 
-/// The place of the node with this name.
+/// The index of the node with this name.
 pub(crate) fn place(nodes: &Nodes, name: &str) -> anyhow::Result<usize> {
     let place = (0..nodes.len()).find(|&index| Nodes::name(index) == name);
     place.with_context(|| format!("there is no node {name:?}"))

@@ -1,7 +1,8 @@
-//! A small HTTP server for a browser on this machine. It serves the page, sends pictures as they are published, and takes orders.
+//! A small HTTP server for a browser on this machine. It serves the page, streams each published
+//! overview, and accepts commands.
 //!
-//! Orders kill processes, so nobody else may give any: the server listens on loopback, all its paths begin with a random word, and
-//! what a page of another origin sends is refused.
+//! Commands kill processes, so only the user may send them: the server listens on loopback, all its
+//! paths begin with a random token, and it rejects cross-origin requests.
 
 mod request;
 
@@ -21,8 +22,8 @@ use request::{Refused, Request};
 
 /// Browsers open six connections at most.
 const CONNECTIONS_MAX: usize = 32;
-/// Who does not read for so long is cut off.
-const PATIENCE: Duration = Duration::from_secs(5);
+/// The server disconnects a client that stalls for this long.
+const CLIENT_TIMEOUT: Duration = Duration::from_secs(5);
 /// The files that only this server has: the buttons.
 const CONTROLS: [File; 2] = [
     File {
@@ -36,18 +37,18 @@ const CONTROLS: [File; 2] = [
 /// The server. Its threads end with the program.
 #[derive(Debug)]
 pub(crate) struct Server {
-    hall: Arc<Hall>,
+    shared: Arc<Shared>,
     orders: Receiver<Order>,
 }
 
-/// What all connections share.
+/// The state that all connections share.
 #[derive(Debug)]
-struct Hall {
+struct Shared {
     addr: SocketAddr,
-    /// What all paths begin with.
+    /// The random token with which all paths begin.
     word: String,
     picture: Mutex<Picture>,
-    /// There is a new picture.
+    /// Signalled when a new overview is published.
     changed: Condvar,
     connections: AtomicUsize,
     streams: AtomicUsize,
@@ -61,15 +62,15 @@ struct Picture {
 }
 
 impl Server {
-    /// Listens on loopback, at a free port if it is 0.
+    /// Listens on loopback, on a free port if `port` is 0.
     pub(crate) fn open(port: u16) -> anyhow::Result<Self> {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).with_context(|| {
             format!("cannot listen on 127.0.0.1:{port}: choose another port with --page=PORT")
         })?;
         let mut word = [0; 16];
-        getrandom::fill(&mut word).context("the system has no random numbers")?;
+        getrandom::fill(&mut word).context("cannot get random bytes from the system")?;
         let (sender, orders) = sync_channel(64);
-        let hall = Arc::new(Hall {
+        let shared = Arc::new(Shared {
             addr: listener.local_addr()?,
             word: word.iter().map(|byte| format!("{byte:02x}")).collect(),
             picture: Mutex::default(),
@@ -78,57 +79,57 @@ impl Server {
             streams: AtomicUsize::new(0),
             orders: sender,
         });
-        let server = Self { hall: hall.clone(), orders };
+        let server = Self { shared: shared.clone(), orders };
         thread::spawn(move || {
             for stream in listener.incoming().flatten() {
-                let hall = hall.clone();
-                if hall.connections.fetch_add(1, Ordering::Relaxed) < CONNECTIONS_MAX {
+                let shared = shared.clone();
+                if shared.connections.fetch_add(1, Ordering::Relaxed) < CONNECTIONS_MAX {
                     thread::spawn(move || {
-                        // A browser may go away at any time.
-                        _ = hall.serve(&stream);
-                        hall.connections.fetch_sub(1, Ordering::Relaxed);
+                        // A browser may disconnect at any time.
+                        _ = shared.serve(&stream);
+                        shared.connections.fetch_sub(1, Ordering::Relaxed);
                     });
                 } else {
-                    hall.connections.fetch_sub(1, Ordering::Relaxed);
+                    shared.connections.fetch_sub(1, Ordering::Relaxed);
                 }
             }
         });
         Ok(server)
     }
 
-    /// Where the page is.
+    /// The URL of the page.
     pub(crate) fn address(&self) -> String {
-        format!("http://{}/{}/", self.hall.addr, self.hall.word)
+        format!("http://{}/{}/", self.shared.addr, self.shared.word)
     }
 
-    /// What the user has asked for.
+    /// The user's next command, if one is waiting.
     pub(crate) fn next_order(&self) -> Option<Order> {
         self.orders.try_recv().ok()
     }
 
-    /// Whether anybody looks at the pictures.
+    /// Whether any browser is subscribed to the stream.
     pub(crate) fn is_watched(&self) -> bool {
-        self.hall.streams.load(Ordering::Relaxed) > 0
+        self.shared.streams.load(Ordering::Relaxed) > 0
     }
 
-    /// Sends a picture to all who look.
+    /// Sends an overview to all subscribed browsers.
     pub(crate) fn publish(&self, picture: &str) {
-        let mut published = self.hall.picture();
+        let mut published = self.shared.picture();
         published.number += 1;
         published.text = picture.into();
         drop(published);
-        self.hall.changed.notify_all();
+        self.shared.changed.notify_all();
     }
 }
 
-impl Hall {
+impl Shared {
     fn picture(&self) -> MutexGuard<'_, Picture> {
         self.picture.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn serve(&self, stream: &TcpStream) -> io::Result<()> {
-        stream.set_read_timeout(Some(PATIENCE))?;
-        stream.set_write_timeout(Some(PATIENCE))?;
+        stream.set_read_timeout(Some(CLIENT_TIMEOUT))?;
+        stream.set_write_timeout(Some(CLIENT_TIMEOUT))?;
         let answer = Request::read(stream, self.addr).and_then(|request| self.answer(stream, &request));
         match answer {
             Ok(()) => Ok(()),
@@ -147,7 +148,7 @@ impl Hall {
                 let order = Order::read(&request.body)
                     .map_err(|error| Refused::With("400 Bad Request", format!("{error:#}")))?;
                 self.orders.try_send(order).map_err(|_| {
-                    Refused::with("503 Service Unavailable", "too many orders at once: wait a moment")
+                    Refused::with("503 Service Unavailable", "too many commands at once: wait a moment")
                 })?;
                 Ok(respond(stream, "204 No Content", "text/plain", "")?)
             }
@@ -156,11 +157,11 @@ impl Hall {
                 Some(file) => Ok(respond(stream, "200 OK", file.media_type, file.text)?),
                 None => Err(Refused::with("404 Not Found", "there is no such file")),
             },
-            _ => Err(Refused::with("405 Method Not Allowed", "only GET, and POST of orders")),
+            _ => Err(Refused::with("405 Method Not Allowed", "use GET, or POST for commands")),
         }
     }
 
-    /// Sends one picture after the other until the browser goes away.
+    /// Streams overviews until the browser disconnects.
     fn stream(&self, mut stream: &TcpStream) -> io::Result<()> {
         let _watching = Watching::new(&self.streams);
         write!(stream, "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n{}\r\n", headers())?;
@@ -172,7 +173,7 @@ impl Hall {
             let (number, text) = (picture.number, picture.text.clone());
             drop(picture);
             if timeout.timed_out() {
-                // A comment. It fails if nobody is there.
+                // An SSE comment as a keep-alive. The write fails if the browser has disconnected.
                 stream.write_all(b":\n\n")?;
             } else {
                 seen = number;
@@ -182,7 +183,7 @@ impl Hall {
     }
 }
 
-/// Counts those who look.
+/// A guard that counts the open streams.
 struct Watching<'a>(&'a AtomicUsize);
 
 impl<'a> Watching<'a> {
@@ -219,7 +220,7 @@ mod tests {
     use super::*;
 
     fn ask(server: &Server, request: &str) -> String {
-        let mut stream = TcpStream::connect(server.hall.addr).unwrap();
+        let mut stream = TcpStream::connect(server.shared.addr).unwrap();
         stream.write_all(request.as_bytes()).unwrap();
         let mut answer = String::new();
         stream.read_to_string(&mut answer).unwrap();
@@ -229,7 +230,7 @@ mod tests {
     #[test]
     fn only_who_knows_the_word_and_comes_from_the_page_gives_orders() {
         let server = Server::open(0).unwrap();
-        let (addr, word) = (server.hall.addr, server.hall.word.clone());
+        let (addr, word) = (server.shared.addr, server.shared.word.clone());
         let get =
             |path: &str, host: &str| ask(&server, &format!("GET {path} HTTP/1.1\r\nHost: {host}\r\n\r\n"));
         let host = addr.to_string();

@@ -1,4 +1,5 @@
-//! The page used as people use it: in a real browser, by keyboard, on a phone, and with a member that is hostile.
+//! Tests of the page in a real browser: by keyboard, at the width of a phone, and with a hostile
+//! member.
 #![allow(clippy::unwrap_used, clippy::expect_used, reason = "helpers of tests are tests")]
 
 use std::sync::mpsc;
@@ -11,7 +12,7 @@ use gossip::Node;
 use super::server::Server;
 use crate::nodes::{Nodes, Plan};
 
-/// A name and metadata that would do harm wherever they count as anything but text.
+/// A name and metadata that would do harm if the page treated them as anything but text.
 const HOSTILE: &str = "<b>db</b>\u{202e}<img src=x onerror=alert(1)>";
 
 const HEADLINE: &str = "document.getElementById('headline').textContent";
@@ -24,7 +25,7 @@ fn show() -> String {
     thread::spawn(move || {
         let plan = Plan { count: 5, interval: Duration::from_millis(100), threshold: 5.0, opinions: true };
         let nodes = Nodes::new(plan, None);
-        // This program is a test, and no node. Examples are built next to it.
+        // This executable is a test and cannot run a node. Cargo builds the examples next to it.
         let node = std::env::current_exe().unwrap().with_file_name("node");
         let server = Server::open(0).unwrap();
         tell.send(server.address()).unwrap();
@@ -68,7 +69,7 @@ async fn the_page_is_for_everybody_and_text_stays_text() {
         let (contrast, text) = browser.lowest_contrast();
         assert!(contrast >= 4.5, "{text} has a contrast of {contrast:.2} only (dark: {dark})");
     }
-    // Without colour, signs and words are left.
+    // Without colour, symbols and words still show the state.
     let signs =
         browser.run("return [...document.querySelectorAll('#members .tag')].map(tag => tag.innerText)");
     assert!(signs.as_array().unwrap().iter().any(|sign| sign == "✕ dead"), "{signs}");

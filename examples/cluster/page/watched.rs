@@ -1,4 +1,5 @@
-//! What the page shows: the cluster as one of the nodes sees it, and what the user may do to it.
+//! What the page shows: the cluster as one of the nodes sees it, and the faults that the user can
+//! inject.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -13,14 +14,14 @@ use super::order::{Order, place};
 use crate::broken::Broken;
 use crate::nodes::{LEASE, Nodes};
 
-/// What each node has told, and what the user has done.
+/// What each node has reported, and the faults that the user has injected.
 #[derive(Debug)]
 pub(crate) struct Watched {
     nodes: Vec<Told>,
     broken: Broken,
-    /// Through whose eyes the user looks, if he has chosen.
+    /// The node whose perspective the user has selected, if any.
     chosen: Option<usize>,
-    /// What became of the last order.
+    /// The result of the last command.
     message: String,
 }
 
@@ -68,7 +69,7 @@ impl Watched {
         Ok(Self { nodes, broken: Broken::default(), chosen: None, message })
     }
 
-    /// Takes in what a node reports. Returns whether it is an answer.
+    /// Applies a node's report. Returns whether it is the reply to a query.
     pub(crate) fn hear(&mut self, at: Duration, by: usize, report: &Report) -> bool {
         let told = &mut self.nodes[by];
         match report {
@@ -97,7 +98,8 @@ impl Watched {
         (told.standing, told.suspicions) = (None, None);
     }
 
-    /// Through whose eyes the user sees the cluster: those of the node that he has chosen, or of the first that has a majority.
+    /// The node whose perspective the page shows: the selected one, or else the first that is in
+    /// quorum.
     pub(crate) fn seen_by(&self, nodes: &Nodes) -> usize {
         let running = nodes.in_state(State::Running);
         let in_quorum = |index: &&usize| self.nodes[**index].standing == Some(Standing::InQuorum);
@@ -106,7 +108,7 @@ impl Watched {
         chosen.or_else(best).or(self.chosen).unwrap_or(0)
     }
 
-    /// Asks the nodes for what events do not tell.
+    /// Queries the nodes for state that events do not carry.
     pub(crate) fn ask(&self, nodes: &mut Nodes) {
         let seen_by = self.seen_by(nodes);
         for index in nodes.in_state(State::Running) {
@@ -118,7 +120,7 @@ impl Watched {
         }
     }
 
-    /// The picture as JSON.
+    /// The overview as JSON.
     pub(crate) fn picture(&mut self, nodes: &Nodes) -> anyhow::Result<String> {
         let (now, seen_by) = (nodes.elapsed(), self.seen_by(nodes));
         self.merge_opinions(nodes, now, seen_by);
@@ -143,7 +145,8 @@ impl Watched {
         Ok(serde_json::to_string(&Shown { picture, controls })?)
     }
 
-    /// A node knows of the others' opinions only what they publish. Here each can be asked for its own.
+    /// A node knows only the published opinions of other observers. This replaces them with each
+    /// observer's own reply.
     fn merge_opinions(&mut self, nodes: &Nodes, now: Duration, seen_by: usize) {
         let first_hand = |index: usize| -> Vec<Suspicion> {
             let Some(Report::Suspicions { suspicions, .. }) = &self.nodes[index].suspicions else {
@@ -159,7 +162,7 @@ impl Watched {
         self.nodes[seen_by].story.hear(now, &merged);
     }
 
-    /// Does what the user asks for, and remembers what to tell him.
+    /// Executes the user's command, and stores the message to display.
     pub(crate) fn obey(&mut self, nodes: &mut Nodes, order: Order) {
         self.message = self.carry_out(nodes, order).unwrap_or_else(|error| format!("{error:#}"));
     }
@@ -176,7 +179,7 @@ impl Watched {
                 let index = place(nodes, &node)?;
                 nodes.start(index)?;
                 self.broken.restore(nodes, index);
-                format!("{node} is started anew.")
+                format!("{node} is restarted.")
             }
             Order::Pause { node } => {
                 nodes.pause(place(nodes, &node)?)?;
@@ -188,11 +191,11 @@ impl Watched {
             }
             Order::Acquire { node } => {
                 nodes.command(place(nodes, &node)?, &format!("acquire {LEASE}"));
-                format!("{node} asks for the lease, and waits if somebody holds it.")
+                format!("{node} asks for the lease, and waits if another node holds it.")
             }
             Order::Release { node } => {
                 nodes.command(place(nodes, &node)?, &format!("release {LEASE}"));
-                format!("{node} gives the lease back.")
+                format!("{node} releases the lease.")
             }
             Order::Leave { node } => {
                 nodes.command(place(nodes, &node)?, "leave");

@@ -1,4 +1,5 @@
-//! A scripted demonstration that checks itself: it breaks the cluster in several ways and checks how the nodes react.
+//! A scripted, self-checking demo: it injects several kinds of fault and checks how the nodes
+//! react.
 
 mod steps;
 
@@ -12,14 +13,15 @@ use crate::model::{Fact, Model, Quorum, What};
 use crate::nodes::Nodes;
 use steps::{is_suspicion, number, pairs, words};
 
-/// How long each expected reaction may take, generous enough for a busy machine. The time it really took is printed.
+/// The timeout for each expected reaction, long enough for a busy machine. The tour prints the time
+/// that it really took.
 const LIMIT: Duration = Duration::from_secs(15);
 /// The lease that the nodes pass on to each other.
 const LEASE: &str = "tour";
 const ACQUIRE: &str = "acquire tour";
 const RELEASE: &str = "release tour";
 
-/// Plays all chapters. Returns whether every check passed.
+/// Runs all chapters. Returns whether every check passed.
 pub(crate) fn play(nodes: &mut Nodes, model: &mut Model) -> anyhow::Result<bool> {
     let last = nodes.len() - 1;
     let mut tour = Tour { nodes, model, checks: Checks::default(), chapter: 0 };
@@ -29,7 +31,7 @@ pub(crate) fn play(nodes: &mut Nodes, model: &mut Model) -> anyhow::Result<bool>
     tour.partition()?;
     tour.move_lease(0, 1)?;
     tour.loss(0.2, Duration::from_secs(5))?;
-    tour.farewell(last)?;
+    tour.graceful_leave(last)?;
     Ok(tour.checks.conclude())
 }
 
@@ -37,7 +39,7 @@ struct Tour<'a> {
     nodes: &'a mut Nodes,
     model: &'a mut Model,
     checks: Checks,
-    /// The index of the first fact of the current chapter.
+    /// The index of the first event of the current chapter.
     chapter: usize,
 }
 
@@ -223,7 +225,7 @@ impl Tour<'_> {
         self.wait(length)?;
         let suspected = self.facts().iter().filter(|fact| is_suspicion(fact)).count();
         say(&format!("    {suspected} suspicions arose"));
-        self.until("none of them lasts", |tour| tour.all_trust())?;
+        self.until("no suspicion persists", |tour| tour.all_trust())?;
         for index in 0..self.nodes.len() {
             self.nodes.command(index, "fault heal");
         }
@@ -231,15 +233,16 @@ impl Tour<'_> {
         Ok(())
     }
 
-    fn farewell(&mut self, leaver: usize) -> anyhow::Result<()> {
+    fn graceful_leave(&mut self, leaver: usize) -> anyhow::Result<()> {
         let name = Nodes::name(leaver);
-        self.chapter(&format!("leave: {name} leaves the cluster on purpose"));
+        self.chapter(&format!("leave: {name} leaves the cluster gracefully"));
         self.nodes.command(leaver, "leave");
         self.until(&format!("all other nodes know that {name} has left"), |tour| {
             tour.others(leaver).all(|by| {
-                // A node may learn this from the leaver's farewell or from the voters' decision, whichever comes first.
-                let farewell = |fact: &Fact| matches!(fact.what, What::Reported(Report::Left { .. }));
-                tour.facts().iter().any(|f| f.by == by && f.node == Some(leaver) && farewell(f))
+                // A node may learn this from the leave message or from the voters' decision,
+                // whichever arrives first.
+                let is_leave = |fact: &Fact| matches!(fact.what, What::Reported(Report::Left { .. }));
+                tour.facts().iter().any(|f| f.by == by && f.node == Some(leaver) && is_leave(f))
                     || tour.model.verdict(by, leaver) == Some(Verdict::Left)
             })
         })?;

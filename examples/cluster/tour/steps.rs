@@ -1,4 +1,4 @@
-//! What the chapters are made of: waiting, checking, and putting what the nodes report into words.
+//! Helpers for the chapters: waiting, checking, and formatting the nodes' reports.
 
 use std::time::{Duration, Instant};
 
@@ -70,7 +70,7 @@ impl Tour<'_> {
         nodes.map(death).collect::<Vec<_>>().join("; ")
     }
 
-    /// The standing and the newest view of each of these nodes, in words.
+    /// The quorum status and the newest view of each of these nodes, as text.
     pub(super) fn standings(&self, nodes: impl Iterator<Item = usize>) -> String {
         let stands = |index: usize| {
             format!("{} {} at {}", Nodes::name(index), self.model.quorum[index].stands(), self.view(index))
@@ -169,7 +169,7 @@ impl Tour<'_> {
         Ok(())
     }
 
-    /// Lets time pass while taking in what the nodes report.
+    /// Processes the nodes' reports for this long.
     pub(super) fn wait(&mut self, length: Duration) -> anyhow::Result<()> {
         let end = Instant::now() + length;
         while let Some(heard) = self.nodes.hear(end)? {
@@ -192,7 +192,7 @@ impl Tour<'_> {
         }
     }
 
-    /// Prints the latest facts of this chapter after a failed check.
+    /// Prints the latest events of this chapter after a failed check.
     pub(super) fn explain(&self) {
         for fact in self.facts().iter().rev().take(40).rev() {
             say(&format!("      {:.1} s: {} {}", fact.at.as_secs_f64(), Nodes::name(fact.by), fact.text));
@@ -208,7 +208,7 @@ pub(super) fn words(token: Option<Epoch>) -> String {
     token.map_or("no token".to_owned(), |token| format!("token {token}"))
 }
 
-/// An incarnation in words, which every node has reported since its start.
+/// Formats an incarnation. Every node reports one when it starts.
 pub(super) fn number(incarnation: Option<Incarnation>) -> String {
     incarnation.map_or("none".to_owned(), |incarnation| incarnation.to_string())
 }

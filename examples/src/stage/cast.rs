@@ -1,4 +1,4 @@
-//! The processes that play the roles of `fencing` or `leader`.
+//! The child processes of the `fencing` and `leader` demos.
 
 use std::collections::VecDeque;
 use std::path::PathBuf;
@@ -10,30 +10,30 @@ use fleet::{Fleet, Heard, Printed, interrupt};
 
 use super::say;
 
-/// How long each expected reaction may take, generous enough for a busy machine.
+/// The timeout for each expected reaction, long enough for a busy machine.
 const LIMIT: Duration = Duration::from_secs(20);
 
-/// This program, started once more for each name. Dropping the cast kills all of them.
+/// One child process of this program for each name. Dropping this value kills all of them.
 #[derive(Debug)]
 pub struct Cast {
     program: PathBuf,
     names: Vec<&'static str>,
     /// The processes, in the order of the names.
     pub fleet: Fleet,
-    /// Lines that arrived while somebody else was listened to.
-    unheard: VecDeque<(usize, String)>,
+    /// Lines that arrived while the caller was waiting for another process.
+    pending: VecDeque<(usize, String)>,
 }
 
 impl Cast {
-    /// A cast of which nobody has started yet.
+    /// Creates the set without starting any process.
     ///
     /// # Errors
     ///
-    /// The system does not say where this program is.
+    /// The path of this executable cannot be determined.
     pub fn new(names: &[&'static str]) -> anyhow::Result<Self> {
-        let program = std::env::current_exe().context("cannot find out where this program is")?;
+        let program = std::env::current_exe().context("cannot determine the path of this executable")?;
         let (names, fleet) = (names.to_vec(), Fleet::new(names.len()));
-        Ok(Self { program, names, fleet, unheard: VecDeque::new() })
+        Ok(Self { program, names, fleet, pending: VecDeque::new() })
     }
 
     /// Starts a process with these arguments.
@@ -51,9 +51,9 @@ impl Cast {
     ///
     /// # Errors
     ///
-    /// A process has ended by itself, or a signal has arrived.
+    /// A process has exited unexpectedly, or a signal has arrived.
     pub fn next(&mut self, until: Instant) -> anyhow::Result<Option<(usize, String)>> {
-        if let Some(line) = self.unheard.pop_front() {
+        if let Some(line) = self.pending.pop_front() {
             return Ok(Some(line));
         }
         self.arrival(until)
@@ -63,7 +63,7 @@ impl Cast {
     ///
     /// # Errors
     ///
-    /// It does not come in time, a process has ended by itself, or a signal has arrived.
+    /// The wait times out, a process has exited unexpectedly, or a signal has arrived.
     pub fn says(&mut self, index: usize, beginning: &str) -> anyhow::Result<String> {
         let (name, until) = (self.names[index], Instant::now() + LIMIT);
         let mut others = VecDeque::new();
@@ -75,8 +75,8 @@ impl Cast {
                 None => bail!("{name} did not print \"{beginning}\" within {LIMIT:?}"),
             }
         };
-        others.append(&mut self.unheard);
-        self.unheard = others;
+        others.append(&mut self.pending);
+        self.pending = others;
         say(&format!("    {name:>8}: {line}"));
         Ok(line[beginning.len()..].trim().to_owned())
     }

@@ -1,8 +1,8 @@
-//! What a story says about itself.
+//! Prints the progress of a demo and the results of its checks.
 
 use std::io::{self, Write};
 
-/// Prints a line. If nobody reads standard output any more, the exit status still tells the result.
+/// Prints a line. Ignores a closed standard output, since the exit status still reports the result.
 pub fn say(line: &str) {
     _ = writeln!(io::stdout(), "{line}");
 }
@@ -14,7 +14,7 @@ pub struct Checks {
 }
 
 impl Checks {
-    /// Prints what was checked, and whether it is so.
+    /// Prints what was checked, and whether the check passed.
     pub fn check(&mut self, what: &str, good: bool) {
         if good {
             say(&format!("  ✓ {what}"));
@@ -24,7 +24,7 @@ impl Checks {
         }
     }
 
-    /// Prints the last line of the story, and returns whether all checks passed.
+    /// Prints the summary line, and returns whether all checks passed.
     pub fn conclude(&self) -> bool {
         say(&match self.failures {
             0 => "\nall checks passed".to_owned(),

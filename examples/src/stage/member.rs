@@ -10,7 +10,7 @@ use gossip::Node;
 
 use crate::list::{List, parse_list};
 
-/// A process's place in the cluster. All processes are voters.
+/// The cluster settings of one process. All processes are voters.
 #[derive(Debug, Clone, Args)]
 pub struct Member {
     /// Name of this process: one of --voters, and the same after a restart
@@ -57,8 +57,9 @@ impl Member {
         pairs.into_iter().flat_map(|(flag, value)| [flag.to_owned(), value]).collect()
     }
 
-    /// Starts the node, with ten heartbeats a second and vouchers that last one second. It has a thread of its own, so that nothing
-    /// that this process does costs it the lease, unless the whole process stands still.
+    /// Starts the node, with ten heartbeats a second and a lease length of one second. The node
+    /// runs on a dedicated thread, so blocking code in this process cannot cost it the lease; only
+    /// a pause of the whole process can.
     ///
     /// # Errors
     ///

@@ -1,7 +1,7 @@
-//! For stories that check themselves: `leader`, `fencing` and the tour of `cluster`.
+//! Support for the self-checking demos: `leader`, `fencing` and `cluster --tour`.
 //!
-//! Such a program starts itself several times, in other roles. It tells these processes what to do, breaks them, checks what they
-//! print, and leaves none behind.
+//! Such a program starts copies of itself as child processes in other roles. It sends them
+//! commands, injects faults, checks their output, and kills them before it exits.
 
 mod cast;
 mod checks;
@@ -17,11 +17,11 @@ use std::process::ExitCode;
 use anyhow::Context;
 use fleet::interrupt::Interrupted;
 
-/// Plays a role in this process, until it is over.
+/// Runs a role to completion on a single-threaded runtime.
 ///
 /// # Errors
 ///
-/// Those of the role, or tokio does not start.
+/// The role fails, or the tokio runtime cannot be started.
 pub fn perform(role: impl Future<Output = anyhow::Result<()>>) -> anyhow::Result<()> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     let runtime = runtime.context("cannot start the tokio runtime")?;
@@ -31,7 +31,8 @@ pub fn perform(role: impl Future<Output = anyhow::Result<()>>) -> anyhow::Result
     outcome
 }
 
-/// The exit status of a story: 0 if all checks passed, 1 if not or after an error, 130 after a signal.
+/// The exit status of a demo: 0 if all checks passed, 1 if not or after an error, 130 after a
+/// signal.
 pub fn exit_status(outcome: anyhow::Result<bool>) -> ExitCode {
     match outcome {
         Ok(true) => ExitCode::SUCCESS,

@@ -1,4 +1,4 @@
-//! Several processes, and one ear for all of them.
+//! A set of child processes whose output arrives on one channel.
 
 use std::process::Command;
 use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, sync_channel};
@@ -12,7 +12,7 @@ use crate::process::{Printed, Process};
 /// The state that this program has put a process into.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum State {
-    /// Not started, killed, or ended by itself.
+    /// Not started, killed, or exited by itself.
     Down,
     /// Started, and not paused.
     Running,
@@ -25,18 +25,19 @@ pub enum State {
 pub struct Heard {
     /// When it was read: the time since the fleet was created.
     pub at: Duration,
-    /// The place of the process.
+    /// The slot of the process.
     pub by: usize,
     /// What it printed.
     pub what: Printed,
 }
 
-/// How many lines may wait here. If nobody listens, further ones wait in the processes.
+/// The capacity of the output channel, in lines. When it is full, further output waits in the
+/// processes.
 const LINES_MAX: usize = 16_384;
-/// How often a wait looks whether a signal has arrived.
-const GLANCE: Duration = Duration::from_millis(50);
+/// How often a wait checks whether a signal has arrived.
+const SIGNAL_POLL_INTERVAL: Duration = Duration::from_millis(50);
 
-/// Processes, each in its place. Dropping the fleet kills them.
+/// Child processes in numbered slots. Dropping the fleet kills them.
 #[derive(Debug)]
 pub struct Fleet {
     begun: Instant,
@@ -50,14 +51,15 @@ struct Place {
     state: State,
     process: Option<Process>,
     /// Counts the starts, so that the last output of a killed process is not taken for its successor's.
-    life: u32,
+    generation: u32,
 }
 
 impl Fleet {
-    /// Makes so many places. Nothing runs yet.
+    /// Creates this many empty slots.
     pub fn new(places: usize) -> Self {
         let (outbox, inbox) = sync_channel(LINES_MAX);
-        let places = (0..places).map(|_| Place { state: State::Down, process: None, life: 0 }).collect();
+        let places =
+            (0..places).map(|_| Place { state: State::Down, process: None, generation: 0 }).collect();
         Self { begun: Instant::now(), places, inbox, outbox }
     }
 
@@ -66,32 +68,32 @@ impl Fleet {
         self.begun
     }
 
-    /// The number of places.
+    /// The number of slots.
     pub fn len(&self) -> usize {
         self.places.len()
     }
 
-    /// Whether there is no place.
+    /// Whether there are no slots.
     pub fn is_empty(&self) -> bool {
         self.places.is_empty()
     }
 
-    /// The state of the process in this place.
+    /// The state of the process in this slot.
     pub fn state(&self, place: usize) -> State {
         self.places[place].state
     }
 
-    /// All places whose process is in this state.
+    /// All slots whose process is in this state.
     pub fn in_state(&self, state: State) -> Vec<usize> {
         (0..self.len()).filter(|&place| self.state(place) == state).collect()
     }
 
-    /// The id of the process in this place, unless it is down.
+    /// The id of the process in this slot, unless it is down.
     pub fn id(&self, place: usize) -> Option<u32> {
         self.places[place].process.as_ref().map(Process::id)
     }
 
-    /// Starts a process in a place, and kills the one that was there.
+    /// Starts a process in a slot, and kills the slot's previous process.
     ///
     /// A process that [dies with its parent](crate::die_with_parent) ends with the *thread* that called this.
     ///
@@ -102,10 +104,10 @@ impl Fleet {
         self.kill(place)?;
         let (begun, outbox, by) = (self.begun, self.outbox.clone(), place);
         let place = &mut self.places[place];
-        place.life += 1;
-        let life = place.life;
+        place.generation += 1;
+        let generation = place.generation;
         // This fails when the fleet has been dropped.
-        let hear = move |what| _ = outbox.send((life, Heard { at: begun.elapsed(), by, what }));
+        let hear = move |what| _ = outbox.send((generation, Heard { at: begun.elapsed(), by, what }));
         place.process = Some(Process::start(command, hear)?);
         place.state = State::Running;
         Ok(())
@@ -114,8 +116,8 @@ impl Fleet {
     /// Writes a line to a process. One that is paused reads it once it is resumed. One that is down never gets it.
     pub fn tell(&mut self, place: usize, line: &str) {
         if let Some(process) = &mut self.places[place].process {
-            // This fails if the process has just ended by itself, which the end of its output reports, or if it has long been paused
-            // and told more than a pipe holds.
+            // This fails if the process has just exited, which the end of its output reports, or if
+            // it is paused and its pipe is full.
             _ = process.tell(line);
         }
     }
@@ -152,21 +154,21 @@ impl Fleet {
         Ok(())
     }
 
-    /// Kills the process in this place, if there is one, and waits until it has ended. What it has printed and nobody has heard yet is
-    /// forgotten.
+    /// Kills the process in this slot, if there is one, and waits until it has exited. Discards its
+    /// unread output.
     ///
     /// # Errors
     ///
-    /// The system refuses.
+    /// Killing or waiting for the process fails.
     pub fn kill(&mut self, place: usize) -> anyhow::Result<()> {
         self.take(place).map_or(Ok(()), Process::kill)
     }
 
-    /// Waits until a process that was told to end has done so, and kills it if it has not after this time.
+    /// Waits for a process that was asked to exit, and kills it after this timeout.
     ///
     /// # Errors
     ///
-    /// The system refuses.
+    /// Killing or waiting for the process fails.
     pub fn await_end(&mut self, place: usize, longest: Duration) -> anyhow::Result<()> {
         self.take(place).map_or(Ok(()), |process| process.await_end(longest))
     }
@@ -177,15 +179,16 @@ impl Fleet {
         place.process.take()
     }
 
-    /// Waits for the next thing that a process prints, at most this long, or until a signal [arrives](interrupt).
+    /// Waits for the next output of any process, at most this long, or until a signal
+    /// [arrives](interrupt).
     ///
     /// [`Printed::End`] comes once for each process that ends by itself, which is down from then on.
     pub fn hear(&mut self, within: Duration) -> Option<Heard> {
         let until = Instant::now() + within;
         loop {
             let left = until.saturating_duration_since(Instant::now());
-            match self.inbox.recv_timeout(left.min(GLANCE)) {
-                Ok((life, heard)) if self.counts(life, &heard) => {
+            match self.inbox.recv_timeout(left.min(SIGNAL_POLL_INTERVAL)) {
+                Ok((generation, heard)) if self.counts(generation, &heard) => {
                     if heard.what == Printed::End {
                         // Dropping the process reaps it.
                         drop(self.take(heard.by));
@@ -195,7 +198,7 @@ impl Fleet {
                 Ok(_) => {}
                 // The fleet itself holds a sender, so the channel is never disconnected.
                 Err(RecvTimeoutError::Timeout | RecvTimeoutError::Disconnected) => {
-                    if left <= GLANCE || interrupt::happened() {
+                    if left <= SIGNAL_POLL_INTERVAL || interrupt::happened() {
                         return None;
                     }
                 }
@@ -203,10 +206,12 @@ impl Fleet {
         }
     }
 
-    /// Whether this comes from the process that is in its place now. Complaints of one that has ended count too: they may say why.
-    fn counts(&self, life: u32, heard: &Heard) -> bool {
+    /// Whether this output comes from the slot's current process. Standard error counts even after
+    /// the process has exited, since it may give the reason.
+    fn counts(&self, generation: u32, heard: &Heard) -> bool {
         let place = &self.places[heard.by];
-        life == place.life && (place.state != State::Down || matches!(heard.what, Printed::Complaint(_)))
+        generation == place.generation
+            && (place.state != State::Down || matches!(heard.what, Printed::Complaint(_)))
     }
 }
 

@@ -1,7 +1,7 @@
 //! Handles Ctrl-C, SIGTERM and SIGHUP, so that everything that was started or created is cleaned up.
 //!
-//! A signal only sets a flag. Then every wait of a [`Fleet`](crate::Fleet) returns at once, so the program can go to its end, and
-//! drop what it has.
+//! A signal only sets a flag. Every wait of a [`Fleet`](crate::Fleet) then returns at once, so that
+//! the program can return from `main` and run its destructors.
 
 use std::error::Error;
 use std::fmt;
@@ -15,7 +15,7 @@ static HAPPENED: AtomicBool = AtomicBool::new(false);
 ///
 /// # Errors
 ///
-/// Signals are handled already, or the system refuses.
+/// A handler is already installed, or the system rejects it.
 pub fn listen() -> anyhow::Result<()> {
     ctrlc::set_handler(|| HAPPENED.store(true, Ordering::Relaxed)).context("cannot listen for signals")
 }
@@ -24,7 +24,7 @@ pub fn listen() -> anyhow::Result<()> {
 ///
 /// # Errors
 ///
-/// Signals are handled already, or the system refuses.
+/// A handler is already installed, or the system rejects it.
 pub fn exit() -> anyhow::Result<()> {
     ctrlc::set_handler(|| std::process::exit(130)).context("cannot listen for signals")
 }
@@ -34,7 +34,7 @@ pub fn happened() -> bool {
     HAPPENED.load(Ordering::Relaxed)
 }
 
-/// Returns an error if a signal has arrived, for functions that are to end then.
+/// Returns an error if a signal has arrived, so that callers can stop with `?`.
 ///
 /// # Errors
 ///

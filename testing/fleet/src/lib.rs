@@ -1,11 +1,13 @@
-//! Runs child processes for examples and measurements: starts them, tells them what to do, reads what they print, pauses and kills
-//! them, and leaves none behind.
+//! Runs child processes for examples and benchmarks: starts them, sends them commands, reads their
+//! output, pauses and kills them, and leaves none running.
 //!
-//! A [`Fleet`] has a place for each process, in which one can follow another. A [`Process`] alone does for a helper that is only to
-//! end in time. Nothing here knows what the processes are, or what their lines mean.
+//! A [`Fleet`] has one slot (`place`) per process, which a restarted process reuses. A single
+//! [`Process`] is enough for a helper that only has to be cleaned up. This crate does not interpret
+//! the processes' output.
 //!
-//! Processes end with this one in three ways. Dropping a [`Fleet`] or a [`Process`] kills them. [`interrupt`] makes signals end this
-//! program in order, so that it drops them. And processes that call [`die_with_parent`] end even if this one is killed.
+//! Three mechanisms stop the children when this program exits. Dropping a [`Fleet`] or a
+//! [`Process`] kills them. [`interrupt`] turns signals into an orderly exit, which drops them.
+//! Children that call [`die_with_parent`] exit even if this program is killed.
 
 mod fleet;
 pub mod interrupt;
@@ -26,7 +28,7 @@ use anyhow::Context as _;
 ///
 /// # Errors
 ///
-/// The system has no more sockets for this process.
+/// This process cannot open enough sockets.
 pub fn free_addrs(count: usize) -> anyhow::Result<Vec<SocketAddr>> {
     // All sockets are open at the same time, so that the addresses differ.
     let sockets: Result<Vec<_>, _> = (0..count).map(|_| UdpSocket::bind("127.0.0.1:0")).collect();

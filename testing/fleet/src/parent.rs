@@ -1,4 +1,4 @@
-//! The child's part.
+//! Lets a child process exit together with its parent.
 
 /// Makes the system kill this process when its parent dies, even while this process is paused. Only Linux can do this; elsewhere it
 /// does nothing.
@@ -12,11 +12,11 @@ pub fn die_with_parent() -> anyhow::Result<()> {
         use anyhow::Context as _;
         use rustix::process::{Pid, Signal, getppid, set_parent_process_death_signal};
         let parent = getppid();
-        set_parent_process_death_signal(Some(Signal::KILL)).context("cannot follow the parent process")?;
+        set_parent_process_death_signal(Some(Signal::KILL)).context("cannot set the parent-death signal")?;
         // The parent may have died before the call.
         anyhow::ensure!(
             getppid() == parent && parent != Some(Pid::INIT),
-            "the parent process is gone already"
+            "the parent process has already exited"
         );
     }
     Ok(())

@@ -18,7 +18,7 @@ pub enum Printed {
     End,
 }
 
-/// A longer line is taken for several.
+/// A longer line is split into several.
 const LINE_MAX: u64 = 1 << 20;
 /// A longer command might be written in part. This is the least that POSIX allows `PIPE_BUF` to be.
 const COMMAND_MAX: usize = 512;
@@ -31,7 +31,8 @@ pub struct Process {
 }
 
 impl Process {
-    /// Starts a process and passes on what it prints, in the order of each pipe, from threads of its own.
+    /// Starts a process, and passes its output to `hear` from reader threads, in order within each
+    /// pipe.
     ///
     /// A process that [dies with its parent](crate::die_with_parent) ends with the *thread* that called this.
     ///
@@ -47,7 +48,7 @@ impl Process {
         process.input = process.child.stdin.take();
         #[cfg(unix)]
         if let Some(input) = &process.input {
-            // A paused process does not read. It must not hold up whoever writes to it.
+            // A paused process does not read its input, which must not block the writer.
             rustix::io::ioctl_fionbio(input, true).context("cannot prepare the pipe to a process")?;
         }
         if let Some(output) = process.child.stdout.take() {
@@ -63,7 +64,7 @@ impl Process {
         Ok(process)
     }
 
-    /// Starts a process that is told nothing and of which nothing is heard, but for its complaints on standard error.
+    /// Starts a process whose standard input and output are null. Standard error is left as it is.
     ///
     /// # Errors
     ///
@@ -139,18 +140,18 @@ impl Process {
     ///
     /// # Errors
     ///
-    /// The system refuses.
+    /// Killing or waiting for the process fails.
     pub fn kill(mut self) -> anyhow::Result<()> {
         self.child.kill().context("cannot kill a process")?;
         self.child.wait().context("cannot wait for a process")?;
         Ok(())
     }
 
-    /// Waits until the process ends by itself, and kills it if it has not ended after this time.
+    /// Waits until the process exits by itself, and kills it after this timeout.
     ///
     /// # Errors
     ///
-    /// The system refuses.
+    /// Killing or waiting for the process fails.
     pub fn await_end(mut self, longest: Duration) -> anyhow::Result<()> {
         let until = Instant::now() + longest;
         while Instant::now() < until {

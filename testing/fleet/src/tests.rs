@@ -18,7 +18,7 @@ fn shell(script: &str) -> Command {
     command
 }
 
-/// What is heard next, from whom.
+/// The next output, and the slot of its process.
 fn next(fleet: &mut Fleet) -> (usize, Printed) {
     let Heard { by, what, .. } = fleet.hear(LIMIT).expect("something in time");
     (by, what)

@@ -1,4 +1,4 @@
-//! Reads a request, as much of one as the server needs.
+//! Parses the parts of an HTTP request that the server needs.
 
 use std::io::{self, BufRead, BufReader, Read};
 use std::net::{SocketAddr, TcpStream};
@@ -13,12 +13,12 @@ pub(super) struct Request {
     pub(super) body: String,
 }
 
-/// Why a request is not answered as it wants.
+/// Why a request failed.
 #[derive(Debug)]
 pub(super) enum Refused {
-    /// The connection is over.
+    /// The connection has closed or failed.
     Gone(io::Error),
-    /// A status, and the reason in words.
+    /// An HTTP status, and an explanation.
     With(&'static str, String),
 }
 
@@ -35,8 +35,8 @@ impl From<io::Error> for Refused {
 }
 
 impl Request {
-    /// Reads a request to the server at this address. One that was sent by a page of another origin, or under another name of this
-    /// machine, is refused.
+    /// Reads a request to the server at this address. Rejects it if it comes from another origin or
+    /// uses another host name.
     pub(super) fn read(stream: &TcpStream, addr: SocketAddr) -> Result<Self, Refused> {
         let mut reader = BufReader::new(stream.take(HEAD_MAX));
         let mut line = String::new();
@@ -54,7 +54,7 @@ impl Request {
         let first = next(&mut reader)?;
         let mut words = first.split(' ');
         let (Some(method), Some(path)) = (words.next(), words.next()) else {
-            return Err(Refused::with("400 Bad Request", "this is no request"));
+            return Err(Refused::with("400 Bad Request", "malformed request line"));
         };
         let hosts = [addr.to_string(), format!("localhost:{}", addr.port())];
         let (mut host, mut length) = (None, 0);
@@ -68,12 +68,12 @@ impl Request {
             match &*name.to_ascii_lowercase() {
                 "host" => host = Some(value.to_owned()),
                 "origin" if !hosts.iter().any(|host| value == format!("http://{host}")) => {
-                    return Err(Refused::with("403 Forbidden", "only the page itself may ask"));
+                    return Err(Refused::with("403 Forbidden", "cross-origin requests are not allowed"));
                 }
                 "content-length" => {
                     length = value
                         .parse()
-                        .map_err(|_| Refused::with("400 Bad Request", "Content-Length is no number"))?;
+                        .map_err(|_| Refused::with("400 Bad Request", "Content-Length is not a number"))?;
                 }
                 _ => {}
             }
@@ -82,9 +82,9 @@ impl Request {
             return Err(Refused::with("403 Forbidden", "open the address that the program has printed"));
         }
         if length > BODY_MAX {
-            return Err(Refused::with("413 Content Too Large", "an order is short"));
+            return Err(Refused::with("413 Content Too Large", "the command is too long"));
         }
-        // What was read ahead counts too.
+        // The reader may have buffered part of the body already.
         reader.get_mut().set_limit(BODY_MAX);
         let mut body = String::new();
         reader.take(length).read_to_string(&mut body)?;
