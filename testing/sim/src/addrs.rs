@@ -1,4 +1,4 @@
-//! Which host is at which address. The network looks this up for every datagram, so the hash is a cheap one.
+//! Maps addresses to hosts. The network looks this up for every datagram, so it uses a cheap hash.
 
 use std::collections::HashMap;
 use std::hash::{BuildHasherDefault, Hasher};
@@ -7,7 +7,8 @@ use std::net::SocketAddr;
 /// The host at each address.
 pub type Addrs = HashMap<SocketAddr, usize, BuildHasherDefault<Multiply>>;
 
-/// Mixes in each word with one multiplication. The simulation makes up all addresses, so nobody can choose them to collide.
+/// Mixes in each word with one multiplication. The simulator generates all addresses, so the hash
+/// need not resist collision attacks.
 #[derive(Debug, Default, Clone, Copy)]
 pub struct Multiply(u64);
 

@@ -1,13 +1,13 @@
-//! The queue of scheduled things.
+//! The simulator's event queue.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 use super::Nanos;
 
-/// A priority queue by time. Things scheduled for the same time come out in the order in which they were put in.
+/// A priority queue ordered by time. Items scheduled for the same time come out in insertion order.
 ///
-/// Only times and places are sorted. The things themselves are larger, and stay where they are.
+/// The heap holds only times and slot indexes. The items are larger, and stay in their slots.
 #[derive(Debug, Clone)]
 pub(crate) struct Agenda<T> {
     order: BinaryHeap<Reverse<(Nanos, u64, usize)>>,
@@ -33,11 +33,11 @@ impl<T> Agenda<T> {
         self.order.push(Reverse((at, self.count, place)));
     }
 
-    /// The next thing, if its time is not after `until`.
+    /// Removes the next item, unless its time is after `until`.
     pub(crate) fn pop(&mut self, until: Nanos) -> Option<(Nanos, T)> {
         let &Reverse((at, _, place)) = self.order.peek().filter(|Reverse((at, ..))| *at <= until)?;
         self.order.pop();
         self.free.push(place);
-        Some((at, self.things[place].take().expect("what is sorted is there")))
+        Some((at, self.things[place].take().expect("every heap entry has an item")))
     }
 }

@@ -1,5 +1,5 @@
-//! Checkers against storms, flapping and refusals. What nodes send and what voters decide must depend on time and on what happens
-//! to the nodes, not on what others answer.
+//! Checkers for message storms, flapping and rejected datagrams. What nodes send and what voters
+//! decide must depend on time and on faults, and must not feed back on other nodes' replies.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -10,8 +10,8 @@ use super::host::Host;
 use super::world::World;
 use super::{Nanos, SECOND};
 
-/// No node sends more in a second than its neighbours and its questions account for. Two nodes that answer each other's
-/// answers break this within moments, however rarely such an exchange begins.
+/// No node sends more per second than its heartbeats and probes account for. Two nodes that reply
+/// to each other's replies exceed this limit at once, however rarely such an exchange begins.
 #[derive(Debug, Clone, Default)]
 pub struct FewDatagrams {
     /// For each host: when its current window began, and how many datagrams it had sent before.
@@ -44,7 +44,7 @@ impl Check for FewDatagrams {
     }
 }
 
-/// Nodes read what others send them, of whatever release.
+/// Nodes accept the datagrams that other nodes send, whichever release those run.
 #[derive(Debug, Clone, Default)]
 pub struct NothingRefused;
 
@@ -54,17 +54,18 @@ impl Check for NothingRefused {
         let refused = node.counters().rejected_all();
         if refused > *excused {
             return Err(format!(
-                "refused: n{host} refuses {refused} datagrams, and has an excuse for {excused}"
+                "refused: n{host} rejected {refused} datagrams, but may reject only {excused}"
             ));
         }
         Ok(())
     }
 }
 
-/// No life is suspended and restored again and again: verdicts follow what happens to a node, not each other.
+/// No incarnation is suspended and restored repeatedly: verdicts follow a node's faults, and do not
+/// flap.
 #[derive(Debug, Clone, Default)]
 pub struct FewSuspensions {
-    /// When each life was recently suspended.
+    /// The times of each incarnation's recent suspensions.
     suspended: BTreeMap<(NodeId, Incarnation), VecDeque<Nanos>>,
     newest: Option<Epoch>,
 }

@@ -82,7 +82,7 @@ pub struct Batch {
     pub count: u64,
     /// Leave out seeds with more hosts.
     pub hosts_max: u64,
-    /// Leave out seeds that begin without a record of the dead.
+    /// Leave out seeds that begin without tombstones.
     pub recorded: bool,
     /// At how many of its writes each seed is to crash.
     pub writes: u64,
@@ -99,7 +99,7 @@ impl Batch {
 #[derive(Debug, Default)]
 pub struct Outcome {
     pub seeds: u64,
-    /// At how many writes there were crashes: one before the disk had the write, one after.
+    /// At how many writes crashes were injected: one before the write was durable, and one after.
     pub writes: u64,
     /// An explanation of each failed seed.
     pub failures: Vec<String>,

@@ -1,4 +1,4 @@
-//! Checkers of what nodes know and think of each other. Checkers see the whole world, as no node can.
+//! Checkers of membership and opinions. Unlike a node, a checker sees the state of all hosts.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -10,20 +10,20 @@ use super::host::Host;
 use super::world::World;
 use super::{MS, Nanos};
 
-/// A rule that must hold after every step.
+/// An invariant that must hold after every step.
 pub trait Check {
-    /// A host was touched, and these events came out of it.
+    /// Checks the invariant after a step in which `host` ran and produced `events`.
     fn after(&mut self, world: &World, host: usize, events: &[Event]) -> Result<(), String>;
 }
 
-/// S6: only its owner changes a node's record, and versions never go back.
+/// S6: only its owner changes a node's record, and versions never decrease.
 ///
-/// Every record on any host must be, field by field, one that its owner wrote. What a node knows of a name only moves
-/// forward while the node lives.
+/// Every record on any host must be, field by field, one that its owner wrote. Within one
+/// incarnation, a node never replaces a record by an older one.
 #[derive(Debug, Clone, Default)]
 pub struct OwnerWrites {
     written: BTreeMap<(Identity, Version), Arc<Record>>,
-    /// The records that each host has shown.
+    /// The records last seen on each host.
     seen: Vec<Option<Seen>>,
 }
 
@@ -44,7 +44,8 @@ impl Check for OwnerWrites {
             self.seen.resize_with(host + 1, || None);
         }
         let seen = self.seen[host].get_or_insert_with(fresh);
-        // The former life may have written and sent a last record that nobody on this host has seen.
+        // The previous incarnation may have written and sent a last record that this checker has
+        // not seen on the host.
         let mut last = None;
         if seen.life != life {
             *seen = fresh();
@@ -88,7 +89,7 @@ impl Check for OwnerWrites {
     }
 }
 
-/// S6 for opinions: if a node reports that another suspects somebody, the other really did.
+/// S6 for opinions: if a node reports that an observer suspects a target, that observer really did.
 #[derive(Debug, Clone, Default)]
 pub struct HonestOpinions {
     held: BTreeSet<(NodeId, NodeId, Incarnation, Opinion)>,
@@ -110,10 +111,11 @@ impl Check for HonestOpinions {
     }
 }
 
-/// S8: nobody loses trust because the observer itself was paused.
+/// S8: an observer never withdraws trust because of its own local pause.
 ///
-/// Before it withdraws its trust, the observer must have been awake without a fresh heartbeat for longer than a punctual
-/// sender ever makes it wait: an interval and a half, or an interval and 50 ms if that is less.
+/// Before it withdraws trust, the observer must have run without a fresh heartbeat for longer than
+/// a punctual sender ever makes it wait: an interval and a half, or an interval and 50 ms if that
+/// is less.
 #[derive(Debug, Clone)]
 pub struct OwnPause {
     pub silence_min: Nanos,
@@ -135,7 +137,7 @@ impl Check for OwnPause {
             }
             let Some(target) = world.hosts.iter().position(|h| h.id == *target) else { continue };
             if !same_life(world, host, target) {
-                // The observer's opinion is about a life that is over.
+                // The observer's opinion is about an incarnation that has ended.
                 continue;
             }
             let heard = world.heard(host, target);
@@ -151,14 +153,14 @@ impl Check for OwnPause {
     }
 }
 
-/// Whether the life that one host knows of another is the one that runs there now.
+/// Whether `host` knows the incarnation that currently runs on `target`.
 fn same_life(world: &World, host: usize, target: usize) -> bool {
     let known = world.hosts[host].node.as_ref().and_then(|node| node.member(&world.hosts[target].id));
     let running = world.hosts[target].node.as_ref().map(|node| node.identity().clone());
     known.map(|member| member.record.identity.clone()) == running
 }
 
-/// How long a host has been awake since `from`.
+/// How long a host has run since `from`, excluding pauses.
 fn awake_between(world: &World, host: usize, from: Nanos) -> Nanos {
     let asleep: Nanos = world.pauses[host]
         .iter()
@@ -167,7 +169,8 @@ fn awake_between(world: &World, host: usize, from: Nanos) -> Nanos {
     (world.now - from).saturating_sub(asleep)
 }
 
-/// L2 and L4: every running node knows and trusts all running nodes, has their newest records, and reads no doubt about them.
+/// L2 and L4: every running node knows and trusts all running nodes, has their newest records, and
+/// sees no published suspicion of them.
 pub fn converged(world: &World) -> Result<(), String> {
     (0..world.hosts.len()).try_for_each(|host| converged_at(world, host))
 }
@@ -183,7 +186,8 @@ pub fn converged_at(world: &World, host: usize) -> Result<(), String> {
     }
 }
 
-/// Checks that a node has the newest record of every running node, and reads no doubt by a running node about any of them.
+/// Checks that a node has the newest record of every running node, and sees no *suspect* or
+/// *unsure* opinion of them from a running node.
 fn trusts_all(world: &World, host: usize, node: &Node) -> Result<(), String> {
     let now = world.hosts[host].now(world.now).boot;
     for other in world.hosts.iter().filter(|other| other.is_up()) {
@@ -199,13 +203,14 @@ fn trusts_all(world: &World, host: usize, node: &Node) -> Result<(), String> {
         let of_live = |observer: &NodeId| world.host_called(observer).is_some_and(Host::is_up);
         let doubts = |said: &&Suspicion| said.opinion != Opinion::Trust && of_live(&said.observer);
         if let Some(said) = node.suspicion(id, now).iter().find(doubts) {
-            return Err(format!("n{host} still reads a doubt about {id}: {said:?}"));
+            return Err(format!("n{host} still sees a published suspicion of {id}: {said:?}"));
         }
     }
     Ok(())
 }
 
-/// Checks that a node lists nobody who never existed, has noticed who left, and trusts nobody who is dead.
+/// Checks that a node lists no member that never existed, knows which members left, and trusts no
+/// crashed member.
 fn knows_no_other(world: &World, host: usize, node: &Node) -> Result<(), String> {
     for member in node.members() {
         let id = &member.record.identity.id;

@@ -1,4 +1,4 @@
-//! All checkers together, in the order in which they are asked.
+//! All checkers together, in the order in which they run.
 
 use gossip::Event;
 

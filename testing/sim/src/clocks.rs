@@ -1,8 +1,8 @@
-//! The checker of clocks: whatever a node says about clocks, the truth is inside.
+//! The clock checker: every bound that a node reports on a clock contains the true value.
 //!
-//! Nobody can know what was done to a clock after its host last told the time. Everything else counts: clocks that drift, are slewed,
-//! or were set before, ways that take longer in one direction, and pauses. Where all bounds hold the truth, no two nodes' times are
-//! apart.
+//! A node cannot know how a clock was changed after its host last reported the time, so such
+//! changes are exempt. Everything else counts: drift, slewing, earlier clock steps, asymmetric
+//! delays and pauses. If all bounds contain the true value, the bounds of any two nodes overlap.
 
 use gossip::core::Node;
 use gossip::{Epoch, Event, NodeId, Now};
@@ -12,32 +12,33 @@ use super::host::Host;
 use super::world::World;
 use super::{MS, Nanos};
 
-/// C1 and C2: the truth is inside the bounds on neighbours' clocks, and inside those on the cluster's time. C3: nobody is accused
-/// whose clock is right.
+/// C1 and C2: the bounds on neighbours' clocks and on cluster time contain the true value. C3: no
+/// correct clock is reported as wrong.
 #[derive(Debug, Clone, Default)]
 pub struct TruthInside {
-    /// How many intervals pass between two looks at the same host. With 0, every step is checked.
+    /// How many intervals pass between two checks of the same host. With 0, every step is checked.
     apart: Nanos,
     due: Vec<Nanos>,
-    /// The newest electorate that anybody follows, and since when somebody does.
+    /// The newest voter configuration on any node, and when it first appeared.
     electorate: Option<(Epoch, Nanos)>,
-    /// How many bounds held the truth: on neighbours' clocks, and on the cluster's time.
+    /// How many bounds contained the true value: on neighbours' clocks, and on cluster time.
     pub neighbours: u64,
     pub times: u64,
     /// The sum of the widths of the latter, in nanoseconds.
     pub width: Nanos,
-    /// How often a clock was rightly said to be off, long after it had been set.
+    /// How often a clock was correctly reported as wrong, long after it had been set.
     pub accused: u64,
 }
 
 impl TruthInside {
     /// In intervals: within this time, a node notices that its clock is slewed faster than others can allow for.
     const NOTICED: Nanos = 12;
-    /// In intervals: voters' clocks were told within this time, to a node that hears the voters and to one that does not.
+    /// In intervals: the maximum age of the voters' clock readings, at a node that hears the voters
+    /// and at one that does not.
     const HEARD: Nanos = 21;
     const TOLD: Nanos = 85;
 
-    /// Looks at each host every tenth interval, which costs hardly anything.
+    /// Checks each host every tenth interval, which is cheap.
     pub fn now_and_then() -> Self {
         Self { apart: 10, ..Self::default() }
     }
@@ -62,7 +63,8 @@ impl TruthInside {
         Ok(())
     }
 
-    /// The cluster's time, for a node whose bounds have to hold it now: the median of the voters' wall clocks.
+    /// The true cluster time, which is the median of the voters' wall clocks, if this node's bounds
+    /// must contain it now.
     fn truth(&mut self, world: &World, index: usize, node: &Node) -> Option<Nanos> {
         let view = node.quorum().view()?;
         let since = view.electorate.since;
@@ -71,7 +73,7 @@ impl TruthInside {
         }
         let mesh = world.hosts.len() <= world.config_mesh;
         let told = world.now.saturating_sub(if mesh { Self::HEARD } else { Self::TOLD } * world.interval());
-        // Others may have told the median of other clocks.
+        // Other nodes may have sent the median of another voter configuration.
         let one = self.electorate.is_some_and(|(newest, at)| newest == since && (mesh || at < told));
         let own = &world.hosts[index];
         let known = |voter: &&Host| {
@@ -101,7 +103,7 @@ impl TruthInside {
         Ok(())
     }
 
-    /// Nobody is said to have a wrong clock whose clock is right.
+    /// Checks that a clock which is reported as wrong really is wrong.
     fn accused(&mut self, world: &World, index: usize, node: &Node, id: &NodeId) -> Result<(), String> {
         let Some(host) = world.host_called(id) else { return Ok(()) };
         let lately = world.now.saturating_sub(Self::TOLD * world.interval());
@@ -145,7 +147,8 @@ fn was_set_since(host: &Host, told: Nanos) -> bool {
     host.wall_set > 0 && host.wall_set >= told
 }
 
-/// Whether somebody began to slew one of these clocks after that, or so shortly before that its host may not have noticed.
+/// Whether slewing of one of these clocks began after `told`, or so shortly before it that its host
+/// may not have noticed.
 fn was_slewed_since(world: &World, hosts: [&Host; 2], told: Nanos) -> bool {
     let noticed = TruthInside::NOTICED * world.interval();
     hosts.iter().any(|host| host.slewed > 0 && host.slewed + noticed >= told)

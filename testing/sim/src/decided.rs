@@ -1,4 +1,5 @@
-//! Checkers of decisions: S1–S5, S7 and S9. They look at all hosts and disks at once, as no node can.
+//! Checkers of the voters' decisions: S1–S5, S7 and S9. Unlike a node, they see all hosts and disks
+//! at once.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -11,12 +12,12 @@ use super::check::Check;
 use super::host::Host;
 use super::world::World;
 
-/// S1, S2, S5, S7 and S9: there is one history. Each step follows from the one before, and is on the disks of a majority
-/// of its voters.
+/// S1, S2, S5, S7 and S9: there is one sequence of views. Each view follows from the previous one,
+/// and is on the disks of a majority of its voters.
 #[derive(Debug, Clone, Default)]
 pub struct OneHistory {
     views: BTreeMap<(GenesisId, Epoch), Arc<View>>,
-    /// The newest view that each host has shown, and in which life.
+    /// The newest view seen on each host, and in which run of its node.
     seen: BTreeMap<usize, (u64, Epoch)>,
     genesis: Option<GenesisId>,
 }
@@ -36,7 +37,7 @@ impl Check for OneHistory {
             && former != view.genesis
             && world.remembers(former)
         {
-            return Err(format!("S7: n{host} follows a second history, {}", view.genesis));
+            return Err(format!("S7: n{host} has a second cluster id, {}", view.genesis));
         }
         match self.views.get(&(view.genesis, view.epoch)) {
             Some(known) if **known != **view => {
@@ -52,7 +53,7 @@ impl Check for OneHistory {
 }
 
 impl OneHistory {
-    /// Checks a view that no host has shown before: it must follow from the one before it.
+    /// Checks a view that no host has had before: it must follow from the previous view.
     fn first_seen(&self, world: &World, view: &Arc<View>) -> Result<(), String> {
         let Some(epoch) = view.epoch.get().checked_sub(1) else { return Ok(()) };
         let before = Epoch::try_from(epoch).expect("smaller than one that was accepted");
@@ -62,15 +63,15 @@ impl OneHistory {
         for (id, gone) in before.gone.iter() {
             let still = view.gone.get(id).is_some_and(|now| now.incarnation >= gone.incarnation);
             if !still && view.floor < Some(gone.incarnation) {
-                return Err(format!("S2: view {} takes back the end of {id}", view.epoch));
+                return Err(format!("S2: view {} drops the tombstone of {id}", view.epoch));
             }
         }
-        // A step that restores somebody ends nobody. In any other step, a suspension disappears only because that life
-        // has ended.
+        // A delta that restores a node ends no incarnation. In any other delta, a suspension
+        // disappears only because that incarnation has ended.
         let restores = before.gone == view.gone && before.floor == view.floor;
         for (id, suspension) in before.suspended.iter().filter(|(id, _)| !view.suspended.contains(id)) {
             if !restores && !view.is_gone(id, suspension.incarnation) {
-                return Err(format!("S2: view {} says nothing of the end of {id}", view.epoch));
+                return Err(format!("S2: view {} has no tombstone for {id}", view.epoch));
             }
         }
         for (lease, grant) in view.leases.iter() {
@@ -87,7 +88,8 @@ impl OneHistory {
     }
 }
 
-/// Whether a disk holds this view or a later one, or has accepted the step to this view.
+/// Whether a disk holds this view or a later one, or has accepted the delta that leads to this
+/// view.
 fn holds(disk: &Durable, before: &View, view: &View) -> bool {
     let stored = disk.view.as_ref();
     let accepted = disk.ballots.accepted.as_ref().map(|(_, delta)| delta);
@@ -104,7 +106,7 @@ pub struct NoTwoInQuorum {
     newest: Option<Epoch>,
     /// The highest token granted so far for each lease, and the host that got it.
     granted: BTreeMap<LeaseName, (Epoch, usize)>,
-    /// The history that all of this belongs to.
+    /// The cluster id to which the other fields belong.
     genesis: Option<GenesisId>,
 }
 
@@ -113,14 +115,15 @@ impl Check for NoTwoInQuorum {
         if let Some(view) = world.view(host)
             && self.genesis != Some(view.genesis)
         {
-            // Whether there may be a second history is for `OneHistory` to judge.
+            // `OneHistory` checks whether a second cluster id is allowed.
             *self = Self { genesis: Some(view.genesis), ..Self::default() };
         }
         if let Some(view) = world.view(host)
             && Some(view.epoch) > self.newest
         {
             self.newest = Some(view.epoch);
-            // A node that leaves has given everything up before it asks for `Leave`, so only deaths count here.
+            // A leaving node releases everything before it requests `Leave`, so only evictions
+            // count here.
             for (id, gone) in view.gone.iter().filter(|(_, gone)| gone.cause == Cause::Dead) {
                 self.gone.insert(id.clone(), (gone.incarnation, gone.epoch));
             }
@@ -182,17 +185,19 @@ fn one_holder(world: &World) -> Result<(), String> {
 
 /// S3: a suspended node was recently suspected by a majority of the voters, each by its own observation.
 ///
-/// A voter also counts if the subject could not hear it, or if the voter never heard the present life and called it in
-/// vain. The checker skips cases with other possible reasons: lives that were outlived, and nodes that may have been
-/// isolated. It lets voters that have just started pass, since they had to ask others.
+/// A voter also counts if the subject could not hear it, or if the voter never heard the current
+/// incarnation and probed it without a reply. The checker skips suspensions with other possible
+/// reasons: superseded incarnations, and nodes that may have been isolated. It exempts voters that
+/// have just started, since they had to poll other observers.
 #[derive(Debug, Clone, Default)]
 pub struct SuspectedByMajority {
-    /// When each voter last suspected each name; the end of time while it still does.
+    /// When each voter last suspected each name; `Nanos::MAX` while it still does.
     suspected: BTreeMap<(StorageId, NodeId), Nanos>,
     newest: Option<Epoch>,
-    /// When each host last reported that it was isolated; the end of time while it still is.
+    /// When each host last reported that it was isolated; `Nanos::MAX` while it still is.
     troubled: BTreeMap<NodeId, Nanos>,
-    /// When each host was last seen to have missed a voter's heartbeats for long, whoever else vouches for it meanwhile.
+    /// When each host was last seen to have missed a voter's heartbeats for a long time, even if
+    /// other voters gave it vouchers meanwhile.
     deaf: BTreeMap<(NodeId, StorageId), Nanos>,
     /// The earliest time at which each host can next be deaf to a voter, computed for this view and this number of
     /// replaced disks.
@@ -200,9 +205,9 @@ pub struct SuspectedByMajority {
 }
 
 impl SuspectedByMajority {
-    /// How many intervals an answer, and the ballot that it leads to, may take.
+    /// How many intervals a reply, and the ballot that it leads to, may take.
     const LATELY: Nanos = 30;
-    /// For how many intervals after its trouble an isolated node is exempt.
+    /// For how many intervals a node stays exempt after it was isolated.
     const TROUBLE: Nanos = 120;
     /// After this many intervals without hearing a voter, a host counts as deaf to it (T4). Voters wait for W, which is
     /// longer.
@@ -232,7 +237,7 @@ impl SuspectedByMajority {
     fn note_deaf(&mut self, world: &World, host: usize) {
         let Some(view) = world.view(host) else { return };
         let (epoch, disks) = (view.epoch, world.old_disks.len());
-        // The time of the last heartbeat never goes back, so there is nothing to check before then.
+        // The time of the last heartbeat never decreases, so there is nothing to check before then.
         let known = self.deaf_from.get(&host).filter(|known| (known.1, known.2) == (epoch, disks));
         if known.is_some_and(|known| world.now < known.0) {
             return;
@@ -254,7 +259,8 @@ impl SuspectedByMajority {
     }
 }
 
-/// Whether a host was recently paused for long enough to be deaf to everybody. It cannot report that itself.
+/// Whether a host was recently paused for long enough to be deaf to all voters. It cannot report
+/// that itself.
 fn slept(world: &World, host: usize, lately: Nanos) -> bool {
     let deaf = SuspectedByMajority::DEAF * world.interval();
     world.pauses[host]
@@ -265,7 +271,7 @@ fn slept(world: &World, host: usize, lately: Nanos) -> bool {
 impl Check for SuspectedByMajority {
     fn after(&mut self, world: &World, host: usize, events: &[Event]) -> Result<(), String> {
         if world.hosts.len() > world.config_mesh {
-            // Here voters go by what others observe: see `SuspectedByObservers`.
+            // Beyond a full mesh, voters rely on other observers: see `SuspectedByObservers`.
             return Ok(());
         }
         self.note(world, host, events);
@@ -300,7 +306,7 @@ impl Check for SuspectedByMajority {
     }
 }
 
-/// Questions about the world that the checkers share.
+/// Queries that the checkers share.
 impl World {
     pub fn view(&self, host: usize) -> Option<&Arc<View>> {
         self.hosts[host].node.as_ref()?.quorum().view()
@@ -313,8 +319,8 @@ impl World {
         !node.is_stopped() && !node.quorum().lease_until().passed_on_either(now)
     }
 
-    /// Whether any host or its disk still has a trace of a history, running or not. If none has, another history may be
-    /// founded (I1).
+    /// Whether any host, running or not, still has this cluster id in memory or on disk. If none
+    /// has, the voters may bootstrap a new cluster (I1).
     pub fn remembers(&self, genesis: GenesisId) -> bool {
         let on_disk = |disk: &Durable| {
             let list = disk.founders.as_ref().map(|founders| founders.id());
@@ -327,7 +333,7 @@ impl World {
         })
     }
 
-    /// What is on a disk, or was on it when it was thrown away.
+    /// The contents of a disk, including one that has been replaced.
     pub fn disk(&self, id: &StorageId) -> Option<&Durable> {
         self.hosts
             .iter()
@@ -340,7 +346,7 @@ impl World {
         self.hosts.iter().find(|host| host.disk == *disk)
     }
 
-    /// Whether enough of the present voters are up, with working disks, for anything to be decided.
+    /// Whether enough of the current voters are up, with working disks, to decide a view.
     pub fn can_decide(&self) -> bool {
         let newest = (0..self.hosts.len()).filter_map(|host| self.view(host)).max_by_key(|view| view.epoch);
         let up = |voter: &StorageId| {
@@ -355,7 +361,7 @@ impl World {
     }
 }
 
-/// L1–L4: what must hold once nothing has gone wrong for long enough, if a majority of the voters is up.
+/// L1–L4: what must hold long enough after the last fault, if a majority of the voters is up.
 pub fn settled(world: &World) -> Result<(), String> {
     if let Some(why) = unfounded(world) {
         return Err(why);
@@ -365,7 +371,7 @@ pub fn settled(world: &World) -> Result<(), String> {
     }
     let up: Vec<usize> = (0..world.hosts.len()).filter(|&h| world.hosts[h].is_up()).collect();
     let newest = up.iter().filter_map(|&host| world.view(host)).max_by_key(|view| view.epoch).cloned();
-    let Some(newest) = newest else { return Err("L4: nobody has a view".into()) };
+    let Some(newest) = newest else { return Err("L4: no node has a view".into()) };
     let follows = |host: &usize| !world.hosts[*host].is_behind(&newest);
     let followers: Vec<usize> = up.iter().copied().filter(follows).collect();
     for &host in &followers {
@@ -391,7 +397,8 @@ pub fn settled(world: &World) -> Result<(), String> {
     leases_are_granted(world, &up, &newest)
 }
 
-/// Reports a history that should have begun and has not: all founders run with their first disks, and these work.
+/// Reports a bootstrap that has not completed although all initial voters run with their original,
+/// working disks.
 fn unfounded(world: &World) -> Option<String> {
     let founders = world.config.voters();
     let well = |id: &NodeId| {
@@ -400,10 +407,10 @@ fn unfounded(world: &World) -> Option<String> {
     };
     let begun = (0..world.hosts.len()).any(|host| world.view(host).is_some());
     (!begun && !founders.is_empty() && founders.iter().all(well))
-        .then(|| String::from("L3: nothing was ever founded"))
+        .then(|| String::from("L3: the bootstrap never completed"))
 }
 
-/// L1: no node lists a life that is over.
+/// L1: no node lists an incarnation that has ended.
 fn crashed_are_dead(world: &World, up: &[usize]) -> Result<(), String> {
     for &host in up {
         let Some(node) = &world.hosts[host].node else { continue };
@@ -412,7 +419,7 @@ fn crashed_are_dead(world: &World, up: &[usize]) -> Result<(), String> {
             let runs = |h: &&Host| h.node.as_ref().is_some_and(|n| n.identity() == listed && h.is_up());
             if world.hosts.iter().find(runs).is_none() {
                 return Err(format!(
-                    "L1: n{host} lists {listed:?}, which runs no more: {:?}",
+                    "L1: n{host} lists {listed:?}, which no longer runs: {:?}",
                     member.verdict
                 ));
             }
@@ -439,7 +446,9 @@ fn leases_are_granted(world: &World, up: &[usize], newest: &View) -> Result<(), 
         up.iter().any(|&host| world.hosts[host].node.as_ref().is_some_and(|node| node.identity() == owner))
     };
     match newest.leases.iter().find(|(_, grant)| !runs(&grant.owner)) {
-        Some((lease, grant)) => Err(format!("L1: {lease} belongs to {:?}, which runs no more", grant.owner)),
+        Some((lease, grant)) => {
+            Err(format!("L1: {lease} belongs to {:?}, which no longer runs", grant.owner))
+        }
         None => Ok(()),
     }
 }

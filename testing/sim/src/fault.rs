@@ -13,21 +13,22 @@ use super::world::{Kept, World};
 
 #[derive(Debug, Clone, PartialEq)]
 pub enum Fault {
-    /// The network obeys a rule.
+    /// A network rule is active.
     Net(Rule),
     /// The process is paused.
     Pause(usize),
     /// The process is killed, and started again at the end, with or without its disk.
     Crash { host: usize, disk: bool },
-    /// The process is killed for good.
+    /// The process is killed and never restarted.
     Kill(usize),
-    /// The process is killed for good. At the end a spare host starts under its own name, perhaps at the same address.
+    /// The process is killed and never restarted. At the end a spare host starts under its own
+    /// name, perhaps at the same address.
     Replace { host: usize, spare: usize, same_addr: bool },
     /// An operator tells the node to forget this member.
     Forget { host: usize, member: usize },
     /// The node sets itself not ready, and ready again at the end.
     Drain(usize),
-    /// The node leaves on purpose.
+    /// The node leaves gracefully.
     Leave(usize),
     /// The host's `boot` clock runs at another rate, in parts per million.
     Drift(usize, i32),
@@ -41,19 +42,20 @@ pub enum Fault {
     Starve(usize, Nanos),
     /// The node changes its metadata.
     Metadata(usize),
-    /// The node announces a pause, and takes it.
+    /// The node announces a pause, and is then paused.
     Announced(usize),
-    /// The node asks for a lease, and gives it back at the end.
+    /// The node requests a lease, and releases it at the end.
     Lease(usize, u8),
-    /// The host's disk refuses every write from then on.
+    /// Every write to the host's disk fails from then on.
     DiskFails(usize),
-    /// The host's power fails at its next write: before the disk has it, or right after. The host is back a little later.
+    /// The host loses power at its next write: before the write is durable, or right after. It
+    /// restarts a little later.
     PowerFails { host: usize, after: bool },
-    /// The host's `boot` clock is slewed, in parts per million: further than `Drift` goes.
+    /// The host's `boot` clock is slewed, in parts per million, at a higher rate than `Drift` uses.
     Slew(usize, i32),
-    /// An operator asks for these voters.
+    /// An operator requests this voter configuration.
     Voters(Vec<usize>),
-    /// An operator asks this node for a higher level of views.
+    /// An operator asks this node to raise the cluster version.
     Raise(usize),
 }
 
@@ -74,15 +76,16 @@ pub struct Scenario {
     pub spares: usize,
     /// How long a cluster without voters lists an unreachable member, in intervals.
     pub forget_after: u32,
-    /// How many of the hosts found a history. If any do, every host has a disk.
+    /// How many of the hosts are initial voters. If there are any, every host has a disk.
     pub voters: usize,
-    /// The dead on record when the run begins. If there is a record, that history was founded long ago.
+    /// The tombstones that exist when the run begins. If set, the cluster was bootstrapped before
+    /// the run.
     pub record: Option<Record>,
     pub interval_ms: u64,
     pub full_mesh_max: usize,
-    /// Whether nodes leave heartbeats unread for a while when nobody waits for an answer.
+    /// Whether nodes leave heartbeats unread for a while when no peer waits for a reply.
     pub rests: bool,
-    /// Whether voters raise the level of views by themselves, after twenty intervals.
+    /// Whether voters raise the cluster version automatically, after twenty intervals.
     pub raises: bool,
     pub faults: Vec<Scheduled>,
     /// When all faults are over, and when the cluster must have recovered.
@@ -126,7 +129,7 @@ impl Scenario {
             let fault = Fault::PowerFails { host, after: rng.chance(0.5) };
             faults.push(Scheduled { from, until: calm - 20 * interval, fault });
         }
-        // These draw no numbers, so that all else stays as it is without them.
+        // These faults draw no random numbers, so they do not change the rest of the schedule.
         let raises = seed.is_multiple_of(3);
         for at in (40..180).step_by(20).filter(|_| raises && voters > 0) {
             let fault = Fault::Raise((seed + at) as usize % hosts);
@@ -176,7 +179,7 @@ impl Scenario {
         self
     }
 
-    /// A run in which nothing goes wrong.
+    /// A run without faults.
     pub fn calm(seed: u64, hosts: usize, interval_ms: u64) -> Self {
         let interval = interval_ms * super::MS;
         let (calm, end) = (100 * interval, 200 * interval);
@@ -220,7 +223,7 @@ fn lease_name(lease: u8) -> gossip::LeaseName {
     gossip::LeaseName::new(format!("lease-{lease}")).expect("a short name")
 }
 
-/// Faults and wishes that only make sense where there are voters.
+/// Faults and requests that apply only to a cluster with voters.
 fn random_quorum_fault(hosts: usize, rng: &mut Rng) -> Fault {
     let host = rng.index(hosts);
     match rng.index(8) {
@@ -262,8 +265,8 @@ fn random_fault(hosts: usize, interval: Nanos, rng: &mut Rng) -> Fault {
 }
 
 impl Fault {
-    /// Whether this is something that a user asks for, and nothing that goes wrong.
-    fn is_wish(&self) -> bool {
+    /// Whether this is a user's request rather than a failure.
+    fn is_request(&self) -> bool {
         matches!(self, Self::Lease(..) | Self::Metadata(_) | Self::Drain(_) | Self::Raise(_))
     }
 }
@@ -272,7 +275,7 @@ impl World {
     /// Begins a fault, and returns the hosts that it touched.
     pub fn begin(&mut self, number: usize, scheduled: &Scheduled) -> Vec<usize> {
         self.say(|| format!("fault {number} begins: {:?}", scheduled.fault));
-        self.faults_on += usize::from(!scheduled.fault.is_wish());
+        self.faults_on += usize::from(!scheduled.fault.is_request());
         let now = self.now;
         match &scheduled.fault {
             Fault::Net(rule) => self.network.rules.push((number, rule.clone())),
@@ -346,7 +349,7 @@ impl World {
     /// Ends a fault, and returns the hosts that it touched, with their events.
     pub fn end(&mut self, number: usize, scheduled: &Scheduled) -> Vec<(usize, Vec<gossip::Event>)> {
         self.say(|| format!("fault {number} ends: {:?}", scheduled.fault));
-        if !scheduled.fault.is_wish() {
+        if !scheduled.fault.is_request() {
             self.faults_on -= 1;
             self.disturbed = self.now;
         }
@@ -387,7 +390,8 @@ impl World {
     fn wipe(&mut self, index: usize) -> u64 {
         let host = &mut self.hosts[index];
         match self.wiping_keeps {
-            // The driver goes by the clock then, so that a later life is always above.
+            // Without a disk, the driver derives the incarnation from the clock, so a later one is
+            // always higher.
             _ if host.disk == StorageId::default() => return host.stored + 1,
             Kept::Nothing => self.replace_disk(index),
             Kept::Id | Kept::IdAndCount => (host.durable, host.disk_replaced) = (Durable::default(), true),
@@ -395,7 +399,7 @@ impl World {
         if self.wiping_keeps == Kept::IdAndCount { self.hosts[index].stored + 1 } else { 1 }
     }
 
-    /// Gives a command to a process, and returns whether it runs and has taken it.
+    /// Gives a command to a process. Returns whether the process is running and has accepted it.
     fn command(
         &mut self,
         host: usize,

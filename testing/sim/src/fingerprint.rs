@@ -1,4 +1,5 @@
-//! One number for everything that the nodes of a run do, to find out whether a change of the code changes what they do.
+//! A hash of all that the nodes of a run do, which shows whether a code change alters their
+//! behaviour.
 
 use std::net::{IpAddr, SocketAddr};
 
@@ -11,13 +12,13 @@ use super::Nanos;
 /// A hash over every datagram that the nodes of a run send, every state that they write and every event that they report,
 /// in order, each with its true time and its host.
 ///
-/// It is the same on every machine, and says nothing about how the code is arranged: states are hashed as they are on the
-/// disk, events as `Debug` shows them.
+/// It is the same on every machine, and independent of how the code is arranged: states are hashed
+/// in their on-disk encoding, and events in their `Debug` form.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Fingerprint(u64);
 
 impl Fingerprint {
-    /// Of several runs: one for all, in this order.
+    /// Combines the fingerprints of several runs, in order.
     pub fn joined(all: impl IntoIterator<Item = Self>) -> Self {
         all.into_iter().fold(Self::default(), |mut joined, Self(one)| {
             joined.word(one);

@@ -1,4 +1,4 @@
-//! Encodes a datagram with a good checksum, as another implementation of the protocol would.
+//! Encodes a datagram with a valid checksum, as another implementation of the protocol would.
 
 use gossip::wire::{Encoder, Frame, Item, Minor};
 use gossip::{Config, DATAGRAM_MAX};

@@ -13,7 +13,7 @@ use gossip::{Config, Identity, Incarnation, Metadata, NodeId, Now, Record, Stora
 use super::rng::Rng;
 use super::{MS, Nanos};
 
-/// A datagram on its way, or waiting in a socket.
+/// A datagram in flight, or waiting in a socket buffer.
 #[derive(Debug, Clone)]
 pub struct Packet {
     pub from: SocketAddr,
@@ -24,9 +24,10 @@ pub struct Packet {
     /// When it reached the receiving host, by that host's wall clock at the time.
     pub stamp: Option<Duration>,
     pub damaged: bool,
-    /// What is sealed in it: the beginning of the message, from the receiver on.
+    /// For an encrypted datagram, the start of the plaintext: the receiver's tag and the message
+    /// kind.
     pub sealed: Option<[u8; 5]>,
-    /// Whether this is a copy that somebody on the path has kept.
+    /// Whether this is a replay by an attacker on the path.
     pub repeated: bool,
 }
 
@@ -36,12 +37,12 @@ impl Packet {
         self.sealed.as_ref().map_or(self.bytes.get(16..21).unwrap_or_default(), |sealed| sealed)
     }
 
-    /// Whether this is an undamaged heartbeat: the first kind.
+    /// Whether this is an undamaged heartbeat (message kind 0).
     pub fn is_heartbeat(&self) -> bool {
         !self.damaged && self.message().get(4) == Some(&0)
     }
 
-    /// Whether this was meant for another life than this one.
+    /// Whether this is addressed to another incarnation than the given one.
     pub fn is_for_another(&self, life: Life) -> bool {
         let to = self.message().get(..4).and_then(|tag| tag.try_into().ok()).map_or(0, u32::from_le_bytes);
         to != 0 && Tag(to) != life.tag()
@@ -75,7 +76,7 @@ impl Clock {
         at
     }
 
-    /// Shows at `now` what it showed `then`.
+    /// Stops the clock between `then` and `now`.
     pub fn stand_still(&mut self, then: Nanos, now: Nanos) {
         (self.local, self.origin) = (self.at(then) as f64, now);
     }
@@ -92,42 +93,45 @@ pub struct Host {
     pub id: NodeId,
     pub addr: SocketAddr,
     pub node: Option<Node>,
-    /// Between the node and the network, if the cluster has a key.
+    /// Encrypts and decrypts the node's datagrams, if the cluster has a key.
     pub sealer: Option<Sealer>,
     pub clock: Clock,
-    /// How far the wall clock is ahead of `clock`. It runs as that does, and is slewed with it, but can also be set.
+    /// How far the wall clock is ahead of `clock`. It drifts and is slewed together with `clock`,
+    /// but can also be set.
     pub wall_ahead: i64,
-    /// When the wall clock was last set, and when somebody last began to slew it. Zero for never.
+    /// When the wall clock was last set, and when slewing last began. Zero for never.
     pub wall_set: Nanos,
     pub slewed: Nanos,
-    /// The incarnation of the last start, as the disk has it; zero for an empty disk.
+    /// The incarnation of the last start, as stored on the disk; zero for an empty disk.
     pub stored: u64,
-    /// The disk's id, all zero without a disk, and the rest of what is on it.
+    /// The storage id, all zero without a disk, and the rest of the stored state.
     pub disk: StorageId,
     pub durable: Durable,
-    /// The write on its way to the disk, if any, and the number of the process's current life.
+    /// The write in progress, if any, and a number that identifies the current run of the node.
     pub writing: Option<Durable>,
     pub life: u64,
-    /// The last record of the former life, if the same process went on to the next one.
+    /// The last record of the previous incarnation, if the same process rejoined.
     pub last_record: Option<Arc<Record>>,
     /// Whether writes fail.
     pub disk_fails: bool,
-    /// Whether the host has lost its first disk or what was on it.
+    /// Whether the host has lost its original disk or that disk's contents.
     pub disk_replaced: bool,
-    /// Whether the power fails at the next write; if so, whether after the disk has it (`true`) or before.
+    /// Whether the power fails at the next write; if so, whether after the write is durable
+    /// (`true`) or before.
     pub power_fails: Option<bool>,
-    /// Whether the host crashes when the write under way is done.
+    /// Whether the host crashes when the write in progress completes.
     pub crash_after_write: bool,
     pub paused: bool,
-    /// The socket's buffer: datagrams that arrive while the process is paused, or reads its socket only now and then.
+    /// The socket buffer: datagrams that arrive while the process is paused, or between two
+    /// periodic reads.
     pub inbox: Vec<Packet>,
     /// When the process last read its socket, and when it is to do so again.
     pub looked: Nanos,
     pub look: Nanos,
-    /// How many datagrams the present life has received that it may refuse: damaged ones, and those for a former life, which
-    /// may have read more.
+    /// How many received datagrams the current incarnation may reject: damaged ones, and those
+    /// addressed to a previous incarnation, which may have understood more of the protocol.
     pub excused: u64,
-    /// How many datagrams the host has sent in all its lives.
+    /// How many datagrams the host has sent in all its incarnations.
     pub sent: u64,
     /// By how much its timers may be late, at most.
     pub starved: Nanos,
@@ -137,13 +141,14 @@ pub struct Host {
     /// Whether the node was told to leave, and whether it has left and most of its neighbours know.
     pub leaving: bool,
     pub left: bool,
-    /// Whether the present life, or the last one, was ever ready. If so, others know of it.
+    /// Whether the current or last incarnation was ever ready. If so, other nodes know of it.
     pub was_known: bool,
     /// The `raw` clock, which is never slewed; `clock` is `boot`.
     pub raw: Clock,
     /// Whether its node listens on all addresses, and has to learn from others which one they use.
     pub learns_addr: bool,
-    /// How long it waits before its next life, if it was declared dead, and in which life it waits now.
+    /// The rejoin backoff after an eviction, and the run (`life`) in which the host is waiting to
+    /// rejoin.
     pub comebacks: Comebacks,
     pub waits_in: Option<u64>,
 }
@@ -163,7 +168,7 @@ impl Host {
             node: None,
             sealer: None,
             clock,
-            // All begin within 10 ms of each other.
+            // All wall clocks start within 10 ms of each other.
             wall_ahead: 1_700_000_000_000_000_000 - (clock.at(0) - clock.at(0) % (10 * MS)).cast_signed(),
             wall_set: 0,
             slewed: 0,
@@ -219,7 +224,7 @@ impl Host {
         self.slewed = now;
     }
 
-    /// Puts in an empty disk.
+    /// Installs an empty disk.
     pub fn new_disk(&mut self, rng: &mut Rng) {
         let mut id = [0; 16];
         id[..8].copy_from_slice(&rng.word().to_le_bytes());
@@ -228,7 +233,7 @@ impl Host {
         self.durable = Durable::default();
     }
 
-    /// Begins a new life.
+    /// Starts a new incarnation.
     pub fn start(
         &mut self,
         now: Nanos,
@@ -240,9 +245,10 @@ impl Host {
         let mut boot = [0; 16];
         boot[..8].copy_from_slice(&rng.word().to_le_bytes());
         boot[8..].copy_from_slice(&rng.word().to_le_bytes());
-        // A process that begins another life keeps its boot id.
+        // A process that rejoins keeps its boot id.
         let former = self.node.as_ref().filter(|node| !node.is_stopped());
-        // It also says what the process reads, as the driver has it.
+        // As in the driver, the boot id also announces the protocol version that the process
+        // supports.
         let mut random = [0; 11];
         random.copy_from_slice(&boot[..11]);
         let boot = former.map_or(Minor::announce(random), |node| node.identity().boot);
@@ -292,7 +298,7 @@ impl Host {
         self.node.as_ref().is_some_and(|node| Minor::announced(node.identity().boot) < view.level())
     }
 
-    /// Whether there is a process that takes part, paused or not.
+    /// Whether the host runs a node that has not stopped, paused or not.
     pub fn is_up(&self) -> bool {
         self.node.as_ref().is_some_and(|node| !node.is_stopped())
     }

@@ -1,4 +1,4 @@
-//! A host's socket: what waits in it, and when it is read.
+//! A host's socket: its receive buffer, and when the process reads it.
 
 use std::time::Duration;
 
@@ -39,7 +39,7 @@ impl World {
         let looked = Duration::from_nanos(host.clock.at(host.looked));
         for mut packet in std::mem::take(&mut host.inbox) {
             let opened = host.sealer.as_mut().map_or(Ok(packet.bytes.len()), |of| of.open(&mut packet.bytes));
-            // What is refused here never gets to the node.
+            // A datagram that is rejected here never reaches the node.
             let Ok(len) = opened else { continue };
             let ago = now.wall.zip(packet.stamp).map(|(wall, stamp)| wall.saturating_sub(stamp));
             let arrived = now.boot.saturating_sub(ago.unwrap_or_default()).max(looked);
@@ -59,7 +59,8 @@ impl World {
         self.rests && host.node.as_ref().is_some_and(|node: &Node| node.heartbeats_can_wait(now))
     }
 
-    /// Whether no datagram wakes a process that cannot sort them, as in the first release.
+    /// Whether no datagram wakes the process. This applies to one that cannot separate heartbeats
+    /// from other datagrams, as in 0.1.0.
     fn rests(&self, index: usize) -> bool {
         let host = &self.hosts[index];
         let now = host.now(self.now).boot;
@@ -70,14 +71,15 @@ impl World {
         between_looks(self.config.interval()).as_nanos() as Nanos
     }
 
-    /// Schedules the next read of the socket if datagrams wait that nothing else makes the process read.
+    /// Schedules the next read of the socket if datagrams are waiting and nothing else would make
+    /// the process read them.
     pub(super) fn schedule_look(&mut self, index: usize) {
         let host = &self.hosts[index];
         if host.inbox.is_empty() || host.paused || self.sorts(index) {
             return;
         }
         let starved = host.starved;
-        // The process has read its socket at regular times since it last found something.
+        // The process has polled its socket periodically since it last received something.
         let looks = self.now.saturating_sub(host.looked).div_ceil(self.between_looks()).max(1);
         let mut at = if self.rests(index) { host.looked + looks * self.between_looks() } else { self.now };
         if starved > 0 {

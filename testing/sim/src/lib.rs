@@ -1,12 +1,15 @@
-//! A simulator: many nodes on virtual time, with a network and hosts that fail on schedule.
+//! A deterministic simulator: many nodes on virtual time, with a network and hosts that fail on
+//! schedule.
 //!
-//! It has hosts with clocks and storage, a network, faults, and checkers that know what really happened. It takes a
-//! scenario, and returns a verdict and a log that reads like a story.
+//! It models hosts with clocks and storage, a network and faults, and its checkers see the true
+//! state of all of them. It takes a scenario, and returns the result of the checks and a readable
+//! log.
 //!
 //! Everything is derived from the scenario, so that a seed replays exactly. The simulator uses only the public interface
 //! of `gossip`, so that it tests what users get.
 //!
-//! `gossip`'s tests run it (`tests/simulation`), and the program `scale` of `benches` measures with it.
+//! The tests in `gossip/tests/simulation` run it, and the `scale` program of `benches` uses it for
+//! measurements.
 #![allow(
     missing_docs,
     missing_debug_implementations,

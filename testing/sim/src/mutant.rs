@@ -1,4 +1,5 @@
-//! Mutants: broken nodes and networks, each of which a checker must catch. A checker that catches nothing proves nothing.
+//! Mutants: deliberately broken nodes and networks. A checker must catch each of them, which shows
+//! that the checker works.
 
 use std::sync::Arc;
 
@@ -10,7 +11,7 @@ use super::host::Packet;
 use super::tamper::Tamper;
 use super::world::World;
 
-/// Decodes each datagram, lets `change` edit it, and encodes it again with a good checksum.
+/// Decodes each datagram, lets `change` edit it, and encodes it again with a valid checksum.
 ///
 /// It uses the public wire module, as another implementation of the protocol would.
 pub fn forge(
@@ -85,17 +86,18 @@ pub fn invents_accusations(world: &mut World) {
     }));
 }
 
-/// A driver that catches up on missed timers one by one, as if it had been awake, before it reads its socket.
+/// A driver that replays missed timers one by one, as if it had not been paused, before it reads
+/// its socket.
 pub fn hides_its_pauses(world: &mut World) {
     world.naive_driver = true;
 }
 
-/// Nodes that answer everything, answers included.
+/// Nodes that reply to every datagram, including replies.
 pub fn answers_answers(world: &mut World) {
     world.echoing = true;
 }
 
-/// A node that no other can read.
+/// A node whose datagrams no other node can decode.
 pub fn speaks_another_version(world: &mut World) {
     world.tamper = Some(Box::new(|from, mut bytes: Box<[u8]>| {
         if from == 1 {
@@ -115,8 +117,9 @@ fn tells_a_change(item: &Item) -> bool {
     matches!(item, Item::Record(record) if record.version > Version::FIRST)
 }
 
-/// Nodes that never notice that their member lists differ, since their heartbeats carry no digest. Only news can repair
-/// anything: hellos carry no changes either, or a changed node could repair the difference by calling others at random.
+/// Nodes whose heartbeats carry no digest, so anti-entropy never detects that member lists differ.
+/// Only dissemination can repair a difference: hellos carry no changes either, since otherwise a
+/// changed node could repair it with join requests to random members.
 pub fn digests_agree_always(world: &mut World) {
     let config = world.config.clone();
     world.tamper = Some(forge(&config, |_, frame, items| match &mut frame.head {
@@ -131,7 +134,7 @@ pub fn stays_cut(world: &mut World) {
     world.network.rules.push((usize::MAX, super::network::Rule::OneWay(vec![0], vec![1])));
 }
 
-/// The same in the other direction: n0, which the checker asks first, does not hear n1.
+/// The same in the other direction: n0, which the checker examines first, does not hear n1.
 pub fn stays_deaf(world: &mut World) {
     world.network.rules.push((usize::MAX, super::network::Rule::OneWay(vec![1], vec![0])));
 }
@@ -148,7 +151,8 @@ pub fn stutters(world: &mut World) {
     }));
 }
 
-/// A network that changes bytes behind the header in one datagram of twenty, and corrects the checksum.
+/// A network that changes bytes after the header in one datagram of twenty, and corrects the
+/// checksum.
 pub fn talks_nonsense(world: &mut World) {
     let config = world.config.clone();
     let mut rng = super::rng::Rng::new(world.rng.word());
@@ -165,7 +169,7 @@ pub fn talks_nonsense(world: &mut World) {
 }
 
 impl World {
-    /// Answers a probe in the name of the process that has crashed on this host.
+    /// Replies to a probe on behalf of the process that has crashed on this host.
     pub(super) fn answer_for_dead(&mut self, host: usize, packet: &Packet) {
         let Ok(frame) = decode(&self.config, &packet.bytes, &mut Vec::new()) else { return };
         let mut known =

@@ -1,4 +1,4 @@
-//! Mutants that claim to know more about clocks than they can.
+//! Mutants that report tighter bounds on clocks than their measurements justify.
 
 use std::collections::BTreeMap;
 
@@ -19,8 +19,8 @@ fn forge_heartbeats(
     }));
 }
 
-/// Nodes that take both ways to be equally long, as NTP does. Here a round trip takes up to 12 ms, so whoever reads this takes a
-/// heartbeat to have been written 6 ms later than it may have been.
+/// Nodes that assume symmetric delays, as NTP does. Here a round trip takes up to 12 ms, so the
+/// receiver dates a heartbeat 6 ms later than it may have been sent.
 pub fn halves_round_trips(world: &mut World) {
     forge_heartbeats(world, |_, heartbeat| {
         if let Some(ack) = &mut heartbeat.ack {
@@ -34,7 +34,7 @@ pub fn forgets_drift(world: &mut World) {
     world.hosts[0].raw.set_rate(0, 10_000.0);
 }
 
-/// Nodes that go by the first measurement of a clock for ever, as if its host had died since.
+/// Nodes that keep using the first measurement of a clock, as if its host had crashed since.
 pub fn keeps_old_measurements(world: &mut World) {
     let mut first = BTreeMap::new();
     forge_heartbeats(world, move |from, heartbeat| {
@@ -45,7 +45,7 @@ pub fn keeps_old_measurements(world: &mut World) {
     });
 }
 
-/// Nodes that tell others a time without saying how uncertain it is.
+/// Nodes that send a time without its uncertainty.
 pub fn tells_an_exact_time(world: &mut World) {
     let config = world.config.clone();
     world.tamper = Some(forge(&config, |_, _, items| {

@@ -24,7 +24,8 @@ fn forge_around(
     mut change: impl FnMut(usize, bool, &mut Frame, &mut Vec<Item>) + Clone + Send + 'static,
 ) {
     let config = world.config.clone();
-    // The tag by which others address the node's present life. It is known once that life has sent anything.
+    // The tag by which other nodes address the node's current incarnation. It is known once that
+    // incarnation has sent a datagram.
     let mut tag = None;
     world.tamper = Some(forge(&config, move |from, frame, items| {
         if from == node {
@@ -51,7 +52,8 @@ pub fn accepts_everything(world: &mut World) {
         if let Message::Register { message, .. } = message
             && let RegisterMessage::Beaten { ballot, .. } = *message
         {
-            // The proposer's phase is not known here, so the answers alternate: one of the two is what it waits for.
+            // The proposer's phase is not known here, so the replies alternate: it is waiting for
+            // one of the two.
             turn = !turn;
             *message = match turn {
                 true => RegisterMessage::Promise { ballot, accepted: None },
@@ -61,7 +63,8 @@ pub fn accepts_everything(world: &mut World) {
     });
 }
 
-/// Vouchers that claim three times the length that the voter promised, so that holders rely on them for too long.
+/// Vouchers that claim three times the length that the voter granted, so that holders rely on them
+/// for too long.
 pub fn stretches_vouchers(world: &mut World) {
     let config = world.config.clone();
     world.tamper = Some(forge(&config, |_, frame, _| {
@@ -73,7 +76,7 @@ pub fn stretches_vouchers(world: &mut World) {
     }));
 }
 
-/// Voters that answer *suspect* to every question.
+/// Voters that reply *suspect* to every poll.
 pub fn suspects_everybody(world: &mut World) {
     forge_message(world, |_, message| {
         if let Message::Answer { opinion, .. } = message {
@@ -82,7 +85,7 @@ pub fn suspects_everybody(world: &mut World) {
     });
 }
 
-/// Voters that hear no answer to their calls, and take that for evidence against whoever is well.
+/// Voters that receive no reply to their probes, and count that as evidence against a healthy node.
 pub fn hears_no_answer(world: &mut World) {
     let config = world.config.clone();
     world.tamper = Some(forge(&config, |_, frame, _| match &mut frame.head {
@@ -106,7 +109,7 @@ pub fn invents_decisions(world: &mut World) {
     });
 }
 
-/// Founders that never hear each other's `Founding`.
+/// Initial voters that never receive each other's `Founding` message.
 pub fn founds_nothing(world: &mut World) {
     forge_message(world, |_, message| {
         if matches!(message, Message::Founding { .. }) {
@@ -115,7 +118,7 @@ pub fn founds_nothing(world: &mut World) {
     });
 }
 
-/// Certificates that never arrive, so that nobody can be declared dead.
+/// Certificates that never arrive, so that no node can be evicted.
 pub fn certifies_nothing(world: &mut World) {
     forge_message(world, |_, message| {
         if matches!(message, Message::Certificate { .. }) {
@@ -133,12 +136,12 @@ pub fn asks_for_nothing(world: &mut World) {
     });
 }
 
-/// Whether a message reports a decision after the genesis.
+/// Whether a message reports a decision after view 0.
 fn tells_decisions(message: &Message) -> bool {
     matches!(message, Message::Decided { epoch, .. } | Message::Snapshot { epoch, .. } if *epoch > Epoch::GENESIS)
 }
 
-/// Nodes that report decisions to nobody.
+/// Nodes that never pass on a decision.
 pub fn keeps_decisions_back(world: &mut World) {
     forge_message(world, |_, message| {
         if tells_decisions(message) {
@@ -147,7 +150,7 @@ pub fn keeps_decisions_back(world: &mut World) {
     });
 }
 
-/// Nodes that report decisions to everybody but n4.
+/// Nodes that pass on decisions to every node except n4.
 pub fn keeps_decisions_from_one(world: &mut World) {
     forge_around(world, 4, |_, meant, frame, _| {
         if let Head::Quorum(envelope) = &mut frame.head
@@ -159,7 +162,7 @@ pub fn keeps_decisions_from_one(world: &mut World) {
     });
 }
 
-/// Voters that never answer *trust*.
+/// Voters that never reply *trust*.
 pub fn forgives_nobody(world: &mut World) {
     forge_message(world, |_, message| {
         if matches!(message, Message::Answer { opinion: Opinion::Trust, .. }) {
@@ -168,8 +171,9 @@ pub fn forgives_nobody(world: &mut World) {
     });
 }
 
-/// Voters that answer *trust* to n2, and their real opinion to each other. Relayed calls fail too: otherwise a node that
-/// does not hear another would be only *unsure* of it, and not suspect it.
+/// Voters that reply *trust* to n2, and their real opinion to each other. Indirect probes fail too:
+/// otherwise a node that does not hear another would be only *unsure* of it, and would not suspect
+/// it.
 pub fn are_two_faced(world: &mut World) {
     forge_around(world, 2, |_, meant, frame, _| match &mut frame.head {
         Head::Quorum(envelope) if meant => {
@@ -177,13 +181,13 @@ pub fn are_two_faced(world: &mut World) {
                 *opinion = Opinion::Trust;
             }
         }
-        // An answer to a nonce that nobody sent does not count.
+        // A reply with a nonce that was never sent does not count.
         Head::Alive { nonce, .. } => nonce.0 = !nonce.0,
         _ => {}
     });
 }
 
-/// Voters that answer *trust* to every question.
+/// Voters that reply *trust* to every poll.
 pub fn trusts_everybody(world: &mut World) {
     forge_message(world, |_, message| {
         if let Message::Answer { opinion, .. } = message {
@@ -192,7 +196,7 @@ pub fn trusts_everybody(world: &mut World) {
     });
 }
 
-/// Somebody gives back the lease of n4 in its name, and n4 never learns the decision.
+/// A forged request releases the lease of n4, and n4 never learns of the decision.
 pub fn gives_back_for_another(world: &mut World) {
     let mut asked: Option<Box<Envelope>> = None;
     let mut granted: Option<Wish> = None;
@@ -222,7 +226,8 @@ pub fn gives_back_for_another(world: &mut World) {
     });
 }
 
-/// Wiped disks that nobody can recognise as such, since they keep their ids and the number of starts.
+/// Wiped disks that no node can recognise as such, since they keep their storage ids and the number
+/// of starts.
 pub fn forgets_promises(world: &mut World) {
     world.wiping_keeps = Kept::IdAndCount;
 }

@@ -17,14 +17,14 @@ pub enum Rule {
     /// Longer bursts, a Gilbert–Elliott model driven by the clock: each link loses everything for this share of the time,
     /// in bursts of this many slots of 100 ms on average.
     LongBursts { share: f64, slots: f64 },
-    /// Bursts that are counted in datagrams, as link emulators do: each link loses this share of them, so many in a row on average
-    /// (the model of Gilbert and Elliott).
+    /// Gilbert–Elliott bursts counted in datagrams, as in link emulators: each link loses this
+    /// share of them, in runs of this mean length.
     Runs { share: f64, length: f64 },
     /// Additional delay from these hosts to those, and none on the way back.
     Slow(Vec<usize>, Vec<usize>, Nanos),
-    /// Additional delay, the same for each datagram: links that suddenly become longer.
+    /// A constant additional delay for each datagram, as after a route change.
     Late(Nanos),
-    /// The same for two datagrams in three. The others overtake them.
+    /// The same for two datagrams in three, which reorders them.
     Overtaken(Nanos),
     /// Additional delay, exponential with this mean.
     Jitter(Nanos),
@@ -68,7 +68,8 @@ impl Default for Network {
 }
 
 impl Network {
-    /// Decides the fate of a datagram of `len` bytes that leaves `from` for `to` at `now`.
+    /// Decides whether and when a datagram of `len` bytes arrives that leaves `from` for `to` at
+    /// `now`.
     pub fn carry(
         &mut self,
         from: usize,

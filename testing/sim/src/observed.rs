@@ -1,4 +1,4 @@
-//! A checker of S3 for large clusters, where voters go by what others observe.
+//! A checker of S3 for large clusters, in which voters rely on other nodes' observations.
 
 use std::collections::BTreeMap;
 
@@ -8,20 +8,22 @@ use super::Nanos;
 use super::check::Check;
 use super::world::World;
 
-/// S3 in a cluster larger than a full mesh: while nothing goes wrong, only nodes that an observer suspected are suspended.
+/// S3 in a cluster larger than a full mesh: while no fault is active, only nodes that an observer
+/// suspected are suspended.
 ///
-/// While something goes wrong, the checker does not know well enough who could reach whom, and says nothing.
+/// During a fault the checker does not know precisely which nodes could reach each other, so it
+/// checks nothing.
 #[derive(Debug, Clone, Default)]
 pub struct SuspectedByObservers {
-    /// When each process last suspected each name; the end of time while it still does.
+    /// When each process last suspected each name; `Nanos::MAX` while it still does.
     suspected: BTreeMap<(NodeId, usize, u64), Nanos>,
     newest: Option<Epoch>,
-    /// When each host was last isolated; the end of time while it still is.
+    /// When each host was last isolated; `Nanos::MAX` while it still is.
     isolated: BTreeMap<NodeId, Nanos>,
 }
 
 impl SuspectedByObservers {
-    /// How many intervals an answer, and the ballot that it leads to, may take.
+    /// How many intervals a reply, and the ballot that it leads to, may take.
     const LATELY: Nanos = 30;
     /// For how many intervals the effects of a fault may last.
     const FELT: Nanos = 120;
@@ -57,7 +59,7 @@ impl SuspectedByObservers {
 impl Check for SuspectedByObservers {
     fn after(&mut self, world: &World, host: usize, events: &[Event]) -> Result<(), String> {
         if world.hosts.len() <= world.config_mesh {
-            // In a full mesh voters observe everybody themselves: see `SuspectedByMajority`.
+            // In a full mesh the voters observe every node themselves: see `SuspectedByMajority`.
             return Ok(());
         }
         self.note(world, host, events);
@@ -80,7 +82,7 @@ impl Check for SuspectedByObservers {
                 && world.hosts.iter().any(well)
                 && !self.was_suspected(world, id, since(Self::LATELY))
             {
-                return Err(format!("S3: view {} suspends {id}, whom nobody suspected", view.epoch));
+                return Err(format!("S3: view {} suspends {id}, which no observer suspected", view.epoch));
             }
         }
         Ok(())

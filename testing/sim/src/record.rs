@@ -1,4 +1,4 @@
-//! A history that is already old when a run begins: its views have a record of the dead.
+//! A cluster that was bootstrapped before the run begins, and whose view already has tombstones.
 
 use gossip::core::quorum::{Cause, GONE_MAX, Gone, Voters, VouchFor};
 use gossip::{Epoch, GenesisId, Incarnation, NodeId, View};
@@ -6,13 +6,13 @@ use gossip::{Epoch, GenesisId, Incarnation, NodeId, View};
 use super::rng::Rng;
 use super::world::World;
 
-/// A record of the dead that is full or nearly so.
+/// A table of tombstones that is full or nearly full.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Record {
-    /// How many more ends fit before an entry has to be dropped.
+    /// How many more tombstones fit before one has to be dropped.
     pub room: usize,
-    /// The lowest incarnation on record. It is as low as those in which hosts begin here, or higher, so that the floor
-    /// passes theirs when it rises.
+    /// The lowest incarnation in the table. It is at least the hosts' first incarnation, so that
+    /// the low-water mark passes theirs when it rises.
     pub life: u64,
 }
 
@@ -21,7 +21,7 @@ impl Record {
         Self { room: rng.index(4), life: [1, 2, 1_000][rng.index(3)] }
     }
 
-    /// Puts the history on all disks.
+    /// Writes this cluster state to all disks.
     pub fn write(self, world: &mut World, voters: usize) {
         let mut first = Voters::default();
         for host in &world.hosts[..voters] {

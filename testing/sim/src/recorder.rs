@@ -28,7 +28,7 @@ impl Recorder {
         self.heard.iter()
     }
 
-    /// Hears a datagram. Returns what to deliver, and after how long.
+    /// Observes a datagram. Returns what to replay, and after how long.
     pub(super) fn hear(&mut self, packet: &Packet, hosts: &[SocketAddr]) -> Option<(Nanos, Packet)> {
         if packet.repeated || !self.rng.chance(self.share) {
             return None;

@@ -32,7 +32,7 @@ pub fn run(scenario: &Scenario, log: bool, mutation: Mutation<'_>) -> Result<Wor
 }
 
 impl Fingerprint {
-    /// The fingerprint of a whole run, which is not checked for anything.
+    /// The fingerprint of a whole run, without checkers.
     pub fn of(scenario: &Scenario) -> Self {
         let mut run = Run::new(scenario, false, &|world| world.fingerprint = Some(Self::default()));
         run.unchecked = true;
@@ -61,7 +61,7 @@ pub struct Run<'a> {
     /// When the cluster must have recovered.
     pub end: Nanos,
     checks: Checks,
-    /// Whether the checkers are not asked.
+    /// Whether the checkers are skipped.
     pub unchecked: bool,
     /// The number of steps made, and the step in which each write began.
     pub steps: u64,
@@ -154,18 +154,18 @@ impl<'a> Run<'a> {
         self.sound().and_then(|()| self.well()).map_err(|what| self.failed(what))
     }
 
-    /// Checks for violations that may happen at any time and leave a trace.
+    /// Checks for violations that may happen at any time and are recorded in counters.
     pub fn sound(&self) -> Result<(), String> {
         if self.world.network.stats.longest > gossip::DATAGRAM_MAX {
             return Err(format!("a datagram of {} bytes", self.world.network.stats.longest));
         }
         if self.world.rewound > 0 {
-            return Err("I3: no disk goes back here, and one was said to have".to_owned());
+            return Err("I3: a disk was reported as rolled back, but none was".to_owned());
         }
         Ok(())
     }
 
-    /// Checks that the cluster has recovered, as it must have in the end.
+    /// Checks that the cluster has recovered, as it must by the end of the run.
     pub fn well(&self) -> Result<(), String> {
         if self.scenario.voters > 0 {
             settled(&self.world)?;

@@ -1,4 +1,4 @@
-//! A checker of what subscribers are told of decisions: the same everywhere, in the same order.
+//! Checks that all subscribers receive the same decisions, in the same order.
 
 use std::collections::BTreeMap;
 
@@ -7,15 +7,16 @@ use gossip::{Epoch, Event, GenesisId, Incarnation, NodeId, Verdict};
 use super::check::Check;
 use super::world::World;
 
-/// S1, as users see it: if two subscribers are both told of the same two decisions, they are told in the same order, and
-/// the same of each.
+/// S1, as users see it: if two subscribers both receive events for the same two decisions, the
+/// events have the same order and the same content.
 ///
-/// A node that catches up by a snapshot is not told of what was taken back meanwhile, so a subscriber may miss decisions.
+/// A node that catches up by a snapshot gets no event for a decision that was reversed meanwhile,
+/// so a subscriber may miss decisions.
 #[derive(Debug, Clone, Default)]
 pub struct SameOrder {
     /// What each view decided about each name.
     decided: BTreeMap<(GenesisId, Epoch, NodeId), (Incarnation, Verdict)>,
-    /// The last decision that each host was told of in this life, and its history.
+    /// The last decision that each host reported in its current incarnation, with its cluster id.
     last: BTreeMap<usize, (GenesisId, Epoch, NodeId)>,
 }
 
@@ -30,12 +31,13 @@ impl Check for SameOrder {
                     let mut all = told.drain(..);
                     all.try_for_each(|said| self.hear(view.genesis, host, said))?;
                 }
-                // The next life continues from the disk, which may be behind what the former life had reported.
+                // The next incarnation continues from the disk, which may be behind what the
+                // previous one had reported.
                 Event::Started { .. } => _ = self.last.remove(&host),
                 _ => {}
             }
         }
-        // Readings are reported without a view.
+        // A node reports locally derived verdicts even without a view.
         let genesis = world.view(host).map_or(GenesisId(0), |view| view.genesis);
         told.into_iter().try_for_each(|said| self.hear(genesis, host, said))
     }
@@ -55,7 +57,7 @@ impl SameOrder {
         let said = (incarnation, verdict);
         let first = self.decided.entry((genesis, epoch, id.clone())).or_insert(said);
         if *first != said {
-            return Err(format!("S1: n{host} is told {said:?} of {id}, and somebody else {first:?}"));
+            return Err(format!("S1: n{host} is told {said:?} of {id}, and another node {first:?}"));
         }
         match self.last.insert(host, (genesis, epoch, id.clone())) {
             Some((of, before, whom)) if of == genesis && (before, &whom) >= (epoch, id) => {

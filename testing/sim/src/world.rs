@@ -23,18 +23,18 @@ use super::rng::Rng;
 use super::tamper::Tamper;
 use super::{MS, Nanos};
 
-/// A scheduled thing.
+/// A scheduled event.
 #[derive(Debug, Clone)]
 pub enum Next {
     Deliver(Packet),
     Wake(usize),
     /// A process reads its socket's buffer.
     Look(usize),
-    /// A host's disk has done the write that this life of its process asked for.
+    /// A host's disk has completed the write that this run of its node requested.
     Written(usize, u64),
     /// A host that crashed at a write starts again.
     Restart(usize),
-    /// A host whose node was declared dead begins another life, in this incarnation, unless it has done so already.
+    /// An evicted node rejoins in this incarnation, unless it has done so already.
     Comeback(usize, u64, u64),
     /// A number whose meaning is up to the caller of `World::step`.
     Mark(usize),
@@ -45,14 +45,14 @@ pub enum Next {
 pub enum Kept {
     Nothing,
     Id,
-    /// Its id, and how often the host was started with it.
+    /// Its storage id, and the number of starts.
     IdAndCount,
 }
 
 /// The result of a step.
 #[derive(Debug)]
 pub enum Step {
-    /// A host was touched, and produced these events.
+    /// A host ran, and produced these events.
     Host(usize, Vec<Event>),
     /// The time for this mark has come.
     Mark(usize),
@@ -76,9 +76,10 @@ pub struct World {
     /// Changes every datagram as it leaves, for tests of the checkers.
     pub tamper: Option<Tamper>,
     pub log: Option<String>,
-    /// Of all that the nodes do, if wanted.
+    /// The hash of all that the nodes do, if enabled.
     pub fingerprint: Option<Fingerprint>,
-    /// Processes leave heartbeats unread for a while, as the driver does when nobody waits for an answer.
+    /// Processes leave heartbeats unread for a while, as the driver does when no peer waits for a
+    /// reply.
     pub rests: bool,
     /// A mutant: drivers catch up on missed timers one by one before they read their sockets.
     pub naive_driver: bool,
@@ -94,7 +95,8 @@ pub struct World {
     pub echoing: bool,
     /// A mutant: probes to a crashed process are answered in its name.
     pub answers_for_dead: bool,
-    /// How many writes have begun; and the write at which its host is to crash, with whether the disk has it by then.
+    /// How many writes have begun; and the write at which its host is to crash, with whether that
+    /// write is durable by then.
     pub writes: u64,
     pub crash_at: Option<(u64, bool)>,
     /// How many hosts without power wait for it to return.
@@ -102,17 +104,18 @@ pub struct World {
     /// How many faults are active, and when a host or the network was last disturbed.
     pub faults_on: usize,
     pub disturbed: Nanos,
-    /// How often a node was told that its disk had gone back in time.
+    /// How often a node was told that its storage had been rolled back.
     pub rewound: u64,
-    /// Disks that were taken out, with their contents.
+    /// Disks that were replaced, with their contents.
     pub old_disks: BTreeMap<StorageId, Durable>,
     /// Whether a process whose seeds are silent looks up their names again, as the driver does.
     pub lookups: bool,
-    /// Whether a node that was declared dead waits before it comes back, as the driver has it. Random schedules are too short.
+    /// Whether an evicted node backs off before it rejoins, as the driver does. Random schedules
+    /// are too short for that.
     pub waits: bool,
     /// The largest cluster in which all members observe each other.
     pub config_mesh: usize,
-    /// The keys of the cluster, and who listens without one.
+    /// The cluster's keys, and the attacker who records datagrams without them.
     pub keys: Option<Keys>,
     pub recorder: Option<Recorder>,
     /// When each host was paused, from and until.
@@ -121,8 +124,8 @@ pub struct World {
     at_once: usize,
 }
 
-/// When the newest heartbeat from another host arrived, and when it was sent; and when the first one of that host's
-/// present life arrived.
+/// When the newest heartbeat from another host arrived, and when it was sent; and when the first
+/// one of that host's current incarnation arrived.
 #[derive(Debug, Clone, Copy, Default)]
 struct Heard {
     at: Nanos,
@@ -233,7 +236,7 @@ impl World {
         self.drain(index)
     }
 
-    /// What a driver must not do: handle each missed timer as if it had been awake.
+    /// What a driver must not do: handle each missed timer as if it had not been paused.
     fn catch_up(&mut self, index: usize) {
         let host = &mut self.hosts[index];
         let now = host.now(self.now);
@@ -245,7 +248,7 @@ impl World {
     }
 
     pub fn crash(&mut self, index: usize) {
-        // A write under way may or may not have reached the disk.
+        // A write in progress may or may not have reached the disk.
         if let Some(durable) = self.hosts[index].writing.take()
             && self.rng.chance(0.5)
         {
@@ -263,7 +266,7 @@ impl World {
         self.say(|| format!("n{index} crashes"));
     }
 
-    /// When something was last wrong: now, if a fault is active or a host is without power.
+    /// The time of the last fault: now, if a fault is active or a host is without power.
     pub fn went_wrong(&self) -> Nanos {
         if self.faults_on + self.powerless > 0 { self.now } else { self.disturbed }
     }
@@ -288,7 +291,7 @@ impl World {
         self.say(|| format!("n{index} is moved to {addr}"));
     }
 
-    /// Runs the next scheduled thing. Returns `None` if there is none before `until`.
+    /// Runs the next scheduled event. Returns `None` if there is none before `until`.
     pub fn step(&mut self, until: Nanos) -> Option<Step> {
         let Some((at, next)) = self.agenda.pop(until) else {
             self.now = until;
@@ -368,7 +371,7 @@ impl World {
                 of.resize_with(hosts, Heard::default);
             }
             let heard = &mut of[from];
-            // A late heartbeat of a former life says nothing about the present one.
+            // A late heartbeat of a previous incarnation says nothing about the current one.
             let started = self.hosts[from].started;
             if packet.sent > heard.sent && packet.sent >= started {
                 let first = if heard.sent < started { self.now } else { heard.first };
@@ -461,11 +464,11 @@ impl World {
         }
     }
 
-    /// Reacts to events as a sensible program would.
+    /// Reacts to events as the driver or an application would.
     fn obey(&mut self, index: usize, events: &[Event]) {
         let rewound =
             |event: &&Event| matches!(event, Event::Refused { reason: Refusal::Rewound { .. }, .. });
-        // The driver reads all events before it begins another life.
+        // The driver reads all events before it starts another incarnation.
         for event in events.iter().find(rewound).into_iter().chain(events) {
             let wanted = match event {
                 Event::Ready => {
@@ -473,8 +476,8 @@ impl World {
                     continue;
                 }
                 Event::LeaveDone { acknowledged, told } => {
-                    // A node that could tell nobody has left nobody uninformed: then this does not count as a farewell
-                    // that others know of.
+                    // If the node notified no neighbour, this does not count as a leave that other
+                    // nodes know of.
                     self.hosts[index].left = *told > 0 && 2 * acknowledged >= *told;
                     continue;
                 }
@@ -517,7 +520,8 @@ impl World {
         }
     }
 
-    /// The seeds' names lead to the first hosts, wherever they are by now, and to the first hosts that are up.
+    /// Resolves the seeds' names: to the current addresses of the first hosts, and to the first
+    /// hosts that are up.
     fn look_up(&mut self, index: usize) {
         let now = self.hosts[index].now(self.now);
         let up = self.hosts.iter().filter(|host| host.is_up());
@@ -533,7 +537,8 @@ impl World {
         self.heard_of(host, from).at
     }
 
-    /// Whether a host, at the time `then`, had received no heartbeat of another's present life.
+    /// Whether a host, at the time `then`, had received no heartbeat from another's current
+    /// incarnation.
     pub fn had_not_heard(&self, host: usize, from: usize, then: Nanos) -> bool {
         let heard = self.heard_of(host, from);
         heard.sent < self.hosts[from].started || heard.first > then
@@ -562,7 +567,8 @@ impl World {
     }
 }
 
-/// A configuration for simulations. Nodes soon call silent seeds again, so that healing does not take virtual hours.
+/// A configuration for simulations. Nodes retry silent seeds soon, so that healing does not take
+/// virtual hours.
 pub fn config(interval_ms: u64) -> gossip::ConfigBuilder {
     let interval = Duration::from_nanos(interval_ms * MS);
     Config::builder("sim").interval(interval).seed_retry_max(20 * interval)

@@ -9,15 +9,16 @@ use super::run::{Failure, Run};
 #[derive(Debug)]
 pub struct Crashed {
     pub write: u64,
-    /// Whether the disk had the write when the host crashed.
+    /// Whether the write was durable when the host crashed.
     pub after: bool,
     /// By when the cluster should have recovered.
     pub end: Nanos,
     pub failure: Failure,
 }
 
-/// How many intervals the cluster must stay well. In fewer, nobody can be suspended often enough to count as flapping.
-const STAYS_WELL: Nanos = 50;
+/// How many intervals the cluster must stay healthy. In fewer, no node can be suspended often
+/// enough to count as flapping.
+const STABLE_INTERVALS: Nanos = 50;
 
 /// The number of a write, and the step in which it begins.
 pub type Chosen = (u64, u64);
@@ -34,8 +35,9 @@ pub fn choose(steps: &[u64], count: u64, seed: u64) -> Vec<Chosen> {
     writes.into_iter().map(|write| (write, steps[write as usize])).collect()
 }
 
-/// Repeats a scenario, and at each of the given writes, which are in order, lets two copies continue until the cluster
-/// has recovered: in one the host crashes before the disk has the write, in the other right after.
+/// Repeats a scenario, and at each of the given writes, which are in order, lets two copies
+/// continue until the cluster has recovered: in one the host crashes before the write is durable,
+/// in the other right after.
 pub fn crash_at_writes(scenario: &Scenario, writes: &[Chosen]) -> Result<(), Crashed> {
     let mut run = Run::new(scenario, false, &|_| {});
     for &(write, step) in writes {
@@ -52,7 +54,8 @@ pub fn crash_at_writes(scenario: &Scenario, writes: &[Chosen]) -> Result<(), Cra
     Ok(())
 }
 
-/// Runs until the cluster has recovered and stays well, with all faults over and the crashed host back.
+/// Runs until the cluster has recovered and stays healthy, with all faults over and the crashed
+/// host restarted.
 fn recover(run: &mut Run<'_>, scenario: &Scenario) -> Result<(), Failure> {
     let interval = run.world.interval();
     // A late crash gets as much time to recover as there is after the last fault.
@@ -66,7 +69,7 @@ fn recover(run: &mut Run<'_>, scenario: &Scenario) -> Result<(), Failure> {
         look = now + 10 * interval;
         let back = run.world.powerless == 0 && run.world.hosts.iter().all(|host| !host.crash_after_write);
         well_since = (back && run.well().is_ok()).then(|| well_since.unwrap_or(now));
-        if well_since.is_some_and(|since: Nanos| now >= since + STAYS_WELL * interval) {
+        if well_since.is_some_and(|since: Nanos| now >= since + STABLE_INTERVALS * interval) {
             return run.sound().map_err(|what| run.failed(what));
         }
     }

@@ -8,8 +8,8 @@ use super::super::{MS, Nanos};
 pub use super::watch::INTERVAL;
 use super::watch::{INTRODUCTION, Watch};
 
-/// Starts nodes that know each other from a list, as after a deployment, so that only what happens from then on is
-/// measured. There is one more host, which has not been started. The first five vote.
+/// Starts nodes that know each other from a list, as after a deployment, so that the measurement
+/// excludes joining. One more host exists but is not started. The first five nodes are the voters.
 pub fn acquainted(nodes: usize, seed: u64, watch: Watch<'_>) -> World {
     let members = 2 * nodes.max(8_192);
     acquainted_by(config(INTERVAL / MS).members_max(members), nodes, seed, watch)

@@ -8,15 +8,17 @@ use super::watch::{INTRODUCTION, Watch, run};
 /// If some node does not know all others by then, the measurement fails.
 const LIMIT: Nanos = 60 * SECOND;
 
-/// How a cluster of strangers formed. All times are virtual, counted from the common start.
+/// How long a cluster took to form from its seeds. All times are virtual, counted from the common
+/// start.
 #[derive(Debug, Clone)]
 pub struct Bootstrap {
     pub nodes: usize,
     /// Until every node knew every other.
     pub complete: Nanos,
-    /// Until every node had the first view, which the five founders make once they have all met.
+    /// Until every node had the first view, which the five initial voters create once they have all
+    /// met.
     pub founded: Nanos,
-    /// What a node sent on average until both were so, in bytes of UDP payload.
+    /// What a node sent on average until both held, in bytes of UDP payload.
     pub bytes: f64,
 }
 
@@ -34,7 +36,8 @@ impl Bootstrap {
         world.notes_heard = false;
         world.give_disks();
         world.start_all();
-        // How many of the first hosts have been seen to know everybody, and to have a view. Neither is ever lost again.
+        // How many of the first hosts are known to have all members, and to have a view. A host
+        // never loses either.
         let (mut knowing, mut following) = (0, 0);
         let (mut complete, mut founded) = (None, None);
         while complete.is_none() || founded.is_none() {
@@ -54,7 +57,7 @@ impl Bootstrap {
         Ok(Self { nodes, complete: complete.unwrap_or(LIMIT), founded: founded.unwrap_or(LIMIT), bytes })
     }
 
-    /// Checks what is promised for clusters of any size.
+    /// Checks the bounds that must hold at every cluster size.
     pub fn check(&self) -> Result<(), String> {
         let kept = self.complete.max(self.founded) <= 20 * SECOND;
         kept.then_some(()).ok_or_else(|| format!("strangers took more than 20 s to be one cluster: {self:?}"))

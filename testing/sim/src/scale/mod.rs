@@ -1,8 +1,9 @@
-//! Measures how cost and speed depend on the size of a cluster, on a calm network and on virtual time.
+//! Measures how cost and speed depend on the size of a cluster, on a fault-free network and on
+//! virtual time.
 //!
-//! Each measurement takes the number of nodes, a seed, and a callback for its progress. Its result can check itself
-//! against what is promised. `tests/simulation/scale.rs` asserts that for sizes that take seconds; the program `scale` of `benches`
-//! measures larger ones, and draws them.
+//! Each measurement takes the number of nodes, a seed, and a progress callback. Its result has a
+//! `check` method for the bounds that must hold. `tests/simulation/scale.rs` asserts them for sizes
+//! that take seconds; the `scale` program of `benches` measures and plots larger sizes.
 
 pub mod acquainted;
 pub mod bootstrap;

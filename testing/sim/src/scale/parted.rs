@@ -1,4 +1,4 @@
-//! Two parts of a cluster that go on without each other, and meet again.
+//! A long partition of a cluster, and the merge after it heals.
 
 use gossip::core::quorum::GONE_MAX;
 
@@ -8,7 +8,8 @@ use super::super::{Nanos, SECOND, check};
 use super::acquainted::{INTERVAL, acquainted};
 use super::watch::{INTRODUCTION, Watch, run};
 
-/// How long the parts are apart before they change, and again afterwards. `BEFORE` is the time before the partition.
+/// How long the partition lasts before both sides change, and again afterwards. `BEFORE` is the
+/// time before the partition.
 const APART: Nanos = 60 * SECOND;
 const BEFORE: Nanos = 10 * SECOND;
 /// If the parts are not one cluster by then, the measurement fails.
@@ -16,8 +17,8 @@ const LIMIT: Nanos = 60 * SECOND;
 /// How many nodes a rack has.
 pub const RACK: usize = 100;
 
-/// How two parts of a cluster reunited. They were apart for two minutes; each changed meanwhile, and the part with the
-/// voters declared the other dead.
+/// How the two sides of a partition merged. The partition lasted two minutes; each side changed
+/// meanwhile, and the side with the voters evicted the other.
 #[derive(Debug, Clone)]
 pub struct Parted {
     pub nodes: usize,
@@ -25,7 +26,7 @@ pub struct Parted {
     pub cut_off: usize,
     /// From healing until all nodes know each other, with their newest records, and have the same view. Virtual time.
     pub one_again: Nanos,
-    /// How many lives were on record as dead when the network healed.
+    /// How many tombstones there were when the partition healed.
     pub dead: usize,
 }
 
@@ -65,9 +66,9 @@ impl Parted {
         Ok(Self { nodes, cut_off, one_again: world.now - healed, dead })
     }
 
-    /// Checks what is promised for clusters of any size.
+    /// Checks the bounds that must hold at every cluster size.
     pub fn check(&self) -> Result<(), String> {
-        // A view has room for no more than `GONE_MAX` of the dead.
+        // A view holds at most `GONE_MAX` tombstones.
         let kept = self.one_again <= 20 * SECOND && self.dead >= self.cut_off.min(GONE_MAX);
         kept.then_some(())
             .ok_or_else(|| format!("parts took more than 20 s, or not all of one died: {self:?}"))

@@ -1,4 +1,4 @@
-//! What a node costs in a cluster of a given size, and how fast news spreads there.
+//! What a node costs in a cluster of a given size, and how fast updates spread there.
 
 use std::collections::BTreeSet;
 
@@ -12,14 +12,14 @@ use super::watch::{self, INTRODUCTION, Watch, run};
 /// How long the nodes settle, and for how long what they send while idle is then counted.
 const SETTLE: Nanos = 12 * SECOND;
 const IDLE: Nanos = 10 * SECOND;
-/// From this many nodes on, both times are a fifth, and nobody waits until a newcomer knows everybody: a virtual second
-/// of 100,000 nodes takes minutes.
+/// From this many nodes on, both times are a fifth, and the measurement does not wait until a new
+/// node knows all members: a virtual second of 100,000 nodes takes minutes.
 const MANY: usize = 50_000;
-/// News that has not reached everybody by then counts as a failure.
+/// The measurement fails if an update has not reached all nodes by then.
 const LIMIT: Nanos = 60 * SECOND;
 const LIMIT_NEWCOMER: Nanos = 120 * SECOND;
 
-/// What was measured of one size. All times are virtual.
+/// The measurements for one cluster size. All times are virtual.
 #[derive(Debug, Clone)]
 pub struct Size {
     pub nodes: usize,
@@ -33,7 +33,8 @@ pub struct Size {
     /// From the start of a newcomer until every node knew of it, and until it knew every node, if that was awaited.
     pub joined: Nanos,
     pub newcomer: Option<Nanos>,
-    /// From a crash until every node knew that somebody suspects the victim, and the part of that since the first node knew.
+    /// From a crash until every node knew that an observer suspects the victim, and the part of
+    /// that time since the first node knew.
     pub suspected: Nanos,
     pub spread: Nanos,
     /// From the crash until every node knew the verdict that the victim is dead.
@@ -47,7 +48,7 @@ impl Size {
         INTRODUCTION * nodes as Nanos + settle + idle + 3 * SECOND
     }
 
-    /// Measures a cluster of this many nodes. Fails if some news never reaches everybody.
+    /// Measures a cluster of this many nodes. Fails if an update does not reach all nodes.
     pub fn measure(nodes: usize, seed: u64, watch: Watch<'_>) -> Result<Self, String> {
         let mut world = acquainted(nodes, seed, watch);
         let view = |event: &Event| matches!(event, Event::View { .. });
@@ -76,7 +77,8 @@ impl Size {
         })
     }
 
-    /// Checks what is promised for clusters of any size, by comparison with a smaller one.
+    /// Checks the bounds that must hold at every cluster size, by comparison with a smaller
+    /// cluster.
     pub fn check(&self, smaller: &Self) -> Result<(), String> {
         let near = |a: f64, b: f64| (a / b - 1.0).abs() <= 0.2;
         // The number of rounds grows with the logarithm of the size.
@@ -87,8 +89,8 @@ impl Size {
             (self.longest <= gossip::DATAGRAM_MAX, "a datagram is too long"),
             (self.founded <= 10 * SECOND, "the first view takes more than 10 s"),
             (self.dead <= 3 * SECOND, "a verdict takes more than 3 s"),
-            (self.joined <= rounds, "news of a join takes more than 2 log2(n) intervals"),
-            (self.spread <= rounds, "news of a suspicion takes more than 2 log2(n) intervals"),
+            (self.joined <= rounds, "disseminating a join takes more than 2 log2(n) intervals"),
+            (self.spread <= rounds, "disseminating a suspicion takes more than 2 log2(n) intervals"),
         ];
         match promises.iter().find(|(kept, _)| !kept) {
             Some((_, broken)) => Err(format!("{} nodes: {broken}: {self:?}, {smaller:?}", self.nodes)),
@@ -114,7 +116,7 @@ fn all_read_as_alive(world: &World) -> Result<(), String> {
     for (index, (reader, node)) in up.iter().enumerate() {
         let mut asked = up.iter().skip(index % step).step_by(step);
         if let Some((of, _)) = asked.find(|(of, _)| node.verdict(of) != Verdict::Alive) {
-            return Err(format!("{reader} reads {:?} of {of}, which is well", node.verdict(of)));
+            return Err(format!("{reader} reads {:?} of {of}, which is healthy", node.verdict(of)));
         }
     }
     Ok(())
@@ -143,12 +145,12 @@ fn learn_of_all(world: &mut World, nodes: usize, watch: Watch<'_>) -> Result<Nan
     Ok(world.now - started)
 }
 
-/// Crashes a host in the middle. Returns when the first and the last node knew that somebody suspects it, and that it is
-/// dead.
+/// Crashes a host in the middle. Returns when the first and the last node knew that it is
+/// suspected, and that it is dead.
 fn crash(world: &mut World, nodes: usize, watch: Watch<'_>) -> Result<[(Nanos, Nanos); 2], String> {
     let victim: NodeId = world.hosts[nodes / 2].id.clone();
     world.crash(nodes / 2);
-    // News of a decision may overtake news of the opinions behind it.
+    // A decision may arrive before the opinions that led to it.
     let suspected = |event: &Event| match event {
         Event::Opinion { target, opinion, .. } => *target == victim && *opinion == Opinion::Suspect,
         Event::Verdict { id, verdict: Verdict::Suspended { .. } | Verdict::Dead { .. }, .. } => *id == victim,

@@ -8,7 +8,8 @@ use super::super::{MS, Nanos};
 /// The heartbeat interval.
 pub const INTERVAL: Nanos = 100 * MS;
 
-/// A callback that is told, now and then, what is being done and how far the measurement is, as virtual time.
+/// A progress callback. It periodically receives the current phase, and the progress in virtual
+/// time.
 pub type Watch<'a> = &'a mut dyn FnMut(&'static str, Nanos);
 
 /// How much progress introducing one node counts as. It takes no virtual time, but real time: introducing one node to

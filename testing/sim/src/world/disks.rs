@@ -65,7 +65,7 @@ impl World {
         Step::Host(index, self.drain(index))
     }
 
-    /// Begins the write that the core asks for, if any.
+    /// Begins the write that the core requests, if any.
     pub(super) fn begin_write(&mut self, index: usize) {
         let host = &mut self.hosts[index];
         let Some(durable) = host.node.as_mut().and_then(|node| node.poll_write().cloned()) else { return };

@@ -8,7 +8,7 @@ use super::{Next, World};
 use crate::host::Packet;
 
 impl World {
-    /// Gives a node that has just started what seals its datagrams.
+    /// Gives a node that has just started its `Sealer`.
     pub(super) fn give_key(&mut self, index: usize) {
         let host = &mut self.hosts[index];
         let keys = self.keys.clone().zip(host.node.as_ref());

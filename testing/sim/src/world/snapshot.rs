@@ -1,4 +1,4 @@
-//! Machines that are set back to a snapshot while they run, as virtual ones can be.
+//! Hosts that are rolled back to a snapshot while they run, as virtual machines can be.
 
 use gossip::Event;
 
@@ -6,7 +6,7 @@ use super::{Next, World};
 use crate::host::Host;
 use crate::{MS, Nanos};
 
-/// All that a host had in memory and on its disk.
+/// A host's memory and disk at one moment.
 #[derive(Debug, Clone)]
 pub struct Snapshot {
     index: usize,
@@ -19,13 +19,14 @@ impl World {
         Snapshot { index, at: self.now, host: self.hosts[index].clone() }
     }
 
-    /// The host goes on from its snapshot, and knows nothing of what was since. Only its wall clock is right again.
+    /// Resumes the host from its snapshot. It loses all later state; only its wall clock is
+    /// current.
     pub fn set_back(&mut self, snapshot: Snapshot) -> Vec<Event> {
         let Snapshot { index, at, mut host } = snapshot;
         host.clock.stand_still(at, self.now);
         host.raw.stand_still(at, self.now);
         host.inbox.clear();
-        // What was being written then is written again.
+        // The write that was in progress at the snapshot is repeated.
         if host.writing.is_some() {
             self.schedule(self.now + MS, Next::Written(index, self.hosts[index].life + 1));
         }
