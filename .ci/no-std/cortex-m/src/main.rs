@@ -15,7 +15,7 @@ const STD_DEV_NS: u64 = 1 << 30;
 const CENTER: u64 = 40;
 
 /// The vector table: reset and the fourteen exceptions after it, such as NMI and faults.
-// Choosing a section is unsafe because its content may be interpreted. Here it is: the processor reads this table.
+// Choosing a section is unsafe because its content may be interpreted. Here it is: the CPU reads this table.
 #[unsafe(link_section = ".vectors")]
 #[used]
 static VECTORS: [extern "C" fn() -> !; 15] = {
