@@ -1,4 +1,4 @@
-//! The heartbeat path allocates nothing once it is warm.
+//! The heartbeat path allocates nothing in the steady state.
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
 #[path = "common/quiet.rs"]
@@ -50,7 +50,8 @@ fn heartbeats_allocate_nothing() {
     run(&mut nodes, Duration::from_secs(30));
     assert!(nodes.iter().all(|node| node.members().count() == usize::from(NODES)));
     let mut handled = 0;
-    // Calls to seeds and to unreachable members would count. No member is unreachable, and the seeds are healthy.
+    // Join requests to seeds and to unreachable members would count, but no member is unreachable,
+    // and the seeds are healthy.
     let allocated = measure(|| handled = run(&mut nodes, Duration::from_secs(150)));
     assert!(handled > 16_000, "{handled}");
     assert_eq!(allocated.count_total, 0, "in {handled} datagrams: {allocated:?}");
@@ -62,9 +63,11 @@ fn heartbeats_allocate_nothing() {
 fn vouchers_allocate_nothing() {
     for full_mesh_max in [usize::from(NODES), 2] {
         let voters = (0..VOTERS).map(|index| format!("n{index}"));
-        // With this many rings, every node is a neighbour of the seed, so the seed need not be called.
+        // With this many rings, every node is a neighbour of the seed, so none sends it a join
+        // request.
         let config = Config::builder("quiet").voters(voters).full_mesh_max(full_mesh_max).rings(16);
-        // Until the level is raised, voters list now and then who is behind. That has nothing to do with heartbeats.
+        // Until the cluster version is raised, voters periodically list the outdated nodes. That is
+        // not part of the heartbeat path.
         let config = config.raise_after(Duration::MAX).build().expect("valid");
         let mut nodes: Vec<_> = (0..NODES).map(|index| quiet::node(index, config.clone())).collect();
         run(&mut nodes, Duration::from_secs(20));
@@ -75,7 +78,7 @@ fn vouchers_allocate_nothing() {
             assert!(new.expect("it runs"));
             (lease, owner)
         });
-        // The token of each lease, and until when it is good.
+        // The token of each lease, and when it expires.
         let held = |nodes: &[Node]| {
             leases.each_ref().map(|(lease, owner)| {
                 let quorum = nodes[*owner].quorum();

@@ -1,4 +1,5 @@
-//! The heartbeat path of running nodes allocates nothing once it is warm, from the socket to the core and back.
+//! The heartbeat path of running nodes allocates nothing in the steady state, from the socket to
+//! the core and back.
 #![cfg(all(feature = "tokio", target_os = "linux"))]
 #![allow(clippy::expect_used, reason = "a test that cannot go on has failed")]
 
@@ -14,8 +15,8 @@ const INTERVAL: Duration = Duration::from_millis(20);
 const LEASE: Duration = Duration::from_secs(20);
 /// The length of a window, in intervals.
 const WINDOW: u32 = 25;
-/// In one of this many windows there must be nothing but heartbeats. On a busy machine, nodes probe each other in many
-/// windows, and in some they call seeds.
+/// At least one of this many windows must contain only heartbeats. On a busy machine, nodes probe
+/// each other in many windows, and in some they contact seeds.
 const WINDOWS: usize = 60;
 
 const KEYS: &str = "key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";

@@ -1,4 +1,5 @@
-//! Nodes on threads of their own. The threads of this process are counted, so one test runs at a time.
+//! Nodes on dedicated threads. The tests count the threads of this process, so they run one at a
+//! time.
 #![cfg(all(feature = "tokio", target_os = "linux"))]
 #![allow(clippy::expect_used, reason = "a test that cannot go on has failed")]
 
@@ -102,7 +103,7 @@ async fn nothing_is_left_of_a_node_that_has_stopped() {
     gone("gossip").await;
 }
 
-/// The disk hangs: the temporary file of the state is a pipe, so a write waits until somebody reads it.
+/// The disk hangs: the temporary state file is a FIFO, so a write blocks until the test reads it.
 #[tokio::test]
 async fn a_start_that_is_given_up_ends_its_thread() {
     let _alone = ALONE.lock().await;
@@ -112,7 +113,7 @@ async fn a_start_that_is_given_up_ends_its_thread() {
     let start = Node::builder("apart-test", "n1").data_dir(disk.path()).start_apart();
     assert!(tokio::time::timeout(Duration::from_millis(50), start).await.is_err(), "it waits for the disk");
     gone("gossip").await;
-    // Opened for both, a pipe does not block, and the write finds a reader.
+    // A FIFO opened for reading and writing does not block, and the write finds a reader.
     let _read = std::fs::File::options().read(true).write(true).open(&pipe).expect("is there");
     gone("gossip-disk").await;
 }
@@ -148,7 +149,7 @@ fn no_runtime_is_needed() {
     let lease = block_on(node.acquire("db")).expect("granted");
     let token = lease.token();
     lease.end_unless_checked(Duration::from_millis(50));
-    // Nobody checks it.
+    // The lease must expire even though nothing calls `check`.
     assert_eq!(block_on(lease.expired()).token, token);
     let again = block_on(node.acquire("db")).expect("it was given back, although the handle is still there");
     assert!(again.token() > token);

@@ -69,7 +69,8 @@ impl Network {
         look * (arrived.as_nanos().div_ceil(look.as_nanos()) as u32)
     }
 
-    /// Hands over the datagrams that are read by now. A node whose timer is due reads everything that has arrived.
+    /// Delivers the datagrams that are read by now. A node whose timer is due reads everything that
+    /// has arrived.
     fn hand_in(&mut self, now: Duration) {
         let due: Vec<bool> =
             self.nodes.iter().map(|node| node.poll_timeout().is_some_and(|at| at <= now)).collect();
@@ -115,13 +116,13 @@ impl Network {
     }
 }
 
-/// While somebody may wait for an answer, no node reads late.
+/// No node delays reading while a peer may be waiting for a reply.
 #[test]
 fn reading_can_wait_while_there_are_only_heartbeats() {
     let mut network = Network::new(Reading::AtOnce);
     network.run();
     let waits = |network: &Network| network.nodes.iter().filter(|node| node.can_wait(END)).count();
-    // One node has just called its seed, as all do from time to time, so those two cannot wait.
+    // One node has just contacted its seed, as all do periodically, so those two cannot wait.
     assert!(waits(&network) >= usize::from(NODES) - 2, "{}", waits(&network));
     network.nodes[3].leave(Now::from(END)).expect("it runs");
     network.send(END);
@@ -163,8 +164,8 @@ fn a_late_reader_thinks_what_a_prompt_one_does() {
     assert!(further > at_once.len() / 2, "without the times of arrival everybody is further away: {further}");
 }
 
-/// What arrives while the process is paused counts as arriving when the process goes on, since the pause is left out of
-/// all silences.
+/// A datagram that arrives during a local pause counts as arriving when the process resumes, since
+/// the pause is subtracted from all silences.
 #[test]
 fn a_time_of_arrival_within_a_pause_is_not_believed() {
     let mut network = Network::with(Reading::AtOnce, Config::builder("quiet").watch_interval(INTERVAL));
@@ -189,8 +190,8 @@ fn a_time_of_arrival_within_a_pause_is_not_believed() {
     }
 }
 
-/// All other nodes fall silent, and the process of the first is run `late` each time. Returns after how long it suspects or
-/// doubts somebody, and for how long it was not run in that time.
+/// All other nodes fall silent, and the first one is always scheduled `late`. Returns how long it
+/// takes to withdraw its trust from a node, and for how much of that time it did not run.
 fn doubts_with(late: Duration) -> (Duration, Duration) {
     let mut network = Network::new(Reading::AtOnce);
     network.run();

@@ -1,4 +1,5 @@
-//! Clocks of real nodes on this host. They all read the same clock, so that the truth is known, unless a fault sets one wrong.
+//! Clock offsets between real nodes on this host. They all read the same clock, so the true offset
+//! is known: zero, unless a fault changes it.
 #![cfg(feature = "faults")]
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
@@ -13,7 +14,7 @@ const NAMES: [&str; 3] = ["n1", "n2", "n3"];
 
 struct Trio {
     nodes: Vec<Node>,
-    /// Of the last one.
+    /// The faults of the last node.
     faults: LinkFaults,
     _disks: Vec<TempDir>,
 }
@@ -22,7 +23,8 @@ async fn soon<T>(what: &str, wait: impl Future<Output = T>) -> T {
     timeout(Duration::from_secs(60), wait).await.unwrap_or_else(|_| panic!("waited for {what} in vain"))
 }
 
-/// Starts three voters, and waits until all know what time it is, and each other's clocks.
+/// Starts three voters, and waits until each has bounds on the cluster time and on the other
+/// clocks.
 async fn start() -> Trio {
     let (faults, mut nodes, mut disks) = (LinkFaults::new(1), Vec::<Node>::new(), Vec::new());
     for name in NAMES {
@@ -59,7 +61,7 @@ async fn all_know_the_time_and_nobody_is_wrong_about_a_clock() {
         for node in &nodes {
             let before = wall();
             let time = node.clock().now().expect("all are heard");
-            // A wall clock shows more than whole microseconds.
+            // A wall clock has a finer resolution than microseconds.
             let after = wall() + Duration::from_micros(1);
             assert!(time.earliest <= after && time.latest >= before, "{before:?} {time:?} {after:?}");
             for clock in node.clock().members().await.expect("runs") {
@@ -96,7 +98,8 @@ async fn whoever_waits_until_a_moment_is_over_is_after_it_on_any_node() {
     }
 }
 
-/// Waits until a node says that the clock of the last one is off, and returns by how many microseconds at least.
+/// Waits until a node reports the last node's clock as wrong, and returns the minimum offset in
+/// microseconds.
 async fn off(events: &mut Events) -> i64 {
     soon("a complaint", async {
         loop {
@@ -124,7 +127,7 @@ async fn a_wrong_clock_is_reported_by_all_and_its_node_steps_down() {
     assert!(ahead.at_least > 900_000 && ahead.at_most < 1_100_000, "{ahead}");
     let ahead = nodes[0].clock().ahead().expect("all are heard");
     assert!(ahead.is_within(Duration::from_millis(100)), "the median is right: {ahead}");
-    // Somebody else can have it, and this node does not ask.
+    // Another node can acquire the lease, and this node makes no requests.
     let db = LeaseName::new("db").expect("a name");
     let (waits, moved) = (nodes[2].clone(), soon("a grant", nodes[0].acquire("db")).await.expect("granted"));
     let waiting = tokio::spawn(async move { waits.acquire("other").await });

@@ -187,7 +187,8 @@ async fn the_last_handle_stops_the_node_and_frees_its_address() {
     builder("two", &[]).bind(addr).start().await.expect("the address is free");
 }
 
-/// A program that is being started holds all open files of its parent for a moment: the socket, and the lock on the directory.
+/// A child process that is being spawned briefly holds all open files of its parent: the socket,
+/// and the lock on the directory.
 #[cfg(unix)]
 #[tokio::test]
 async fn a_node_can_be_started_again_at_once_although_other_programs_are_started() {
@@ -260,7 +261,8 @@ fn a_runtime_on_which_no_node_can_run_is_refused() {
     }
 }
 
-/// A disk that hangs: the temporary file of the state is a pipe, so a write waits until somebody reads it.
+/// A disk that hangs: the temporary state file is a FIFO, so a write blocks until the test reads
+/// it.
 #[cfg(unix)]
 struct Hung(std::path::PathBuf);
 
@@ -274,8 +276,8 @@ impl Hung {
     }
 }
 
-/// Lets the disk go on, and loses what was written. Otherwise the runtime would wait for the write for ever, even after a
-/// failed test.
+/// Unblocks the disk, and discards what was written. Otherwise the runtime would wait for the write
+/// for ever, even after a failed test.
 #[cfg(unix)]
 impl Drop for Hung {
     fn drop(&mut self) {
@@ -320,8 +322,9 @@ async fn free(addr: SocketAddr) {
     .await;
 }
 
-/// The node's disk is older than what others know of it, so the node has to begin another life. That has to be written
-/// first, and the disk hangs. The node can be stopped all the same, by `shutdown` or by dropping the last handle.
+/// The node's stored state is older than what other nodes know of it, so it has to start a new
+/// incarnation. That has to be written first, and the disk hangs. The node can still be stopped, by
+/// `shutdown` or by dropping the last handle.
 #[cfg(unix)]
 #[tokio::test]
 async fn a_node_whose_next_life_hangs_can_be_stopped() {
@@ -347,7 +350,7 @@ async fn a_node_whose_next_life_hangs_can_be_stopped() {
             ) {}
         })
         .await;
-        // The question waits for the next life, and so is never answered.
+        // The query waits for the next incarnation, and so is never answered.
         let early = tokio::time::timeout(Duration::from_millis(50), back.identity()).await;
         assert!(early.is_err(), "the next life has begun: {early:?}");
         if told {
@@ -363,8 +366,8 @@ async fn a_node_whose_next_life_hangs_can_be_stopped() {
     }
 }
 
-/// I2, section 14: others hear of a life only once it is on the disk. Otherwise a node whose power fails in between comes
-/// back as a life that they already know.
+/// I2, section 14: other nodes learn of an incarnation only once it is durable. Otherwise a node
+/// that loses power in between would restart with an incarnation that they already know.
 #[cfg(unix)]
 #[tokio::test]
 async fn nobody_hears_of_a_life_that_is_not_on_the_disk() {
@@ -378,7 +381,7 @@ async fn nobody_hears_of_a_life_that_is_not_on_the_disk() {
     let read = std::thread::spawn({
         let (path, tell) = (hung.0.clone(), tell.clone());
         move || {
-            // Blocks until somebody opens the pipe to write.
+            // Blocks until the node opens the FIFO for writing.
             let mut written = std::fs::File::open(path).expect("is there");
             tell.send("is being written").expect("listens");
             std::io::copy(&mut written, &mut std::io::sink())
@@ -396,7 +399,7 @@ async fn nobody_hears_of_a_life_that_is_not_on_the_disk() {
         let what = told.recv_timeout(Duration::from_secs(30)).expect("it is written, and that fails");
         assert!(!heard(), "it {what}");
     }
-    // A pipe cannot be synced, so the state does not count as written.
+    // fsync fails on a FIFO, so the state does not count as written.
     let started = start.join().expect("no panic");
     assert!(matches!(started, Err(StartError::Storage(_))), "{started:?}");
     read.join().expect("no panic").expect("a pipe");

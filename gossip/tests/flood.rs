@@ -1,4 +1,4 @@
-//! A flood of garbage at one of several nodes: it makes nobody suspect anybody, and takes up no memory.
+//! A flood of garbage at one of several nodes causes no suspicion and no memory growth.
 //!
 //! This takes ten seconds and two busy cores, so it only runs on request:
 //!
@@ -29,7 +29,7 @@ async fn cluster() -> Vec<Node> {
         node.ready().await.expect("runs");
         nodes.push(node);
     }
-    // The detectors need some time to learn what is usual.
+    // The detectors need some time to learn the normal arrival times.
     tokio::time::sleep(Duration::from_secs(5)).await;
     nodes
 }

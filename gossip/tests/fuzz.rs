@@ -1,6 +1,8 @@
-//! Checks that the fuzzer's seeds are complete and up to date, and that all of them are survived.
+//! Checks that the fuzzer's seed corpus is complete and up to date, and that no input in it causes
+//! a failure.
 //!
-//! `BLESS=1 cargo test -p gossip --test fuzz` writes them anew, after an intended change of the wire format.
+//! `BLESS=1 cargo test -p gossip --test fuzz` regenerates it after an intended change of the wire
+//! format.
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
 #[path = "../../testing/fuzz/src/lib.rs"]
@@ -76,8 +78,8 @@ fn hanging() -> Vec<u8> {
     script
 }
 
-/// All kinds of messages about views, each fitted to the node's view, with heartbeats in between, while the node writes
-/// and asks for things.
+/// All kinds of messages about views, each adapted to the node's view, with heartbeats in between,
+/// while the node writes and makes requests.
 fn voting(disk: Disk, fast: bool) -> Vec<u8> {
     let heartbeat = sample::heads().next().expect("the first");
     let mut script = script::header(disk, fast);
@@ -172,7 +174,7 @@ fn scripts_are_up_to_date_and_survived() {
     check("handle_datagram", &scripts());
     let counted = on_disk("handle_datagram").into_iter().map(|(name, script)| (name, script::check(&script)));
     let counted: BTreeMap<_, _> = counted.collect();
-    // The scripts must get past the first checks, to where something happens.
+    // The scripts must pass the input checks and reach the protocol logic.
     let everything = &counted["everything"];
     assert_eq!(everything.rejected_all(), 0);
     assert!(everything.heartbeats >= 3 && everything.sent > 100 && everything.syncs > 0, "{everything:?}");

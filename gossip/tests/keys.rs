@@ -1,4 +1,5 @@
-//! Running nodes with a file of keys, on loopback: strangers are refused, and keys are replaced without a datagram lost.
+//! Running nodes with a key file, on loopback: they reject nodes without the key, and lose no
+//! datagram during a key rotation.
 #![cfg(feature = "tokio")]
 #![allow(clippy::expect_used, reason = "a test that cannot go on has failed")]
 
@@ -49,7 +50,7 @@ impl Cluster {
         Node::builder("keys", name).seeds(self.nodes.iter().map(|node| node.addr().to_string()))
     }
 
-    /// Starts the founders, all with the same list.
+    /// Starts the initial voters, all with the same key list.
     async fn found(&mut self, lines: &[&str]) {
         for name in NAMES {
             self.write(name, lines);
@@ -59,13 +60,13 @@ impl Cluster {
         }
     }
 
-    /// Changes the list of one node.
+    /// Changes the key list of one node.
     async fn list(&self, index: usize, lines: &[&str]) {
         self.write(NAMES[index], lines);
         soon("a list", self.nodes[index].reload_keys()).await.expect("a good list");
     }
 
-    /// Waits until all others speak this entry to each node.
+    /// Waits until every node receives datagrams from all others under this entry.
     async fn speaks(&self, line: &str) {
         let everybody = |entries: Vec<(Entry, Vec<_>)>| {
             entries.iter().all(|(used, members)| members.len() == if *used == entry(line) { 2 } else { 0 })
@@ -81,7 +82,7 @@ impl Cluster {
     }
 }
 
-/// In a rotation, on the way from plain text to encryption, and back.
+/// Covers a key rotation, the switch from plain text to encryption, and the switch back.
 #[tokio::test]
 async fn keys_are_replaced_without_a_datagram_refused() {
     let mut cluster = Cluster::new();

@@ -111,7 +111,7 @@ async fn three_found_a_history_and_grant_leases_with_growing_tokens() {
     first.release().await;
     let second = soon("a grant", nodes[1].acquire("db")).await.expect("granted");
     assert!(second.token() > token);
-    // A dropped handle is given back in the background, and the lease can be acquired again at once.
+    // A dropped handle is released in the background, and the lease can be acquired again at once.
     let token = second.token();
     drop(second);
     let third = soon("a grant", nodes[1].acquire("db")).await.expect("granted");
@@ -137,7 +137,8 @@ async fn whoever_loses_the_majority_loses_the_lease_by_its_own_clock() {
     assert!(lasted > Duration::from_millis(500) && lasted < Duration::from_secs(5), "{lasted:?}");
     assert_eq!(lease.check().expect_err("over"), over);
     assert_eq!(third.standing(), Standing::Isolated);
-    // Subscribers are warned first, unless this process did not get to run in time, and then told of the end.
+    // Subscribers get a warning first, unless this process was not scheduled in time, and then the
+    // expiry.
     let mut told = Vec::new();
     soon("the events", async {
         while told.last() != Some(&LeaseState::Expired) {
@@ -155,7 +156,7 @@ async fn whoever_loses_the_majority_loses_the_lease_by_its_own_clock() {
     };
     assert!(told.is_sorted_by_key(expected), "{told:?}");
 
-    // The majority is back, but the handle is not.
+    // The majority is back, but the handle stays expired.
     let token = lease.token();
     let _one = trio.builder(0).start().await.expect("starts again");
     let _two = trio.builder(1).start().await.expect("starts again");
@@ -166,7 +167,7 @@ async fn whoever_loses_the_majority_loses_the_lease_by_its_own_clock() {
     assert!(again.token() > token);
 }
 
-/// I1: founders that restart with the same names continue the history on their disks.
+/// I1: initial voters that restart with the same names continue the cluster that is on their disks.
 #[tokio::test]
 async fn a_restart_never_founds_again() {
     let trio = Trio::new();
@@ -202,7 +203,8 @@ async fn giving_up_an_acquisition_leaves_nothing_behind() {
     });
     assert!(matches!(by_name.0, Err(NodeError::Released { .. })));
     drop(held);
-    // A voter may still have the request of a node that has given up. That node gives back at once what it is granted.
+    // A voter may still have the request of a node that has given up. If that node is granted the
+    // lease, it releases it at once.
     let mut events = nodes[0].events();
     let mut since = None;
     soon("no lease", async {
@@ -265,7 +267,7 @@ async fn a_killed_holder_is_declared_dead_and_its_lease_goes_to_another() {
         .await;
         assert!(dead < moved.token(), "it was dead before its lease was another's");
     }
-    // The holder comes back from its disk, in a life above the one that is over.
+    // The holder restarts from its disk, with an incarnation above the evicted one.
     let back = trio.builder(2).start().await.expect("starts again");
     standing(&back, Standing::InQuorum).await;
     assert!(back.identity().await.expect("runs").incarnation > incarnation);
@@ -297,8 +299,8 @@ async fn voters_are_replaced() {
     .await;
 }
 
-/// The length of leases was agreed on for another interval. A node that comes back with a longer interval is told that it
-/// does not fit, and can change it for all.
+/// The lease length was chosen for another interval. A node that restarts with a longer interval
+/// reports the mismatch, and can change the length for the whole cluster.
 #[tokio::test]
 async fn leases_are_lengthened_for_a_longer_interval() {
     let trio = Trio::new();
@@ -329,7 +331,8 @@ async fn leases_are_lengthened_for_a_longer_interval() {
     }
 }
 
-/// I3: the backup lacks what the disk has promised since. So the node votes for nothing, and comes back as another disk.
+/// I3: the backup lacks the promises that the voter has made since. So the node does not vote, and
+/// rejoins under a new storage id.
 #[tokio::test]
 async fn a_voter_that_is_put_back_from_a_backup_has_to_be_made_a_voter_again() {
     let trio = Trio::new();
@@ -363,7 +366,7 @@ async fn a_voter_that_is_put_back_from_a_backup_has_to_be_made_a_voter_again() {
         }
     })
     .await;
-    // At the next start, the disk still has its new id.
+    // At the next start, the node still has its new storage id.
     soon("the end", back.shutdown()).await;
     let later = trio.builder(2).start().await.expect("starts");
     assert_eq!(later.identity().await.expect("runs").storage, now.storage);
@@ -409,8 +412,8 @@ async fn a_voter_without_a_disk_is_told_what_to_do() {
     assert_eq!(follower.storage(), StorageState::None);
 }
 
-/// I1: a disk stays bound to the list that it agreed to, whatever its node is told later, until the founding is given up
-/// on all disks.
+/// I1: a disk stays bound to the list of initial voters that it agreed to, whatever its node is
+/// configured with later, until the bootstrap is aborted on all disks.
 #[tokio::test]
 async fn founders_that_were_told_different_leases_start_over_with_other_disks() {
     let (trio, short, long) = (Trio::new(), Duration::from_secs(1), Duration::from_secs(2));
@@ -433,8 +436,8 @@ async fn founders_that_were_told_different_leases_start_over_with_other_disks() 
         };
         soon("a complaint", async { while !differs(&events.next().await.expect("runs")) {} }).await;
     };
-    // First they are told different lengths, then the same. By then a founder's list may be void, and it need not say
-    // what was on it.
+    // First they are configured with different lengths, then with the same. By then an initial
+    // voter's list may be void, and it need not report what was on it.
     for (third, known) in [(long, true), (short, false)] {
         let nodes = start([short, short, third], false).await;
         differs(&nodes[0], known).await;
@@ -538,7 +541,8 @@ mod faults {
         no_view_is_forgotten(&mut events, before).await;
     }
 
-    /// Reads events up to the first view of the life after `before`, which begins with the view on the disk.
+    /// Reads events up to the first view of the incarnation after `before`, which starts with the
+    /// stored view.
     async fn no_view_is_forgotten(events: &mut gossip::Events, before: gossip::Incarnation) {
         let (mut life, mut newest) = (None, gossip::Epoch::GENESIS);
         while life <= Some(before) {

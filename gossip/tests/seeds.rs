@@ -1,4 +1,4 @@
-//! What a node says of those that it calls, on a small network in virtual time.
+//! What a node reports about its seeds, on a small network in virtual time.
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
 use std::net::{Ipv6Addr, SocketAddr, SocketAddrV6};
@@ -36,7 +36,7 @@ fn addr(number: u16, interface: u32) -> SocketAddr {
     SocketAddrV6::new(Ipv6Addr::new(0xfe80, 0, 0, 0, 0, 0, 0, 1 + number), 7000, 0, interface).into()
 }
 
-/// Runs the nodes, and returns the events of each. `hears` says who hears whom.
+/// Runs the nodes, and returns the events of each. `hears` says which links deliver.
 fn run(nodes: &mut [Node], until: Duration, hears: impl Fn(usize, usize) -> bool) -> Vec<Vec<Event>> {
     let (mut events, mut buf) = (vec![Vec::new(); nodes.len()], [0; DATAGRAM_MAX]);
     loop {
@@ -50,7 +50,7 @@ fn run(nodes: &mut [Node], until: Duration, hears: impl Fn(usize, usize) -> bool
                 node.handle_timeout(now);
             }
         }
-        // Answers to answers arrive in the same instant.
+        // Replies to replies arrive in the same instant.
         let mut quiet = false;
         while !quiet {
             quiet = true;
@@ -60,7 +60,7 @@ fn run(nodes: &mut [Node], until: Duration, hears: impl Fn(usize, usize) -> bool
                     let to =
                         (0..nodes.len()).find(|&at| addr(at as u16, 0).ip() == to.ip()).expect("one of us");
                     if hears(to, from) {
-                        // The system says by which interface a datagram has come.
+                        // The system reports the interface on which a datagram arrived.
                         nodes[to].handle_datagram(now, addr(from as u16, 2), &buf[..len]);
                     }
                 }
@@ -82,7 +82,7 @@ fn a_link_local_address_is_the_same_with_and_without_its_interface() {
 
 #[test]
 fn seeds_that_refuse_are_not_silent() {
-    // The second bears the name of the first.
+    // The second node has the same name as the first.
     let mut nodes = [node(0, "a"), node(1, "a")];
     let silent =
         |events: &[Event]| events.iter().filter(|event| matches!(event, Event::SeedsSilent { .. })).count();

@@ -14,7 +14,7 @@ use gossip::{
 
 const MS: Duration = Duration::from_millis(1);
 const STEP: Duration = Duration::from_millis(10);
-/// How long a promise of the voter lasts.
+/// The lease length.
 const VOUCH_FOR: Duration = Duration::from_secs(4);
 const RHO: f64 = 1e-3;
 const MARGIN: Duration = Duration::from_millis(10);
@@ -192,8 +192,8 @@ impl Pair {
         late
     }
 
-    /// Restarts the holder's host, with the same view on its disk. The new life knows the voter, but nothing passes
-    /// between them.
+    /// Restarts the holder's host, with the same view on its disk. The new incarnation knows the
+    /// voter, but no datagram passes between them.
     fn restart(&mut self, identity: Identity) {
         self.carried = Carried::Nothing;
         let record = self.voter.node.record().clone();
@@ -202,7 +202,8 @@ impl Pair {
     }
 }
 
-/// V4: an acknowledgement for one life is worth nothing to the next, even if that has sent a heartbeat with the same number.
+/// V4: an acknowledgement for one incarnation is not valid for the next, even if that has sent a
+/// heartbeat with the same number.
 #[test]
 fn an_acknowledgement_of_a_former_life_counts_for_nothing() {
     let mut pair = Pair::new();
@@ -211,7 +212,7 @@ fn an_acknowledgement_of_a_former_life_counts_for_nothing() {
     pair.give(late.last().expect("some"));
     assert!(pair.holder.lease_until() > before, "it is good for the life that it was meant for");
 
-    // An ordinary restart, and one from a disk that does not know of the former start.
+    // An ordinary restart, and one from a disk that has no record of the previous start.
     for (incarnation, boot) in [(2, 9), (1, 9)] {
         for readdressed in [false, true] {
             pair.restart(identity("holder", 8, incarnation, boot));
@@ -224,7 +225,7 @@ fn an_acknowledgement_of_a_former_life_counts_for_nothing() {
                 pair.give(&bytes);
             }
             let what = format!("incarnation {incarnation}, readdressed: {readdressed}");
-            // What was said to a former life is not even a sign of life.
+            // A datagram for a previous incarnation does not even count as a heartbeat.
             let heard = if readdressed { late.len() as u64 } else { 0 };
             assert_eq!(pair.holder.node.counters().heartbeats, heard, "{what}");
             assert_eq!(pair.holder.node.quorum().standing(), Standing::Unvoted, "{what}");
@@ -280,7 +281,7 @@ fn a_voucher_counts_from_before_its_heartbeat_left() {
     pair.voter.node.handle_datagram(at(pair.now), pair.holder.addr, &bytes);
     pair.late.clear();
     pair.run(150 * MS);
-    // It also asks the holder, which it does not hear, whether that lives.
+    // The voter also probes the holder, which it does not hear.
     let answer =
         pair.late.drain(..).rfind(|bytes| heartbeat(bytes).is_some()).expect("the voter's next heartbeat");
     pair.run(400 * MS);
@@ -289,8 +290,8 @@ fn a_voucher_counts_from_before_its_heartbeat_left() {
     assert_eq!(pair.holder.lease_until(), Moment::from(at(sent)).plus(length));
 }
 
-/// V6: a reading of the clocks that is earlier than a previous one does not count. If a voter took it for the time of a
-/// receipt, it would promise less than the holder relies on.
+/// V6: a clock reading that is earlier than a previous one does not count. If a voter used it as
+/// the time of receipt, its voucher would expire while the holder still relies on it.
 #[test]
 fn a_voter_does_not_receive_in_the_past() {
     let mut pair = Pair::new();
@@ -355,7 +356,8 @@ fn a_suspended_node_is_acknowledged_without_a_voucher() {
             return since;
         }
     };
-    // Whoever was suspected before has to show a second heartbeat, which gives the voter time for one of its own.
+    // A node that was suspected before has to deliver a second heartbeat, which gives the voter
+    // time to send one of its own.
     cut_off(&mut pair);
     pair.carried = Carried::Everything;
     pair.run(1000 * MS);
@@ -377,7 +379,8 @@ fn a_suspended_node_is_acknowledged_without_a_voucher() {
     assert!(pair.holder.is_in_quorum(), "it is restored");
 }
 
-/// V2, S4: the holder may have died in a view that it has yet to see, and its entry may have been dropped since.
+/// V2, S4: the holder may have been evicted in a view that it has not seen yet, and its tombstone
+/// may have been dropped since.
 #[test]
 fn who_has_yet_to_see_the_floor_that_has_passed_it_is_not_vouched_for() {
     let ever_in_quorum = |floor: Option<u64>| {

@@ -45,7 +45,7 @@ fn timers_ring_for_heartbeats_only() {
     run(&mut nodes, 300 * INTERVAL);
     let wakeups = run(&mut nodes, 900 * INTERVAL);
     let own_heartbeats = 600 * u32::from(NODES);
-    // Seeds are called only once in some hundred intervals.
+    // Seeds are contacted only once in a few hundred intervals.
     let others = wakeups - own_heartbeats;
     assert!(others < own_heartbeats / 20, "{others} beside {own_heartbeats}");
 }

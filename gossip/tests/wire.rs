@@ -1,6 +1,7 @@
-//! The wire format: fixed by golden bytes, and closed to everything else.
+//! The wire format: golden bytes, and the rejection of malformed datagrams.
 //!
-//! `BLESS=1 cargo test -p gossip --test wire` writes the golden files anew, after an intended change of the format.
+//! `BLESS=1 cargo test -p gossip --test wire` regenerates the golden files after an intended change
+//! of the format.
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
 #[path = "common/golden.rs"]
@@ -353,7 +354,7 @@ fn the_largest_items_fit_into_one_datagram() {
         (Head::Heartbeat(heartbeat()), Item::Record(Arc::new(record))),
         (full, Item::Opinions(Arc::new(opinions))),
     ] {
-        // Also if room is left for sealing.
+        // Also if room is left for encryption.
         for sealed in [false, true] {
             let config = Config::builder("golden").sealed(sealed).build().expect("valid");
             let bytes = encode(&config, &head, std::slice::from_ref(&item));
@@ -362,7 +363,8 @@ fn the_largest_items_fit_into_one_datagram() {
     }
 }
 
-/// What a release cannot read it skips, whatever follows it, so that more can be added later without a negotiation.
+/// A release skips an extension that it cannot read, whatever follows it, so that more can be added
+/// later without negotiation.
 #[test]
 fn what_was_added_later_is_skipped() {
     let wide = More::Unknown { kind: 700, len: 900 };
@@ -371,7 +373,7 @@ fn what_was_added_later_is_skipped() {
         let mut said = items.clone();
         said.extend(more.iter().cloned());
         let (config, mut buf) = (config(), [0; DATAGRAM_MAX]);
-        // To a node that says nothing about itself, nothing is added.
+        // No extension is sent to a node that announces no version.
         let mut old = Encoder::new(&config, &mut buf, Life(1), Tag(2), &head);
         assert!(said.iter().all(|item| old.push(item)), "{name}");
         let len = old.finish();
@@ -432,7 +434,7 @@ fn a_time_is_read_as_it_was_written() {
     }
 }
 
-/// Nobody can put off its own suspicion by more than three intervals.
+/// A node cannot delay suspicion of itself by more than three intervals.
 #[test]
 fn a_pace_is_one_byte_within_limits() {
     let pace = |skips, spares| Some(More::Pace(Pace::new(skips, spares)));

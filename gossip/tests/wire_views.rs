@@ -1,6 +1,8 @@
-//! Messages and stored data about views: fixed by golden bytes, limited in size, and closed to everything else.
+//! Messages and stored data about views: golden bytes, size limits, and the rejection of malformed
+//! input.
 //!
-//! `BLESS=1 cargo test -p gossip --test wire_views` writes the golden files anew, after an intended change of the format.
+//! `BLESS=1 cargo test -p gossip --test wire_views` regenerates the golden files after an intended
+//! change of the format.
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
 #[path = "../../testing/fuzz/src/lib.rs"]
@@ -171,7 +173,7 @@ fn large_register(kind: &RegisterMessage) -> RegisterMessage {
     }
 }
 
-/// The longest wish of this kind.
+/// The longest request of this kind.
 fn large_wish(kind: &Wish) -> Wish {
     match kind {
         Wish::Acquire { .. } => Wish::Acquire { lease: long_name(0) },
@@ -333,7 +335,7 @@ fn numbers_out_of_range_are_refused() {
     for ms in [0, 49, 600_001, u32::MAX] {
         assert_eq!(set_vouch(ms), Err(Reject::Range), "{ms} ms");
     }
-    // Unknown kinds of messages, register messages, deltas, wishes, denials, and opinions.
+    // Unknown kinds of messages, register messages, deltas, requests, denials, and opinions.
     assert_eq!(said_raw(&200_u32), Err(Reject::Range));
     assert_eq!(said_raw(&(kind("register_prepare"), 0_u64, 0_u64, 200_u32)), Err(Reject::Range));
     assert_eq!(said_raw(&(kind("decided"), 0_u64, 0_u64, 200_u32)), Err(Reject::Range));
@@ -476,7 +478,7 @@ fn damaged_views_are_survived() {
     }
 }
 
-// Nodes below the floor.
+// Nodes below the low-water mark.
 
 /// What a node answers when the unknown node number 100 introduces itself in this incarnation.
 fn answer_to(node: &mut Node, incarnation: u64) -> Option<Head> {
@@ -502,12 +504,13 @@ fn a_stranger_below_the_floor_is_told_where_that_is() {
     let refused = answer_to(&mut later, floor.get());
     assert_eq!(refused, Some(Head::Refused(Refusal::BelowFloor { highest: floor })));
     assert!(matches!(answer_to(&mut later, floor.get() + 1), Some(Head::Welcome { .. })));
-    // There is no floor if no entry was ever dropped from the record.
+    // There is no low-water mark if no tombstone was ever dropped.
     let mut founded = fixture::node(Disk::Founded);
     assert!(matches!(answer_to(&mut founded, floor.get()), Some(Head::Welcome { .. })));
 }
 
-/// The node reports the refusal to its driver, which then begins another life above the floor.
+/// The node reports the refusal to its driver, which then starts a new incarnation above the
+/// low-water mark.
 #[test]
 fn who_is_told_that_it_is_below_the_floor_says_so() {
     let mut node = fixture::node(Disk::None);

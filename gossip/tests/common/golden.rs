@@ -1,4 +1,4 @@
-//! Golden files: the bytes that a message has always had on the wire.
+//! Golden files: the fixed wire encoding of each message.
 
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};

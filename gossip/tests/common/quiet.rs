@@ -1,4 +1,4 @@
-//! A few state machines that are driven by hand, on a network that loses nothing.
+//! A few state machines that the test drives directly, on a loss-free network.
 
 use std::net::SocketAddr;
 use std::time::Duration;

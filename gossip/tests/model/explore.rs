@@ -18,7 +18,8 @@ pub fn key(of: impl FnOnce(&mut DefaultHasher)) -> u64 {
     hasher.finish()
 }
 
-/// Explores a whole model. Fails if something happens that never must, or if something never happens that must be possible.
+/// Explores a whole model. Fails if a safety property is violated, or if a state that must be
+/// reachable is not.
 ///
 /// With a `limit`, the exploration may be cut there, and the report says so.
 #[track_caller]

@@ -1,9 +1,10 @@
-//! Founding: three hosts that were told each other's names, and whose disks may be lost before and after (I1).
+//! Bootstrap: three hosts that are configured with each other's names, and whose disks may be lost
+//! before and after it (I1).
 //!
-//! The real [`Quorum`] gathers the list, agrees to it, and opens the history. Of each name, a host may have heard any
-//! process that ever ran. Messages stay on their way for ever, and reach whichever process has the name. Disks may be
-//! lost at any moment, but only two in all: if all three were lost, nothing of the first history would be left to
-//! contradict a second one.
+//! The real [`Quorum`] gathers the list of initial voters, agrees to it, and creates view 0. Under
+//! each name, a host may have heard any process that ever ran. Messages stay in flight for ever,
+//! and reach whichever process has the name. Disks may be lost at any moment, but only two in all:
+//! if all three were lost, nothing of the first cluster would be left to contradict a second one.
 
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -84,7 +85,7 @@ struct State {
     hosts: Vec<Host>,
     net: Vec<Arc<Packet>>,
     wipes: u8,
-    /// All histories that have begun anywhere.
+    /// The ids of all clusters that have been bootstrapped on any host.
     begun: Vec<GenesisId>,
 }
 
@@ -124,7 +125,7 @@ impl fmt::Debug for State {
 #[derive(Clone, PartialEq)]
 enum Action {
     Deliver(u8, Arc<Packet>),
-    /// A host that has heard these processes tries to found a history.
+    /// A host that has heard these processes tries to bootstrap a cluster.
     Found(u8, [u8; NAMES as usize]),
     Written(u8),
     Restart(u8, bool),
@@ -171,13 +172,13 @@ impl Genesis {
         quorum.poll_write();
         while let Some(output) = quorum.poll_output() {
             match output {
-                // Whether the message is for one node or for all, anybody may receive it.
+                // Whether the message is for one node or for all, any host may receive it.
                 Output::Send { message: message @ Message::Founding { .. }, .. } => {
                     state.say(host, quorum.envelope(message));
                 }
                 Output::Adopted { view, .. } => {
                     if shown {
-                        // Anybody may fetch the view, too.
+                        // Any host may fetch the view, too.
                         let whole = gossip::wire::pack(&*view);
                         let (epoch, hash, len) = (view.epoch, View::hash(&view), whole.len() as u32);
                         let part = gossip::wire::Bytes::of(&whole);
@@ -266,7 +267,8 @@ impl Model for Genesis {
     }
 
     fn properties(&self) -> Vec<Property<Self>> {
-        // A founder gives up its list only if a disk was lost and it is shown another history.
+        // An initial voter gives up its list only if a disk was lost and it is shown another
+        // cluster id.
         let gives_up = Property::sometimes("a founder gives up its list", |model: &Self, state: &State| {
             !model.0.shown || state.hosts.iter().any(has_given_up)
         });
@@ -282,7 +284,7 @@ impl Model for Genesis {
 
 const ONE: &str = "I1: one history begins";
 
-/// Whether a founder agreed to a list that became void, and now follows the history of the others.
+/// Whether an initial voter agreed to a list that became void, and now follows the others' cluster.
 fn has_given_up(host: &Host) -> bool {
     let bound_to = host.quorum.stored().founders.as_ref().map(Founders::id);
     host.quorum.view().is_some_and(|view| bound_to.is_some_and(|bound_to| bound_to != view.genesis))

@@ -115,7 +115,7 @@ enum Action {
 
 #[derive(Debug, Clone, Copy, PartialEq)]
 enum Mutant {
-    /// The resource admits everybody.
+    /// The resource admits every token.
     NoGate,
     /// An expired handle revives with the next voucher.
     Revives,

@@ -1,8 +1,10 @@
-//! Models: real state machines in an environment that does its worst, and what must never happen.
+//! Model checking: the real state machines in an adversarial environment, and their safety
+//! properties.
 //!
-//! Each file or folder has a small world around the library's own [`Quorum`](gossip::core::quorum::Quorum), which
-//! `stateright` explores breadth first. It takes a scope (who takes part, how many views, which faults) and perhaps a
-//! mutant. It reports the number of states, and the shortest way to a violation.
+//! Each file or folder has a small environment around the library's own
+//! [`Quorum`](gossip::core::quorum::Quorum), which `stateright` explores breadth first. It takes a
+//! scope (the participants, how many views, which faults) and optionally a mutant. It reports the
+//! number of states, and the shortest path to a violation.
 //!
 //! No model copies a rule. A mutant changes what one node is told, shown or allowed to remember, so that the code under
 //! test stays as it is.

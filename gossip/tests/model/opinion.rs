@@ -1,8 +1,9 @@
-//! What it takes to suspend a node (D1, S3): fresh answers from a majority, each to the proposer's own question.
+//! The condition for suspending a node (D1, S3): fresh replies from a majority, each to the
+//! proposer's own poll.
 //!
-//! One real voter asks. All three answer with what they think at that moment, which may change at any time. Questions and
-//! answers arrive late, twice, or never. The voter may propose a suspension only if a majority has suspected the node
-//! within the time for which answers count.
+//! One real voter polls. All three reply with their current opinion, which may change at any time.
+//! Polls and replies arrive late, twice, or never. The voter may propose a suspension only if a
+//! majority has suspected the node within the time for which replies count.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -30,8 +31,8 @@ fn name(of: &str) -> NodeId {
     NodeId::new(of).unwrap()
 }
 
-/// What a voter thinks of x at one moment, or `None` where only the clock matters. The voter always doubts x enough to
-/// ask about it.
+/// A voter's opinion of x at one moment, or `None` where only the clock matters. The voter always
+/// has a suspicion round open for x.
 fn thinks(opinion: Option<Opinion>) -> Sees<'static> {
     Sees { opinion, suspect: Some(Subject { id: name("x"), incarnation: Incarnation::FIRST }), ..NOTHING }
 }

@@ -7,17 +7,17 @@ use gossip::core::register::{Desk, Register, RegisterMessage};
 use gossip::wire::Key;
 use gossip::{Identity, NodeId, Opinion, StorageId};
 
-/// The observations of a host: the same opinion of everybody.
+/// The observations of a host: the same opinion of every node.
 pub struct Sees<'a> {
-    /// Its opinion of any node that it is asked about; `None` if it observes nobody.
+    /// Its opinion of any node that it is asked about; `None` if it observes no node.
     pub opinion: Option<Opinion>,
-    /// The node that it doubts enough to ask about.
+    /// The node for which it opens a suspicion round.
     pub suspect: Option<Subject>,
     /// The process of a name that it has heard.
     pub heard: &'a dyn Fn(&NodeId) -> Option<Identity>,
 }
 
-/// Observes nobody, and has heard nobody.
+/// Observes no node, and has heard none.
 pub const NOTHING: Sees<'static> = Sees { opinion: None, suspect: None, heard: &|_| None };
 
 impl Witness for Sees<'_> {
@@ -57,7 +57,8 @@ impl Register for Wish {
     }
 
     fn propose(&mut self, _: &mut Desk<'_>, delta: Delta) -> Option<Delta> {
-        // The models may take back a seal at any moment, so they need no proposal for that.
+        // The models may abort a joint configuration at any moment, so they need no proposal for
+        // that.
         if delta != Delta::Unseal {
             self.0 = Some(delta);
         }

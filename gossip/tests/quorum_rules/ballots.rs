@@ -89,7 +89,7 @@ fn promises(voter: &mut Bench, wanted: Ballot) -> bool {
     })
 }
 
-/// P1: what follows from one absurd number must not be that nobody can begin a ballot any more.
+/// P1: one absurdly high round number must not prevent all further ballots.
 #[test]
 fn one_absurd_round_does_not_use_up_all_others() {
     let mut voter = Bench::new("b", 2, 1);
@@ -109,8 +109,8 @@ fn one_absurd_round_does_not_use_up_all_others() {
     assert!(matches!(voter.proposal(2), Some(Delta::Acquire { .. })));
 }
 
-/// L1, L4: one voter alone tries for days, in a higher round each time. When another voter comes back, it must not take
-/// that round for an error for ever.
+/// L1, L4: one voter alone retries for days, in a higher round each time. When another voter
+/// returns, it must not reject that round as an error for ever.
 #[test]
 fn rounds_that_have_grown_apart_meet_again() {
     let high = |round: u64| {
@@ -164,8 +164,8 @@ impl Bench {
     }
 }
 
-/// P2: while the next view is on its way to the disk, a voter answers no ballot on either view. On the earlier view it
-/// never answers one again.
+/// P2: while a voter writes the next view, it answers no ballot on either view. On the earlier view
+/// it never answers one again.
 #[test]
 fn while_the_next_view_is_being_written_no_ballot_is_answered() {
     let mut voter = Bench::new("b", 2, 1);
@@ -183,8 +183,8 @@ fn while_the_next_view_is_being_written_no_ballot_is_answered() {
     assert!(!promises(&mut voter, first_ballot()));
     voter.quorum.handle_written(Now::from(voter.now), &voter.sees, true);
     assert!(promises(&mut voter, first_ballot()), "what came too early is answered now");
-    // A voter that begins a ballot on an earlier view lacks the next step, and is sent it. A voter that begins one on a
-    // later view is asked for the steps up to that.
+    // A voter that begins a ballot on an earlier view lacks the next delta, and is sent it. A voter
+    // that begins one on a later view is asked for the deltas up to that.
     voter.hear(1, prepare(&before, before.hash()));
     let step = Message::Decided { epoch: after.epoch, before: before.hash(), delta };
     assert_eq!(voter.said(), [step]);
@@ -268,7 +268,7 @@ fn an_eviction_that_was_accepted_is_finished_although_its_subject_is_heard_again
     assert_eq!(asking.proposal_after(1, Some(&accepted)), Some(evict));
 }
 
-/// D3: a voter is a disk, whatever others think of the node that has it.
+/// D3: a vote belongs to a storage id, whatever the verdict about the node that has it.
 #[test]
 fn whoever_is_suspended_or_dead_votes_and_is_counted_like_any_other() {
     let (suspend, evict) = (Delta::Suspend(subjects("c", 1)), Delta::Evict(subjects("c", 1)));
@@ -291,7 +291,8 @@ fn whoever_is_suspended_or_dead_votes_and_is_counted_like_any_other() {
     }
 }
 
-/// D3: under a seal the old voters decide. After the change the new ones do, each once it has stored that view.
+/// D3: in a joint configuration the old voters decide. After the change the new ones do, each once
+/// it has stored that view.
 #[test]
 fn until_the_change_is_stored_the_old_voters_decide() {
     let (mut old, mut new) = (Bench::new("b", 2, 1), Bench::new("d", 4, 1));

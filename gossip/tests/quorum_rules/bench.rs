@@ -145,8 +145,8 @@ impl Bench {
         self.write(true);
     }
 
-    /// Everybody that this voter, the first one, has asked answers with `opinion`: both others, and the voter itself.
-    /// Returns the number of answers.
+    /// Every voter that this one (the first) has polled replies with `opinion`: both others, and
+    /// the voter itself. Returns the number of replies.
     pub fn answer_all(&mut self, opinion: Opinion) -> usize {
         let outputs = self.outputs();
         let mut answered = 0;

@@ -1,4 +1,4 @@
-//! More doubted nodes than a voter can ask about at once (L1, D4).
+//! More suspected nodes than a voter can have suspicion rounds for (L1, D4).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,9 +8,9 @@ use gossip::core::quorum::{Delta, Message, Output, Recipient, Subject};
 use crate::bench::Bench;
 use crate::names::{MS, disk, subject, subjects};
 
-/// How many nodes others doubt: twice as many as a voter has room for as cases.
+/// How many nodes other observers suspect: twice the limit of a voter's suspicion rounds.
 const DOUBTED: usize = 512;
-/// How many cases a voter asks about at the same time.
+/// How many suspicion rounds a voter runs at the same time.
 const CASES: usize = 256;
 
 /// A voter in a cluster where some links between other nodes have been broken for long.
@@ -20,8 +20,8 @@ fn crowded(name: &str, number: u8) -> Bench {
     voter
 }
 
-/// Lets a voter ask for this many intervals, while all voters trust the doubted nodes. Returns the number of questions
-/// about each subject, and how many certificates the voter sent.
+/// Lets a voter poll for this many intervals, while all voters trust the suspected nodes. Returns
+/// the number of polls about each subject, and how many certificates the voter sent.
 fn ask(voter: &mut Bench, intervals: u32) -> (BTreeMap<Subject, usize>, usize) {
     let (mut asked, mut certified) = (BTreeMap::new(), 0);
     for _ in 0..intervals {

@@ -9,13 +9,13 @@ use gossip::{BootId, Epoch, GenesisId, Identity, Now, Standing};
 use crate::bench::{Bench, settings};
 use crate::names::{MS, disk, genesis, id, life, subject, subjects};
 
-/// A view of the same history, `steps` epochs after the genesis.
+/// A view of the same cluster, `steps` epochs after view 0.
 fn later(steps: u64, floor: Option<u64>) -> View {
     let epoch = (0..steps).fold(Epoch::GENESIS, |epoch, _| epoch.next());
     View { epoch, floor: floor.map(life), ..genesis() }
 }
 
-/// The third life of x, which begins with this view on its disk.
+/// The third incarnation of x, which starts with this view on its disk.
 fn follower(view: View) -> Bench {
     let mut node = Bench::new("x", 8, 3);
     node.begin_with(Identity { incarnation: life(3), ..node.owner() }, view);
@@ -42,8 +42,8 @@ fn epoch(node: &Bench) -> Option<Epoch> {
     node.quorum.view().map(|view| view.epoch)
 }
 
-/// Servers need not agree on what they serve, and their answers may cross. A reader that reads one snapshot to the end
-/// gets somewhere; one that begins anew with each answer does not.
+/// Servers need not serve the same snapshot, and their replies may interleave. A reader makes
+/// progress only if it reads one snapshot to the end instead of restarting with each reply.
 #[test]
 fn one_snapshot_is_read_to_the_end_although_another_is_offered() {
     let (one, other) = (later(100, None), later(101, None));
@@ -65,8 +65,8 @@ fn a_snapshot_whose_server_is_gone_is_given_up_for_another() {
     assert_eq!(epoch(&node), Some(other.epoch));
 }
 
-/// A node refuses a snapshot that is incomplete, does not match its epoch and hash, or belongs to another history. Such a
-/// snapshot does not keep it from taking a good one.
+/// A node rejects a snapshot that is incomplete, does not match its epoch and hash, or belongs to
+/// another cluster. It can still accept a valid one afterwards.
 #[test]
 fn a_snapshot_that_is_not_sound_is_refused_and_an_honest_one_taken() {
     let view = later(100, None);
@@ -95,7 +95,8 @@ fn a_snapshot_that_is_not_sound_is_refused_and_an_honest_one_taken() {
     }
 }
 
-/// S4: while the node was away, its end may have been decided, and then dropped from the record for later ones.
+/// S4: while the node was away, it may have been evicted, and its tombstone dropped to make room
+/// for later ones.
 #[test]
 fn who_slept_while_the_record_of_the_dead_filled_up_counts_itself_among_them() {
     let standing_after = |floor| {
@@ -110,7 +111,7 @@ fn who_slept_while_the_record_of_the_dead_filled_up_counts_itself_among_them() {
     assert_eq!(standing_after(None), Standing::InQuorum);
 }
 
-/// L2: the node that serves the snapshot may merely have no steps to give. Others have them.
+/// L2: the node that serves the snapshot may merely have no deltas to send. Other nodes have them.
 #[test]
 fn a_life_a_few_steps_behind_is_not_ended_by_a_whole_view_at_once() {
     let view = later(5, Some(3));
@@ -131,8 +132,8 @@ fn a_life_a_few_steps_behind_is_not_ended_by_a_whole_view_at_once() {
     assert_eq!((epoch(&nobody), nobody.quorum.standing()), (Some(view.epoch), Standing::Evicted));
 }
 
-/// S2: the same for a life that was evicted before anybody had vouched for it. Those that would refuse it may have
-/// forgotten its name.
+/// S2: the same for an incarnation that was evicted before it got any voucher. The members that
+/// would refuse it may have forgotten its name.
 #[test]
 fn who_was_never_in_quorum_and_slept_through_that_begins_above_the_floor() {
     let mut node = Bench::new("x", 8, 3);
@@ -152,8 +153,8 @@ fn who_was_never_in_quorum_and_slept_through_that_begins_above_the_floor() {
     above.vouched();
 }
 
-/// A life that began from a disk. The record of the dead is full of lives without a disk, whose incarnations are taken
-/// from the time and so are far higher.
+/// An incarnation that started from a disk. The table of tombstones is full of diskless nodes,
+/// whose incarnations derive from the time and so are far higher.
 fn among_many_dead() -> Bench {
     let mut view = View { floor: Some(life(1)), ..genesis() };
     for number in 0..GONE_MAX {
@@ -164,8 +165,8 @@ fn among_many_dead() -> Bench {
     follower(view)
 }
 
-/// S2: a view in which this life is dead counts even if the disk goes straight to a later one, from which that entry has
-/// already been dropped.
+/// S2: a view that evicts this incarnation counts even if the node goes straight to storing a later
+/// one, from which that tombstone has already been dropped.
 #[test]
 fn who_has_seen_its_own_end_decided_counts_itself_out_for_ever() {
     for at_once in [false, true] {
@@ -190,8 +191,8 @@ fn who_has_seen_its_own_end_decided_counts_itself_out_for_ever() {
     }
 }
 
-/// L2: the member that refuses this life knows the newest floor and hardly any names. A life that is in quorum gets some
-/// time to learn of that floor too.
+/// L2: the member that refuses this incarnation knows the newest low-water mark but few names. A
+/// node that is in quorum gets some time to learn of that mark too.
 #[test]
 fn a_stranger_a_step_ahead_does_not_end_a_life_in_quorum() {
     let mut node = among_many_dead();
@@ -210,9 +211,10 @@ fn a_stranger_a_step_ahead_does_not_end_a_life_in_quorum() {
     assert!(!isolated.quorum.spared_by_floor(floor));
 }
 
-/// S2: lives with a disk count from one, and lives without one take their incarnation from the time. So a dropped entry
-/// may be far below the floor. If the floor did not rise all the same, neither a node that slept through its own end nor
-/// a member that refuses it could tell that its entry has been dropped.
+/// S2: nodes with a disk count their incarnations from one, and diskless nodes derive theirs from
+/// the time. So a dropped tombstone may be far below the low-water mark. The mark must still rise:
+/// otherwise neither a node that missed its own eviction nor a member that refuses it could tell
+/// that its tombstone has been dropped.
 #[test]
 fn the_floor_rises_with_whoever_is_forgotten() {
     let mut view = View { floor: Some(life(1_700_000_000_000)), ..later(5, None) };
@@ -226,8 +228,8 @@ fn the_floor_rises_with_whoever_is_forgotten() {
     assert_eq!(next.floor, Some(life(1_700_000_000_001)));
 }
 
-/// S2: all nodes have to forget the same names, whatever release they run. Of the older half the lowest life goes; among
-/// equals the older, then the first name.
+/// S2: all nodes have to drop the same tombstones, whatever release they run: the lowest
+/// incarnation in the older half; among equals the older, then the first name.
 #[test]
 fn which_life_is_forgotten_is_the_same_in_every_release() {
     let forgotten_first = |view: &View| {
@@ -237,7 +239,8 @@ fn which_life_is_forgotten_is_the_same_in_every_release() {
         all.into_iter().map(|(epoch, life, id)| (life, epoch, id.clone())).min().expect("it is full").2
     };
     let mut view = genesis();
-    // Few different lives, in an order that is neither that of the names nor that of the epochs.
+    // Few distinct incarnations, in an order that is neither that of the names nor that of the
+    // epochs.
     for number in 0..3 * GONE_MAX {
         let name = format!("n{}", number * 7919 % 4001);
         let next = view.after(&Delta::Leave(subject(&name, 1 + number as u64 * 31 % 5))).expect("a new name");
@@ -250,8 +253,9 @@ fn which_life_is_forgotten_is_the_same_in_every_release() {
     }
 }
 
-/// L2: a member that has just started knows hardly any names, and takes all unknown lives up to the floor for dead. A
-/// life that has stored a view with that floor, and is not dead in it, knows better.
+/// L2: a member that has just started knows few names, and treats all unknown incarnations up to
+/// the low-water mark as dead. A node that has stored a view with that mark, and is not dead in it,
+/// ignores the refusal.
 #[test]
 fn a_stranger_does_not_end_a_life_that_has_outlived_the_floor() {
     let node = |floor: Option<u64>| follower(later(7, floor));
@@ -265,8 +269,8 @@ fn a_stranger_does_not_end_a_life_that_has_outlived_the_floor() {
     assert!(!behind.quorum.outlives_floor(life(5)));
 }
 
-/// L2: most nodes of a large cluster are never vouched for. One that joined above the floor, and has seen each decision
-/// since, is as healthy as any other when the floor passes it.
+/// L2: most nodes of a large cluster never get vouchers. One that joined above the low-water mark,
+/// and has seen each decision since, is as healthy as any other when the mark passes it.
 #[test]
 fn a_stranger_does_not_end_a_life_that_nobody_vouches_for_and_that_the_floor_has_passed() {
     let full = |floor: Option<u64>| {
@@ -294,9 +298,10 @@ fn a_stranger_does_not_end_a_life_that_nobody_vouches_for_and_that_the_floor_has
     assert!(!slept.quorum.outlives_floor(life(4)) && !slept.quorum.spared_by_floor(life(4)));
 }
 
-/// S4: when a life's entry has been dropped, others no longer know of its end. The life itself knows once it has stored
-/// the view that raised the floor. A voter that has all steps since an earlier view can also go by these: the floor may
-/// rise faster than a healthy node can show that it knows of it.
+/// S4: when an incarnation's tombstone has been dropped, other nodes no longer know that it has
+/// ended. The node itself knows once it has stored the view that raised the low-water mark. A voter
+/// that has all deltas since an earlier view can also use these: the mark may rise faster than a
+/// healthy node can show that it knows of it.
 #[test]
 fn a_life_that_the_floor_has_passed_has_to_have_seen_it() {
     let who = |name: &str, incarnation| Identity {
@@ -328,7 +333,7 @@ fn a_life_that_the_floor_has_passed_has_to_have_seen_it() {
     ] {
         assert_eq!(voter.quorum.has_seen_floor(&whom, shown), seen, "{whom:?} at {shown:?}");
     }
-    // A restarted voter has no steps in memory.
+    // A restarted voter has no deltas in memory.
     let restarted = follower(voter.chain.clone());
     for (shown, seen) in [(None, false), (Some(first), false), (Some(second), true)] {
         assert_eq!(restarted.quorum.has_seen_floor(&who("y", 3), shown), seen, "{shown:?}");
@@ -336,7 +341,7 @@ fn a_life_that_the_floor_has_passed_has_to_have_seen_it() {
     voter.learn(Delta::SetVouch(VouchFor::clamped(900 * MS)));
     voter.write(true);
     assert!(voter.quorum.has_seen_floor(&who("y", 3), Some(second)), "the floor is where it was");
-    // Only the last 64 steps are kept.
+    // Only the last 64 deltas are kept.
     for number in 0..64 {
         ends(&mut voter, subject(&format!("later{number}"), 1_800_000_000_000 + number));
     }
@@ -370,8 +375,8 @@ fn a_snapshot_that_is_being_read_is_not_swapped_for_another() {
     assert!(newer > first, "whoever begins is given a newer one");
 }
 
-/// L4: a node that has taken a snapshot has no steps to give. The snapshot that it served before is of no use to readers
-/// that already have that view.
+/// L4: a node that has applied a snapshot has no deltas to send. The snapshot that it served before
+/// is of no use to readers that already have that view.
 #[test]
 fn nobody_is_served_the_view_that_it_has() {
     let (old, new) = (later(100, None), later(101, None));
@@ -396,7 +401,8 @@ fn nobody_is_served_the_view_that_it_has() {
     }
 }
 
-/// Section 13: a node keeps the last steps even while it hesitates to take a snapshot that would end it.
+/// Section 13: a node keeps the last deltas even while it defers a snapshot that would end its
+/// incarnation.
 #[test]
 fn a_whole_view_that_is_not_taken_costs_no_steps() {
     let mut node = Bench::new("x", 8, 3);
@@ -410,8 +416,8 @@ fn a_whole_view_that_is_not_taken_costs_no_steps() {
     assert!(node.said().iter().any(|message| matches!(message, Message::Decided { .. })));
 }
 
-/// L2: a node looks for steps before it takes a snapshot that would end it. A refusal long ago has not used up the time
-/// for that.
+/// L2: a node looks for deltas before it applies a snapshot that would end its incarnation. A
+/// refusal long ago has not used up the time for that.
 #[test]
 fn a_refusal_does_not_use_up_the_time_in_which_steps_are_looked_for() {
     let mut node = Bench::new("x", 8, 3);
@@ -426,8 +432,8 @@ fn a_refusal_does_not_use_up_the_time_in_which_steps_are_looked_for() {
     assert_eq!((epoch(&node), node.quorum.standing()), (Some(Epoch::GENESIS), Standing::InQuorum));
 }
 
-/// L2: in a large cluster, nobody vouches any longer for a node that has given back its last lease. It still counts that
-/// the node was in quorum.
+/// L2: in a large cluster, a node that has released its last lease gets no more vouchers. It still
+/// counts that the node was in quorum.
 #[test]
 fn a_life_that_was_in_quorum_once_outlives_the_floor() {
     let guest = || {
@@ -445,8 +451,8 @@ fn a_life_that_was_in_quorum_once_outlives_the_floor() {
     assert_eq!(refused.quorum.standing(), Standing::Evicted);
 }
 
-/// A member that has just started knows hardly any names, and refuses all unknown lives up to the floor. So a life begins
-/// above it.
+/// A member that has just started knows few names, and refuses all unknown incarnations up to the
+/// low-water mark. So a new incarnation starts above it.
 #[test]
 fn a_life_begins_above_the_floor_that_its_disk_knows() {
     let disk = |floor| Durable { view: Some(later(7, floor).into()), ..Durable::default() };

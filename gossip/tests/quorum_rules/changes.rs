@@ -1,4 +1,4 @@
-//! Changing voters: the vote goes to nobody who is not there, and no wish outlives its time.
+//! Reconfiguration: unreachable nodes do not become voters, and requests expire.
 
 use std::time::Duration;
 
@@ -8,7 +8,8 @@ use gossip::{Denial, Event};
 use crate::bench::Bench;
 use crate::names::{MS, disk, id, voters};
 
-/// The first voter, with a seal in force for the next voters d, e and f. All old voters have certified it.
+/// The first voter, in a joint configuration with the next voters d, e and f. All old voters have
+/// certified it.
 fn sealed() -> Bench {
     let mut voter = Bench::new("a", 1, 1);
     voter.learn(Delta::Seal(voters([(4, "d"), (5, "e"), (6, "f")])));
@@ -19,7 +20,7 @@ fn sealed() -> Bench {
     voter
 }
 
-/// These voters say that they have stored the seal. The old ones certify it.
+/// These voters report that they have stored the joint configuration. The old ones certify it.
 fn say_sealed(voter: &mut Bench, who: &[u8]) {
     let (epoch, seal) = (voter.chain.epoch, voter.chain.electorate.since);
     for &number in who {
@@ -51,14 +52,14 @@ fn the_vote_goes_to_next_voters_that_have_the_seal_and_are_there() {
     assert_eq!(voter.proposal(1), Some(Delta::Change));
 }
 
-/// These next voters say that they are there.
+/// These next voters confirm that they are reachable.
 fn answer(voter: &mut Bench, who: &[u8]) {
     for &number in who {
         voter.hear(number, Message::Enlisted { name: id(["d", "e", "f"][usize::from(number) - 4]) });
     }
 }
 
-/// They died a moment ago, and nobody has missed them yet.
+/// They crashed a moment ago, and are not suspected yet.
 #[test]
 fn a_last_question_finds_those_that_nobody_has_missed_yet() {
     let mut voter = sealed();
@@ -69,7 +70,7 @@ fn a_last_question_finds_those_that_nobody_has_missed_yet() {
     }
 }
 
-/// They stored the seal, and died before the old vouchers had run out.
+/// They stored the joint configuration, and crashed before the old vouchers had expired.
 #[test]
 fn next_voters_that_have_fallen_silent_do_not_count_and_the_seal_is_taken_back() {
     let mut voter = Bench::new("a", 1, 1);
@@ -100,7 +101,7 @@ fn names(list: &[&str]) -> Names {
     names
 }
 
-/// A request that cannot be met must not take effect when nobody expects it any more.
+/// A request that cannot be met must not take effect unexpectedly much later.
 #[test]
 fn a_wish_for_voters_that_are_not_there_lapses() {
     let mut owner = Bench::new("x", 8, 1);
@@ -118,7 +119,7 @@ fn a_wish_for_voters_that_are_not_there_lapses() {
     assert!(!asks(&mut owner));
 }
 
-/// A wish for other voters and one for another length of leases are two things.
+/// A request for other voters and one for another lease length are independent.
 #[test]
 fn two_wishes_do_not_replace_each_other() {
     let mut owner = Bench::new("x", 8, 1);

@@ -1,4 +1,4 @@
-//! When a voter certifies a death (D7), and that other decisions do not delay the eviction (D1).
+//! When a voter issues a certificate (D7), and that other decisions do not delay the eviction (D1).
 
 use gossip::core::quorum::{Delta, Envelope, Message, Output, Recipient};
 use gossip::wire::Key;
@@ -31,15 +31,15 @@ fn proposed_among_leases(name: &str, own: u8) -> Option<Delta> {
     })
 }
 
-/// D1: a certificate is bound to the suspension, not to the view in which it was given. Otherwise a death would wait
-/// until nobody wants a lease any more.
+/// D1: a certificate is bound to the suspension, not to the view in which it was given. Otherwise
+/// an eviction would wait until all lease traffic has stopped.
 #[test]
 fn certificates_outlast_what_is_decided_about_leases() {
     assert_eq!(proposed_among_leases("a", 1), Some(Delta::Evict(subjects("x", 1))));
 }
 
-/// A voter waits for those before it in rank, but not anew in each view. The first one may be healthy and still propose
-/// nothing, for example because its disk has failed.
+/// A voter waits for those before it in rank, but does not restart that wait in each view. The
+/// first one may be healthy and still propose nothing, for example because its disk has failed.
 #[test]
 fn the_first_voter_is_not_waited_for_again_in_each_view() {
     assert_eq!(proposed_among_leases("b", 2), Some(Delta::Evict(subjects("x", 1))));
@@ -69,8 +69,8 @@ fn a_death_is_left_to_others_by_a_voter_that_hears_the_node() {
     assert_eq!(voter.proposal(1), Some(Delta::Evict(subjects("x", 1))));
 }
 
-/// D7: a certificate is for good, and a silence is not. A voter that has certified and hears the node again does not
-/// count towards the majority.
+/// D7: a certificate is permanent, but a silence can end. A voter that has certified and hears the
+/// node again does not count towards the majority.
 #[test]
 fn silences_of_different_times_make_no_death_together() {
     let mut voter = Bench::new("a", 1, 1);
@@ -86,7 +86,8 @@ fn silences_of_different_times_make_no_death_together() {
         voter.hear(from, Message::Certificate { subject: dead.clone(), since: voter.chain.epoch });
     }
     assert_eq!(voter.proposal(1), None, "others hear it again");
-    // The voter does not forget those answers before it asks again, although it rarely asks about old cases.
+    // The voter keeps those replies until it polls again, although it rarely polls in old suspicion
+    // rounds.
     voter.outputs();
     voter.wait(3000 * MS);
     assert_eq!(voter.proposal(1), None);
@@ -115,13 +116,14 @@ fn nobody_is_certified_who_was_heard_less_than_a_promise_ago() {
     assert!(certifies(&mut voter));
 }
 
-/// Lets ten milliseconds pass for a voter that does not observe the node. The node's one observer gives this testimony,
-/// or none. Returns whether the voter has certified, and the question with which it has called the node itself.
+/// Lets ten milliseconds pass for a voter that does not observe the node. The node's one observer
+/// gives this reply, or none. Returns whether the voter has certified, and the id of the probe that
+/// it has sent to the node.
 fn step(voter: &mut Bench, testimony: Option<(Opinion, u32)>) -> (bool, Option<u32>) {
     step_among(voter, &|_| testimony)
 }
 
-/// The same with several observers, each with its own testimony.
+/// The same with several observers, each with its own reply.
 fn step_among(voter: &mut Bench, testimony: &dyn Fn(Key) -> Option<(Opinion, u32)>) -> (bool, Option<u32>) {
     let (mut certified, mut called) = (false, None);
     voter.wait(10 * MS);
@@ -155,7 +157,7 @@ fn asking() -> Bench {
     voter
 }
 
-/// D7: a node to which this voter has promised nothing gets as much time.
+/// D7: a node to which this voter has given no voucher gets as much time.
 #[test]
 fn nobody_is_certified_on_evidence_whose_silence_is_younger_than_a_promise() {
     let mut voter = asking();
@@ -178,19 +180,19 @@ fn a_silence_that_somebody_has_broken_begins_anew() {
     );
 }
 
-/// D7: the observers that reported a silence hear the node again, but do not trust it yet. From then on only unanswered
-/// calls count as its silence.
+/// D7: the observers that reported a silence hear the node again, but do not trust it yet. From
+/// then on only unanswered probes count as its silence.
 #[test]
 fn what_observers_said_is_no_silence_any_more_when_they_hear_it_again() {
     let mut voter = asking();
     assert!((1..=60).all(|n| !step(&mut voter, Some((Opinion::Suspect, 300 + 10 * n))).0));
     let after = (1..300).find(|_| step(&mut voter, Some((Opinion::Unsure, 0))).0).expect("it is certified");
-    // An inquiry takes 400 ms, and the last one ends a second after the first.
+    // An observer poll takes 400 ms, and the last one ends a second after the first.
     assert!((120..=200).contains(&after), "{after}");
 }
 
-/// D7: one observer has not heard the node for long. The others hear it, but do not trust it yet. So it still has L_v in
-/// which to answer a call.
+/// D7: one observer has not heard the node for a long time. The others hear it, but do not trust it
+/// yet. So it still has L_v in which to reply to a probe.
 #[test]
 fn one_observer_that_hears_nothing_does_not_hurry_a_death() {
     let mut voter = asking();
@@ -201,7 +203,7 @@ fn one_observer_that_hears_nothing_does_not_hurry_a_death() {
     assert!((120..=200).contains(&after), "{after}");
 }
 
-/// D7, S8: while this voter was paused, nobody could answer it.
+/// D7, S8: while this voter was paused, it could not receive a reply.
 #[test]
 fn a_voter_s_own_stop_is_no_time_in_which_a_node_could_have_answered() {
     let mut voter = asking();
@@ -215,20 +217,22 @@ fn a_voter_s_own_stop_is_no_time_in_which_a_node_could_have_answered() {
     assert!((60..=140).contains(&after), "{after}");
 }
 
-/// D7: if a later life is heard, the reason is not silence, so nothing has to last for L_v.
+/// D7: if a later incarnation is heard, the reason is not silence, so the voter need not wait for
+/// L_v.
 #[test]
 fn a_life_that_is_over_is_certified_at_once() {
     let mut voter = asking();
     assert!((1..=3).any(|_| step(&mut voter, Some((Opinion::Suspect, u32::MAX))).0));
 }
 
-/// D7: if no observer is left, the voter calls the node. The node is silent from the first call that it does not answer.
+/// D7: if no observer is left, the voter probes the node. The silence begins with the first
+/// unanswered probe.
 #[test]
 fn whoever_nobody_observes_is_certified_after_as_long_a_time_without_an_answer() {
     let mut voter = asking();
     let question = (0..100).find_map(|_| step(&mut voter, None).1).expect("it is called");
     let until_certified = |voter: &mut Bench| (1..300).find(|_| step(voter, None).0);
-    // The call has two more tries, 70 ms apart, and the second inquiry takes 400 ms.
+    // The probe has two retries, 70 ms apart, and the second observer poll takes 400 ms.
     let after = until_certified(&mut voter).expect("it is certified");
     assert!((120..=170).contains(&after), "{after}");
     let mut answers = asking();

@@ -1,4 +1,4 @@
-//! Founders that were told different things, and the way out (I1).
+//! Initial voters with conflicting configurations, and how to recover (I1).
 
 use std::time::Duration;
 
@@ -10,7 +10,7 @@ use crate::bench::{Bench, settings};
 use crate::names::{MS, disk, id, lease, life};
 use crate::sees::Sees;
 
-/// Three founders that hear each other, with disks that work.
+/// Three initial voters that hear each other, with working disks.
 struct Three {
     founders: Vec<Quorum>,
     sees: Sees,
@@ -21,7 +21,8 @@ struct Three {
 }
 
 impl Three {
-    /// Each founder is told these names and this lease length, and begins with this disk.
+    /// Each initial voter is configured with these names and this lease length, and starts with
+    /// this disk.
     fn new(told: [(&[&str], Duration); 3], disks: [(u8, Durable); 3]) -> Self {
         let identity = |number: u8, name: &str| Identity {
             id: id(name),
@@ -44,7 +45,8 @@ impl Three {
         Self { founders, sees, now: 1000 * MS, disks: written, differ: Vec::new() }
     }
 
-    /// Lets ten seconds pass. Every message arrives; those of the first founder arrive before the others have said anything.
+    /// Lets ten seconds pass. Every message arrives; those of the first voter arrive before the
+    /// others have sent anything.
     fn run(&mut self) {
         for _ in 0..100 {
             self.now += 100 * MS;
@@ -55,7 +57,7 @@ impl Three {
         }
     }
 
-    /// Lets all founders write and talk. Returns whether any had something to say.
+    /// Lets all initial voters write and send. Returns whether any had something to send.
     fn deliver(&mut self) -> bool {
         let (now, mut said) = (Now::from(self.now), false);
         for from in 0..3 {
@@ -92,7 +94,7 @@ impl Three {
         self.founders.iter().map(|founder| founder.view().map(|view| view.vouch_for)).collect()
     }
 
-    /// What one disk's founder reports of another disk that has another list.
+    /// What the voter with one disk reports about another disk that has a different list.
     fn differ(&self, by: u8, of: u8) -> Vec<&Event> {
         let about = |event: &Event| matches!(event, Event::FoundersDiffer { by, .. } if *by == disk(of));
         self.differ.iter().filter(|(own, event)| *own == disk(by) && about(event)).map(|(_, e)| e).collect()
@@ -113,8 +115,8 @@ fn founders_that_were_told_the_same_found() {
     assert_eq!(three.differ, []);
 }
 
-/// The others wait for ever for a founder that nobody has started, so the user is told: once, and again when others are
-/// missing.
+/// The others wait for ever for an initial voter that was never started, so they report it: once,
+/// and again when the set of missing voters changes.
 #[test]
 fn founders_that_are_missing_are_named() {
     let mut voter = Bench::new("a", 1, 1);
@@ -154,14 +156,15 @@ fn founders_that_are_missing_are_named() {
     voter.sees.heard.push(heard(3, "c"));
     assert_eq!(told(&mut voter, 60), [vec![id("b"), id("c")]]);
 
-    // A node that was told no founders reports nothing until it wants something.
+    // A node that is configured without initial voters reports nothing until it makes a request.
     start(&mut voter, &[]);
     assert!(told(&mut voter, 60).is_empty());
     assert!(voter.quorum.acquire(&lease()));
     assert_eq!(told(&mut voter, 60), [vec![]]);
 }
 
-/// I1: a founder that was told other names reports that to its user and to the others, which wait for it in vain.
+/// I1: an initial voter that is configured with other names reports that to its user and to the
+/// others, which are waiting for it.
 #[test]
 fn founders_that_were_told_other_names_never_found() {
     let mut three = Three::new([(ALL, 1000 * MS), (ALL, 1000 * MS), (&["b", "c"], 1000 * MS)], blank());
@@ -175,7 +178,8 @@ fn founders_that_were_told_other_names_never_found() {
     assert!(three.differ(3, 1).into_iter().map(names).eq([(3, 2)]), "{:?}", three.differ);
 }
 
-/// I1: the length of promises is part of the list. The report shows that the names agree, and gives both lengths.
+/// I1: the lease length is part of the list. The report shows that the names agree, and gives both
+/// lengths.
 #[test]
 fn founders_that_were_told_another_lease_never_found() {
     let mut three = Three::new([(ALL, 1000 * MS), (ALL, 1000 * MS), (ALL, 2000 * MS)], blank());
@@ -193,8 +197,8 @@ fn founders_that_were_told_another_lease_never_found() {
     assert!(three.differ.len() <= 8, "once or twice for each pair that differs, and not for ever");
 }
 
-/// I1: a disk is bound to the list that it has agreed to. Telling all founders the same later does not help, nor does one
-/// new disk. Giving up the founding on all disks does.
+/// I1: a disk is bound to the list that it has agreed to. Correcting the configuration of all
+/// initial voters does not help, nor does one new disk. Aborting the bootstrap on all disks does.
 #[test]
 fn only_new_disks_everywhere_free_founders_that_are_bound_to_different_lists() {
     let mut three = Three::new([(ALL, 1000 * MS), (ALL, 1000 * MS), (ALL, 2000 * MS)], blank());
@@ -217,7 +221,8 @@ fn only_new_disks_everywhere_free_founders_that_are_bound_to_different_lists() {
     assert_eq!(all_new.founded(), [Some(VouchFor::clamped(1000 * MS)); 3]);
 }
 
-/// A founder with an empty disk has heard that there is a history. Nobody sends it, so it says what it waits for.
+/// An initial voter with an empty disk has heard that the cluster exists. No node sends it the
+/// view, so it reports what it is waiting for.
 #[test]
 fn a_history_that_nobody_sends_is_asked_for() {
     let mut voter = Bench::new("a", 1, 1);

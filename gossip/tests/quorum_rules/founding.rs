@@ -1,4 +1,4 @@
-//! Founders that lost their disks, or missed the founding (I1).
+//! Initial voters that lost their disks, or missed the bootstrap (I1).
 
 use gossip::core::quorum::{
     Delta, Durable, Founders, Message, Names, Output, Quorum, Recipient, Settings, Start, View, VouchFor,
@@ -9,8 +9,8 @@ use gossip::{BootId, Event, GenesisId, Identity, Now};
 use crate::bench::{Bench, settings};
 use crate::names::{MS, disk, genesis, id, life, subjects, voters};
 
-/// A founder whose first disk is lost. It starts with another disk that has this on it, and is told the same founders as
-/// before.
+/// An initial voter whose first disk is lost. It starts with another disk that has this state, and
+/// with the same configuration as before.
 fn wiped_founder(found: Durable) -> Bench {
     let mut bench = Bench::new("a", 4, 1);
     let settings = Settings { founders: vec![id("a"), id("b"), id("c")], ..settings() };
@@ -28,7 +28,7 @@ fn wiped_founder(found: Durable) -> Bench {
     bench
 }
 
-/// Whether the founder has announced a list.
+/// Whether the initial voter has announced a list.
 fn says_list(bench: &mut Bench) -> bool {
     let says = |output: &Output| matches!(output, Output::Send { message: Message::Founding { .. }, .. });
     bench.outputs().iter().any(says)
@@ -43,8 +43,9 @@ fn a_wiped_founder_does_not_found_again_what_others_have_founded() {
     assert!(!says_list(&mut voter), "this disk is bound to a list that can never be complete");
 }
 
-/// I1: a founder announces a list once that is on its disk. Otherwise a founder that dies in between has told others to
-/// count on a disk that is bound to nothing, and agrees to another list in its next life.
+/// I1: an initial voter announces a list only once that is durable. Otherwise, if it crashed in
+/// between, the others would rely on a disk that is not bound, and its next incarnation could agree
+/// to another list.
 #[test]
 fn a_list_is_announced_once_it_is_on_the_disk() {
     let list = lists().0;
@@ -58,7 +59,8 @@ fn a_list_is_announced_once_it_is_on_the_disk() {
         voter.wait(100 * MS);
         let written = voter.quorum.poll_write().map(|durable| durable.founders.clone());
         assert_eq!(written, Some(Some(list.clone())), "and that takes its time");
-        // Until then it does not announce the list to a founder that asks either, or because all others have announced it.
+        // Until then it does not announce the list to an initial voter that asks either, or because
+        // all others have announced it.
         for by in [2, 3] {
             voter.hear(by, announcement());
             voter.wait(1000 * MS);
@@ -72,7 +74,8 @@ fn a_list_is_announced_once_it_is_on_the_disk() {
     }
 }
 
-/// One founder that has heard of a history keeps all of them from beginning a second one.
+/// One initial voter that has heard of an existing cluster keeps all of them from bootstrapping a
+/// second one.
 #[test]
 fn who_has_been_shown_a_history_agrees_to_no_list_of_those_who_have_not() {
     let list = Founders { voters: voters([(4, "a"), (2, "b"), (3, "c")]), vouch_for: genesis().vouch_for };
@@ -109,8 +112,8 @@ fn a_founder_that_missed_the_beginning_follows_the_history_it_agreed_to() {
     assert_eq!(voter.quorum.view(), Some(&later));
 }
 
-/// I1: a founder that has just learnt of a history, and has not stored it yet, agrees to no other list. Least of all does
-/// it say that everybody has.
+/// I1: an initial voter that has just learnt of an existing cluster, and has not stored its view
+/// yet, agrees to no other list. Nor does it announce that all have agreed.
 #[test]
 fn a_view_on_its_way_to_the_disk_ends_the_founding() {
     let mut voter = wiped_founder(Durable::default());
@@ -126,7 +129,7 @@ fn a_view_on_its_way_to_the_disk_ends_the_founding() {
     assert_eq!(voter.quorum.view().map(|view| view.genesis), Some(known.genesis));
 }
 
-/// The list that the founder's new disk has agreed to, and the list that the others agreed to before.
+/// The list that the voter's new disk has agreed to, and the list that the others agreed to before.
 fn lists() -> (Founders, Founders) {
     let list = |own: u8| Founders {
         voters: voters([(own, "a"), (2, "b"), (3, "c")]),
@@ -135,8 +138,8 @@ fn lists() -> (Founders, Founders) {
     (list(4), list(1))
 }
 
-/// The voter with the disk `by` shows the founder the history that began with the other list. Returns the view that the
-/// founder has then stored.
+/// The voter with the disk `by` shows this one the cluster that was bootstrapped with the other
+/// list. Returns the view that this voter has then stored.
 fn shown_history(voter: &mut Bench, by: u8) -> Option<View> {
     voter.chain = lists().1.view();
     let (view, hash) = (voter.chain.clone(), voter.chain.hash());
@@ -147,16 +150,17 @@ fn shown_history(voter: &mut Bench, by: u8) -> Option<View> {
     voter.quorum.view().map(|view| View::clone(view))
 }
 
-/// I1: the founder lost its disk after it had announced the first list, so the others may found with that. Its new disk
-/// has agreed to a list to which they will never agree.
+/// I1: the voter lost its disk after it had announced the first list, so the others may bootstrap
+/// with that. Its new disk has agreed to a list to which they will never agree.
 #[test]
 fn a_list_is_void_once_a_disk_on_it_is_bound_to_another() {
     let (ours, theirs) = lists();
     let agreed = Durable { founders: Some(ours), ..Durable::default() };
-    // The word of a node that is not on the list does not make the list void: all that are on it may be about to found
-    // with it.
+    // A message from a node that is not on the list does not make the list void: all that are on it
+    // may be about to bootstrap with it.
     assert_eq!(shown_history(&mut wiped_founder(agreed.clone()), 9), None);
-    // A disk on the list makes it void: by showing the history itself, or by announcing the list to which it is bound.
+    // A disk on the list makes it void: by showing the other cluster itself, or by announcing the
+    // list to which it is bound.
     assert_eq!(shown_history(&mut wiped_founder(agreed.clone()), 2), Some(theirs.view()));
     let mut voter = wiped_founder(agreed);
     voter.hear(3, Message::Founding { founders: theirs.clone(), complete: false });
@@ -169,13 +173,14 @@ fn a_list_is_void_once_a_disk_on_it_is_bound_to_another() {
     voter.write(true);
     assert_eq!(voter.quorum.view(), None, "a third history is none of its business");
     assert_eq!(shown_history(&mut voter, 9), Some(theirs.view()));
-    // One of the others has not heard yet that its list is complete. The founder cannot tell it so, since it agreed to
-    // another list.
+    // One of the others has not heard yet that its list is complete. This voter cannot confirm
+    // that, since it agreed to another list.
     voter.hear(3, Message::Founding { founders: theirs, complete: false });
     assert!(!says_list(&mut voter));
 }
 
-/// Nobody founds with a void list. Its disk agrees to no other list either: that word could complete the other one.
+/// No node bootstraps with a void list. Its disk agrees to no other list either: that agreement
+/// could complete the other one.
 #[test]
 fn a_disk_whose_list_is_void_agrees_to_no_other() {
     let (ours, theirs) = lists();
@@ -193,8 +198,8 @@ fn a_disk_whose_list_is_void_agrees_to_no_other() {
     assert_eq!(voter.quorum.view(), None);
 }
 
-/// `Misfounded` carries only names, so a founder that hears nothing else cannot tell that the lease lengths differ. It
-/// reports them once it knows them, and not again.
+/// `Misfounded` carries only names, so an initial voter that hears nothing else cannot tell that
+/// the lease lengths differ. It reports them once it knows them, and not again.
 #[test]
 fn a_lease_that_differs_is_told_once_it_is_known() {
     let mut voter = wiped_founder(Durable::default());

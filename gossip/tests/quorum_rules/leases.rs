@@ -95,7 +95,8 @@ fn warned_and_expired(owner: &mut Bench, longest: Duration) -> (Option<Duration>
     (warned, expired)
 }
 
-/// A holder that nobody hears any more is warned a third of L_n before its handle ends, and each time anew.
+/// A holder that the voters no longer hear is warned a third of L_n before its handle expires, and
+/// again each time this happens.
 #[test]
 fn a_holder_is_warned_a_third_before_the_end() {
     let mut owner = Bench::new("x", 8, 1);

@@ -1,4 +1,4 @@
-//! Which nodes can have it decided that they left (`Leave`), and which cannot.
+//! For which nodes the voters can decide a graceful leave (`Leave`), and for which they cannot.
 
 use gossip::core::quorum::{Delta, Denial, Inapplicable, Message, View, Wish};
 use gossip::{BootId, Event, Identity};
@@ -10,17 +10,18 @@ fn leave(name: &str, incarnation: u64) -> Delta {
     Delta::Leave(subject(name, incarnation))
 }
 
-/// The view to which these deltas lead from the genesis.
+/// The view to which these deltas lead from view 0.
 fn after(deltas: &[Delta]) -> View {
     deltas.iter().fold(genesis(), |view, delta| View::clone(&view.after(delta).expect("applicable")))
 }
 
-/// Grants a lease to the first life of x.
+/// Grants a lease to the first incarnation of x.
 fn owned() -> Delta {
     Delta::Acquire { lease: lease(), owner: Bench::new("a", 1, 1).owner(), request: 1 }
 }
 
-/// The earlier life's handle may be alive, on another machine of that name. Only an eviction proves the contrary.
+/// The earlier incarnation's handle may still be valid, on another machine of that name. Only an
+/// eviction proves that it is not.
 #[test]
 fn nobody_leaves_while_an_earlier_life_of_it_owns_a_lease() {
     let view = after(&[owned()]);
@@ -32,8 +33,9 @@ fn nobody_leaves_while_an_earlier_life_of_it_owns_a_lease() {
     assert_eq!(over.after(&leave("x", 2)).err(), None);
 }
 
-/// I2, S5: two processes have one name and incarnation, because nobody remembered the first when the second came. The
-/// farewell of one does not end the lease of the other, whether that was granted before the farewell or after it.
+/// I2, S5: two processes have the same name and incarnation, because no node remembered the first
+/// when the second joined. The leave of one does not end the lease of the other, whether that was
+/// granted before the leave or after it.
 #[test]
 fn nobody_ends_what_another_process_of_its_name_owns() {
     for granted_first in [true, false] {
@@ -72,7 +74,7 @@ fn a_voter_does_not_leave_and_neither_does_one_to_come() {
     }
 }
 
-/// Sends a farewell to the first voter. Returns its denials, and what it then proposes.
+/// Sends a leave request to the first voter. Returns its denials, and what it then proposes.
 fn on_farewell(voter: &mut Bench, owner: Identity) -> (Vec<Message>, Option<Delta>) {
     voter.hear(8, Message::Request { owner, number: 7, wish: Wish::Leave });
     let denied =
@@ -80,7 +82,7 @@ fn on_farewell(voter: &mut Bench, owner: Identity) -> (Vec<Message>, Option<Delt
     (denied, voter.proposal(1))
 }
 
-/// A node that would wait for its `Leave` in vain is told so.
+/// A node whose `Leave` can never be decided gets a denial.
 #[test]
 fn whoever_may_not_leave_is_denied_it() {
     let reason = Denial::EarlierLife;

@@ -1,4 +1,5 @@
-//! The level of views: raised only if all voters can follow, and never guessed at by those who cannot (section 18).
+//! The cluster version: it is raised only if all voters support it, and a node never interprets a
+//! version that it does not support (section 18).
 
 use gossip::core::quorum::{Delta, Inapplicable, Message, Output, VouchFor, Wish};
 use gossip::wire::{Bytes, Minor, pack, unpack};
@@ -7,7 +8,7 @@ use gossip::{BootId, Denial, Epoch, Event, Identity};
 use crate::bench::Bench;
 use crate::names::{MS, disk, genesis, id, lease, life, voters};
 
-/// A length of vouchers beside a level, as it is written.
+/// A lease length together with a cluster version, as they are encoded.
 fn beside(level: u8, ms: u32) -> VouchFor {
     unpack(&pack(&(ms | u32::from(level) << 24))).expect("in range")
 }
@@ -85,7 +86,7 @@ fn a_level_is_not_raised_while_a_voter_is_silent() {
     assert!(voter.proposal(1).is_some());
 }
 
-/// It would never learn of its lease, which would be nobody's while it lives.
+/// It would never learn of its lease, which would be blocked for as long as it runs.
 #[test]
 fn who_cannot_follow_is_granted_nothing() {
     for (boot, asks_before, granted) in [(OLD, false, false), (OLD, true, false), (new(), false, true)] {
@@ -112,7 +113,7 @@ fn is_outdated(event: &Event) -> bool {
     matches!(event, Event::Outdated { id: own, reads } if *own == id("a") && *reads == Minor::OURS)
 }
 
-/// A later release raises the level beyond what this one reads.
+/// A later release raises the cluster version beyond what this one supports.
 #[test]
 fn a_node_that_cannot_follow_stays_where_it_is_and_says_so_once() {
     let mut voter = Bench::new("a", 1, 1);
@@ -128,7 +129,8 @@ fn a_node_that_cannot_follow_stays_where_it_is_and_says_so_once() {
     assert!(outputs.is_empty(), "it neither asks for views nor decides any: {outputs:?}");
 }
 
-/// Later releases may write views in another way. What is undamaged and cannot be read is theirs.
+/// Later releases may encode views differently. A snapshot that is undamaged but cannot be decoded
+/// comes from one of them.
 #[test]
 fn a_whole_view_of_a_later_release_is_no_damage() {
     let whole = [0xff, 2, 3, 4];

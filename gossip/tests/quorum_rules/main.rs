@@ -1,4 +1,4 @@
-//! Tests of one quorum state machine by itself, with a disk that takes its time.
+//! Tests of one quorum state machine in isolation, with a disk whose writes take time.
 //!
 //! Each test is an execution that once broke it, or that would if a rule were removed.
 #![allow(unreachable_pub, reason = "a program of its own, in several files")]

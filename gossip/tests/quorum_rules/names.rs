@@ -1,4 +1,4 @@
-//! Short forms: names, disks, subjects, and the view that all histories here begin with.
+//! Short forms: names, disks, subjects, and the view 0 of all these tests.
 
 use std::time::Duration;
 

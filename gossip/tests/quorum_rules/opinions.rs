@@ -30,7 +30,8 @@ fn a_voter_knows_that_its_own_former_life_is_over() {
     assert_eq!(answer(&mut voter, subject("b", 4)), Some(Opinion::Suspect));
 }
 
-/// D6: a voter that asks is alive. If this voter does not hear it, it may fail to hear other live nodes, too.
+/// D6: a voter that polls is alive. If this voter does not hear it, it may fail to hear other live
+/// nodes, too.
 #[test]
 fn a_voter_accuses_nobody_when_one_asks_that_it_has_not_heard_again() {
     let mut voter = Bench::new("b", 2, 1);
@@ -73,14 +74,15 @@ fn reacquainting(name: &str, number: u8, opinion: Opinion, third_is_heard: bool)
     voter
 }
 
-/// D6: voters have come back without which there was no majority. For ten intervals after that, no silence counts, since
-/// the network was cut.
+/// D6: voters without which there was no majority have reconnected. For ten intervals after that,
+/// no silence counts, since the network was partitioned.
 #[test]
 fn a_voter_counts_no_silence_until_it_can_have_heard_all_again() {
     for (opinion, third_is_heard, meanwhile) in [
         (Opinion::Suspect, false, Opinion::Unsure),
         (Opinion::Trust, false, Opinion::Trust),
-        // With the third voter this one had a majority all the time. One voter that comes and goes does not hold anything up.
+        // With the third voter this one had a majority all the time. One flapping voter delays
+        // nothing.
         (Opinion::Suspect, true, Opinion::Suspect),
     ] {
         let mut voter = reacquainting("b", 2, opinion, third_is_heard);
@@ -126,7 +128,7 @@ fn what_observers_do_not_hear_says_nothing_to_a_voter_that_has_just_come_back() 
     }
 }
 
-/// D6: nor does such a voter propose to suspend anybody, whatever the others say.
+/// D6: nor does such a voter propose a suspension, whatever the others reply.
 #[test]
 fn a_voter_that_has_just_come_back_suspends_nobody() {
     let mut voter = reacquainting("a", 1, Opinion::Suspect, false);
@@ -171,16 +173,18 @@ fn an_answer_from_before_a_restoration_suspends_nobody() {
     voter.write(true);
     voter.wait(MS);
     assert_eq!(voter.proposal(1), None);
-    // About a node that it still suspects, the voter asks anew.
+    // The voter polls again about a node that it still suspects.
     voter.wait(1000 * MS);
     assert_eq!(voter.answer_all(Opinion::Suspect), 3);
     assert_eq!(voter.proposal(1), Some(Delta::Suspend(subjects("x", 1))));
 }
 
-/// What a voter answers about a node that it does not observe. The first of the node's four observers give this
-/// testimony, the others none. `answers` says whether the node answers when the voter calls it.
+/// What a voter replies about a node that it does not observe. The first of the node's four
+/// observers reply with these opinions, and the others do not reply. `answers` says whether the
+/// node replies to the voter's probe.
 ///
-/// Returns the answer after one ballot timeout, whether the voter called the node, and the answer after another timeout.
+/// Returns the reply after one ballot timeout, whether the voter probed the node, and the reply
+/// after another timeout.
 fn answer_on_testimony(testimony: &[Opinion], answers: bool) -> (Option<Opinion>, bool, Option<Opinion>) {
     answer_of_observers(4, testimony, answers)
 }
@@ -229,7 +233,8 @@ fn answer_of_observers(
     (first, called, second)
 }
 
-/// D1, S3: testimony from before a suspension does not count towards a certificate after it.
+/// D1, S3: an observer's reply from before a suspension does not count towards a certificate after
+/// it.
 #[test]
 fn testimony_from_before_a_suspension_is_not_waited_for_after_it() {
     let mut voter = Bench::new("b", 2, 1);
@@ -246,8 +251,8 @@ fn testimony_from_before_a_suspension_is_not_waited_for_after_it() {
     assert!(!voter.outputs().iter().any(answers), "the question was put before the suspension");
 }
 
-/// E1: observers that do not answer leave the count. The others decide if they are at least half of all and agree.
-/// Otherwise the voter calls the node itself.
+/// E1: observers that do not reply are not counted. The others decide if they are at least half of
+/// all and agree. Otherwise the voter probes the node itself.
 #[test]
 fn observers_that_do_not_answer_leave_the_count() {
     use Opinion::{Suspect, Trust};
@@ -258,9 +263,9 @@ fn observers_that_do_not_answer_leave_the_count() {
     assert_eq!(answer_on_testimony(&[], true), (None, true, Some(Trust)));
 }
 
-/// E1: if observers disagree, and no more than half of all say the same, they do not decide. *Unsure* is an answer too.
-/// Otherwise one more or fewer observer that is unsure would have a node suspended and restored again and again, although
-/// it answers every call.
+/// E1: if observers disagree, and no more than half of all have the same opinion, they do not
+/// decide. *Unsure* is a reply too. Otherwise one more or fewer unsure observer would get a node
+/// suspended and restored repeatedly, although it replies to every probe.
 #[test]
 fn observers_that_do_not_agree_have_the_node_called() {
     use Opinion::{Suspect, Trust, Unsure};
@@ -271,14 +276,15 @@ fn observers_that_do_not_agree_have_the_node_called() {
     ] {
         assert_eq!(answer_on_testimony(&divided, true), (None, true, Some(Trust)), "{divided:?}");
     }
-    // One more *unsure* makes no difference as long as too few have made up their minds.
+    // One more *unsure* makes no difference as long as too few observers have a definite opinion.
     assert_eq!(answer_of_observers(6, &[Suspect, Suspect], true), (None, true, Some(Trust)));
     assert_eq!(answer_of_observers(6, &[Suspect, Suspect, Unsure], true), (None, true, Some(Trust)));
     assert_eq!(answer_on_testimony(&[Suspect, Suspect, Trust, Unsure], false), (None, true, Some(Suspect)));
     assert_eq!(answer_on_testimony(&[Suspect, Suspect, Unsure, Unsure], false), (None, true, Some(Suspect)));
 }
 
-/// E1: where observers disagree, one answer more or less could decide, and one may be lost. So the voter calls the node.
+/// E1: where observers disagree, a single reply could decide, and one may be lost. So the voter
+/// probes the node.
 #[test]
 fn a_lost_testimony_does_not_decide_where_observers_do_not_agree() {
     use Opinion::{Suspect, Trust, Unsure};
@@ -298,7 +304,8 @@ fn a_lost_testimony_does_not_decide_where_observers_do_not_agree() {
     assert_eq!(answer_of_observers(6, &most, true), (Some(Suspect), false, None));
 }
 
-/// E1: observers that have not answered are asked again, so that one lost datagram does not cost their testimony.
+/// E1: observers that have not replied are polled again, so that one lost datagram does not lose
+/// their opinion.
 #[test]
 fn observers_that_do_not_answer_are_asked_again() {
     let mut voter = Bench::new("b", 2, 1);
@@ -326,8 +333,8 @@ fn observers_that_do_not_answer_are_asked_again() {
     assert_eq!(asked, [4, 2], "with three of four that agree it is over");
 }
 
-/// E1: an unanswered call does not outweigh the observers that hear the node if they are as many as those that do not.
-/// Otherwise one lost datagram would suspend a healthy node.
+/// E1: an unanswered probe does not outweigh the observers that hear the node if they are as many
+/// as those that do not. Otherwise one lost datagram would suspend a healthy node.
 #[test]
 fn a_call_that_is_not_answered_does_not_outweigh_an_observer_that_hears_the_node() {
     use Opinion::{Suspect, Trust, Unsure};
@@ -337,7 +344,7 @@ fn a_call_that_is_not_answered_does_not_outweigh_an_observer_that_hears_the_node
     assert_eq!(answer_on_testimony(&[Unsure; 4], false), (None, true, Some(Suspect)));
 }
 
-/// The testimony that an observer gives about a subject.
+/// An observer's reply to a poll about a subject.
 fn testimony(observer: &mut Bench, about: Subject) -> Option<Opinion> {
     observer.hear(1, Message::Inquire { question: 4, subject: about });
     observer.outputs().into_iter().find_map(|output| match output {
@@ -346,9 +353,9 @@ fn testimony(observer: &mut Bench, about: Subject) -> Option<Opinion> {
     })
 }
 
-/// T4: an observer hears a node that has been isolated for long. It cannot tell whether the voters reach that node, so
-/// they call it themselves, suspended or not. Otherwise the lease of an owner that only its neighbours hear would be free
-/// for nobody.
+/// T4: an observer hears a node that has been isolated for a long time. It cannot tell whether the
+/// voters reach that node, so they probe it themselves, suspended or not. Otherwise the lease of an
+/// owner that only its neighbours hear would never become free.
 #[test]
 fn whoever_is_heard_and_has_long_been_isolated_is_called_by_the_voters() {
     let mut observer = Bench::new("c", 7, 1);
@@ -366,8 +373,9 @@ fn whoever_is_heard_and_has_long_been_isolated_is_called_by_the_voters() {
     assert_eq!(answer_on_testimony(&[Opinion::Unsure; 4], false), (None, true, Some(Opinion::Suspect)));
 }
 
-/// E1: a voter calls a node several times, within one ballot timeout, before its silence counts. Otherwise one lost call
-/// or answer would make voters suspect a node that all its observers hear, and certify its end.
+/// E1: a voter probes a node several times, within one ballot timeout, before its silence counts.
+/// Otherwise one lost probe or reply would make voters suspect a node that all its observers hear,
+/// and issue certificates for it.
 #[test]
 fn a_node_is_not_lost_with_one_call() {
     for lost in 0..4 {
@@ -397,8 +405,8 @@ fn a_node_is_not_lost_with_one_call() {
     }
 }
 
-/// D1: an inquiry answers no second question that is put during it. A voter that asks again meanwhile gets an answer to
-/// its first question, and may ask a third time.
+/// D1: an observer poll does not answer a second question that arrives during it. A voter that asks
+/// again meanwhile gets a reply to its first question, and may ask a third time.
 #[test]
 fn a_later_question_is_not_answered_with_testimony_from_before_it() {
     let mut voter = Bench::new("b", 2, 1);
@@ -415,8 +423,8 @@ fn a_later_question_is_not_answered_with_testimony_from_before_it() {
     assert_eq!(answered, [2]);
 }
 
-/// E1: a voter that has just started may not know where a node is. Until it has had the time to meet everybody, it does
-/// not hold against a node that it cannot call it.
+/// E1: a voter that has just started may not know a node's address. Until it has had time to learn
+/// all members, it does not suspect a node merely because it cannot probe it.
 #[test]
 fn who_could_not_be_called_is_not_suspected_by_a_voter_that_has_just_started() {
     let answer_at = |age| {
@@ -436,11 +444,12 @@ fn who_could_not_be_called_is_not_suspected_by_a_voter_that_has_just_started() {
         })
     };
     assert_eq!(answer_at(500 * MS), Some(Opinion::Unsure));
-    // Otherwise the lease of an owner that nobody remembers would never be free.
+    // Otherwise the lease of an owner that no node remembers would never become free.
     assert_eq!(answer_at(2000 * MS), Some(Opinion::Suspect));
 }
 
-/// E1, D1: testimony counts only if it comes from an observer that was asked, not from somebody else that knows the question.
+/// E1, D1: a reply counts only if it comes from an observer that was polled, not from another node
+/// that knows the poll's id.
 #[test]
 fn testimony_of_who_was_not_asked_is_not_counted() {
     let mut voter = Bench::new("b", 2, 1);
@@ -467,7 +476,7 @@ fn testimony_of_who_was_not_asked_is_not_counted() {
     assert!(answered(&mut voter, Recipient::Member(Key(2))));
 }
 
-/// An observer that has just joined may have no view yet. Its testimony counts all the same.
+/// An observer that has just joined may have no view yet. Its reply still counts.
 #[test]
 fn testimony_counts_from_an_observer_that_has_no_view_yet() {
     let mut voter = Bench::new("b", 2, 1);

@@ -1,4 +1,5 @@
-//! Requests to change voters are about the electorate of their time. The network may deliver a copy much later.
+//! A reconfiguration request applies only to the voter configuration in which it was made. The
+//! network may deliver a copy much later.
 
 use std::time::Duration;
 
@@ -39,8 +40,8 @@ fn a_late_copy_of_a_change_of_voters_is_not_obeyed_again() {
     assert!(begins(&mut voter, change(since)));
 }
 
-/// A seal that was taken back is no change, even if the change is only one of disks under the same names. The node asks
-/// again.
+/// An aborted joint configuration is not a completed change, even if only the storage ids differ
+/// and the names are the same. The node requests the change again.
 #[test]
 fn a_change_whose_seal_was_taken_back_is_asked_for_again() {
     let mut owner = Bench::new("x", 8, 1);
@@ -108,8 +109,8 @@ fn a_late_copy_does_not_take_back_another_seal() {
     }
 }
 
-/// The interval is 100 ms, and the margin is 10 ms. What the configuration refuses at the founding is refused later, too. W grows
-/// with the length.
+/// The interval is 100 ms, and the margin is 10 ms. A length that the configuration rejects at
+/// bootstrap is rejected later, too. W grows with the length.
 #[test]
 fn a_length_of_vouchers_that_the_settings_do_not_allow_is_neither_asked_for_nor_proposed() {
     for (ms, allowed) in [(499, false), (500, true), (2001, true), (600_000, true)] {
@@ -140,21 +141,23 @@ fn leases_are_unfit_only_if_they_are_too_short() {
     }
 }
 
-/// No view would ever fulfil that wish, so it would stay, and undo what somebody else wants later.
+/// No view would ever fulfil that request, so it would stay pending, and undo another node's later
+/// change.
 #[test]
 fn the_length_of_vouchers_that_there_is_is_not_asked_for() {
     let mut owner = Bench::new("x", 8, 1);
     let there_is = owner.chain.vouch_for.get();
     owner.quorum.set_vouch(there_is).expect("allowed");
     assert!(owner.quorum.owes_nothing());
-    // Such a call does withdraw an earlier wish for another length.
+    // Such a call does withdraw an earlier request for another length.
     owner.quorum.set_vouch(2 * there_is).expect("allowed");
     assert!(!owner.quorum.owes_nothing());
     owner.quorum.set_vouch(there_is).expect("allowed");
     assert!(owner.quorum.owes_nothing());
 }
 
-/// The node need not wait until the voters take the seal back by themselves, after 20 L_v.
+/// The node need not wait until the voters abort the joint configuration by themselves, after 20
+/// L_v.
 #[test]
 fn a_seal_that_somebody_wants_taken_back_is_taken_back() {
     let mut owner = Bench::new("x", 8, 1);
@@ -199,8 +202,8 @@ fn others_decisions_do_not_keep_a_request_with_a_voter_that_is_out_of_reach() {
     assert!(asked.len() >= 5, "each has had a turn of two ballot timeouts: {asked:?}");
 }
 
-/// A node that asks for the present voters, with their present disks, is told so. Otherwise it would go on asking, and
-/// undo the next change that somebody else wants.
+/// A node that requests the current voters, with their current disks, gets a denial. Otherwise it
+/// would keep asking, and undo another node's next change.
 #[test]
 fn who_asks_for_the_voters_that_there_are_is_told_so() {
     let mut wanted = Names::default();
@@ -225,7 +228,7 @@ fn who_asks_for_the_voters_that_there_are_is_told_so() {
     assert_eq!(owner.said().into_iter().find_map(asked), None);
 }
 
-/// A leaving voter waits for the leases that it gives back, and for nothing else that it has asked for.
+/// A leaving voter waits for the release of its leases, and for none of its other requests.
 #[test]
 fn who_leaves_owes_nobody_what_it_asked_for() {
     let mut voter = Bench::new("a", 1, 1);
@@ -236,8 +239,8 @@ fn who_leaves_owes_nobody_what_it_asked_for() {
     assert!(voter.quorum.owes_nothing());
 }
 
-/// S2: a life whose end has been dropped from the record may still have a request on its way. A life that is heard is
-/// alive, and its request counts.
+/// S2: an incarnation whose tombstone has been dropped may still have a request in flight. An
+/// incarnation that is heard is alive, and its request counts.
 #[test]
 fn a_life_that_the_floor_has_passed_is_granted_nothing_unless_it_is_heard() {
     for (floor, heard, granted) in [(0, false, true), (1, false, false), (1, true, true)] {
@@ -252,8 +255,9 @@ fn a_life_that_the_floor_has_passed_is_granted_nothing_unless_it_is_heard() {
     }
 }
 
-/// A voter once promised to vouch for thirty seconds, and a seal is taken back after twenty of today's vouchers. What has
-/// run out long ago must not keep the voter from certifying the seal, or voters could never be replaced again.
+/// A voter once gave vouchers of thirty seconds, and a joint configuration is aborted after twenty
+/// of the current lease lengths. Vouchers that expired long ago must not keep the voter from
+/// certifying the joint configuration, or voters could never be replaced again.
 #[test]
 fn long_vouchers_of_long_ago_do_not_hold_up_a_change_of_voters() {
     let mut voter = Bench::new("a", 1, 1);

@@ -1,4 +1,4 @@
-//! A state machine that waits for something does not ask to be woken for it again and again.
+//! A state machine that is waiting for something does not busy-loop on its timers.
 
 use gossip::core::quorum::{Delta, Voters};
 use gossip::wire::RegisterMessage;
@@ -34,7 +34,8 @@ fn a_voter_is_at_rest_while_a_slow_disk_takes_the_next_view() {
 fn a_voter_is_at_rest_after_a_restoration_it_does_not_agree_with() {
     let mut voter = Bench::new("b", 2, 1);
     voter.sees.whom = Some((subject("x", 1), Opinion::Suspect));
-    // The amnesty after its start is over. The voter still vouches for the node before that is suspended.
+    // The grace period after its start is over. The voter still vouches for the node before that is
+    // suspended.
     voter.wait(2000 * MS);
     let whom = voter.owner();
     assert!(voter.quorum.vouch(&whom, Now::from(voter.now).into()).is_some());

@@ -13,12 +13,12 @@ pub struct Sees {
     pub whom: Option<(Subject, Opinion)>,
     /// When it last heard that subject.
     pub heard_at: Duration,
-    /// Whether that subject has called itself isolated for long.
+    /// Whether that subject has reported itself isolated for a long time.
     pub isolated: bool,
     pub heard: Vec<Identity>,
-    /// The observers of everybody else.
+    /// The observers of all other nodes.
     pub observers: Vec<Key>,
-    /// Nodes that others doubt.
+    /// Nodes that other observers suspect.
     pub doubted: Vec<Subject>,
     /// Voters that it does not hear, or not yet again; and when other voters came back.
     pub silent_voters: Vec<NodeId>,

@@ -1,4 +1,4 @@
-//! A node judges its own standing, whatever others vouch for (V5).
+//! A node determines its own quorum status, whatever vouchers others give it (V5).
 
 use gossip::core::quorum::{Delta, Voters, Wanted};
 use gossip::{Event, Identity, LeaseState, Now, Standing};
@@ -6,8 +6,9 @@ use gossip::{Event, Identity, LeaseState, Now, Standing};
 use crate::bench::Bench;
 use crate::names::{MS, disk, id, lease, life, subject, subjects};
 
-/// Others may not hear a node for a moment, and suspend it. What it was promised still holds: nobody gets its lease before a
-/// majority has seen its promises run out. If it is restored in time, nothing has happened.
+/// The voters may not hear a node for a moment, and suspend it. Its vouchers still hold: no other
+/// node gets its lease before they have expired at a majority. If it is restored in time, it is
+/// unaffected.
 #[test]
 fn who_is_suspended_keeps_its_lease_for_as_long_as_it_was_promised() {
     for restored in [false, true] {
@@ -45,7 +46,8 @@ fn the_suspension_of_an_earlier_life_is_none_of_the_next_one() {
     assert_eq!(node.quorum.standing(), Standing::InQuorum);
 }
 
-/// A warning comes when a third of the promises is left. It is taken back, and a longer lease on its way is no reason for one.
+/// The warning comes when a third of the vouchers' time is left. It is withdrawn on renewal, and a
+/// pending longer lease length does not cause one.
 #[test]
 fn a_lease_is_endangered_only_while_it_is() {
     let mut node = Bench::new("x", 8, 1);
@@ -81,9 +83,10 @@ fn a_lease_is_endangered_only_while_it_is() {
     assert_eq!(told(&mut node), ["endangered"]);
 }
 
-/// A promise lasts as long as it was given for. A voter that vouches by a later electorate does not take it back.
-/// Otherwise a change of voters would end the lease of each owner that is still writing the seal to its disk, or hears
-/// the new voters a little later.
+/// A voucher lasts as long as it was given for. A voter that vouches under a later voter
+/// configuration does not revoke it. Otherwise a reconfiguration would end the lease of each owner
+/// that is still writing the joint configuration to its disk, or hears the new voters a little
+/// later.
 #[test]
 fn a_voucher_of_a_later_electorate_takes_nothing_from_an_earlier_one() {
     let owner = || {
@@ -110,7 +113,7 @@ fn a_voucher_of_a_later_electorate_takes_nothing_from_an_earlier_one() {
             owner.write(true);
         }
         owner.wait(100 * MS);
-        // The old voters have stored the seal, and are heard first.
+        // The old voters have stored the joint configuration, and are heard first.
         owner.hear_vouchers();
         let expired = |event: &Event| matches!(event, Event::Lease { state: LeaseState::Expired, .. });
         assert!(!owner.events().iter().any(expired), "stored here: {stored}");
@@ -122,7 +125,7 @@ fn a_voucher_of_a_later_electorate_takes_nothing_from_an_earlier_one() {
         }
         owner.write(true);
         assert!(owner.quorum.holds(&lease()).is_some());
-        // By now all earlier promises have run out. The vouchers of both majorities keep the lease.
+        // By now all earlier vouchers have expired. The vouchers of both majorities keep the lease.
         owner.wait(850 * MS);
         assert!(owner.quorum.holds(&lease()).is_some(), "stored here: {stored}");
         owner.wait(200 * MS);

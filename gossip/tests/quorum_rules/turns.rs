@@ -1,4 +1,4 @@
-//! Whose turn it is when many want one lease.
+//! The order of grants when many nodes want one lease.
 
 use gossip::core::quorum::{Delta, Message, Output, Recipient, Wish};
 use gossip::{BootId, Identity, NodeId};
@@ -46,7 +46,7 @@ fn grant(voter: &mut Bench) -> NodeId {
     winner
 }
 
-/// The one that gives the lease back is the first to know that it is free, and asks first.
+/// The node that releases the lease is the first to know that it is free, and asks first.
 #[test]
 fn each_gets_its_turn_however_early_others_ask_again() {
     const CONTENDERS: u8 = 12;
@@ -70,7 +70,8 @@ fn each_gets_its_turn_however_early_others_ask_again() {
     assert_eq!(first, second, "and so on");
 }
 
-/// Who no longer wants the lease holds nobody up for long, and a single one waits for nobody.
+/// A node that no longer wants the lease does not delay others for long, and a single contender
+/// does not wait at all.
 #[test]
 fn a_lease_is_not_kept_for_those_who_have_given_up() {
     let mut voter = Bench::new("a", 1, 1);

@@ -7,18 +7,18 @@ use gossip::{Identity, Opinion};
 use crate::bench::Bench;
 use crate::names::{MS, first_ballot, id, lease, subject, subjects};
 
-/// The first voter. It suspects nobody itself, but others doubt these subjects.
+/// The first voter. It suspects no node itself, but other observers suspect these subjects.
 fn voter(doubted: &[Subject]) -> Bench {
     let mut voter = Bench::new("a", 1, 1);
     voter.sees.doubted = doubted.to_vec();
-    // The owner of the lease is heard. Otherwise it would be a case itself.
+    // The owner of the lease is heard. Otherwise the voter would open a suspicion round for it too.
     voter.sees.heard = vec![voter.owner()];
     voter
 }
 
 impl Bench {
-    /// Keeps the voter from proposing anything while a promise is on its way to the disk, so that several things become
-    /// ripe at the same time.
+    /// Keeps the voter from proposing anything while it writes a promise, so that several proposals
+    /// become ready at the same time.
     fn hold_back(&mut self) {
         self.hear_register(RegisterMessage::Prepare { ballot: first_ballot() });
     }
@@ -28,7 +28,8 @@ impl Bench {
         self.write(true);
     }
 
-    /// All voters certify the end of this subject, which has been suspended since the newest view.
+    /// All voters issue certificates for this subject, which has been suspended since the newest
+    /// view.
     fn certify(&mut self, subject: &Subject) {
         for from in 1..=3 {
             let message = Message::Certificate { subject: subject.clone(), since: self.chain.epoch };
@@ -104,7 +105,7 @@ fn verdicts_go_first() {
     assert_eq!(voter.proposal(1), Some(acquire(1, voter.owner())));
 }
 
-/// A node that is well again does not wait for verdicts about nodes that are not.
+/// The restoration of a recovered node does not wait for verdicts about other nodes.
 #[test]
 fn a_restoration_goes_before_a_suspension() {
     let mut voter = voter(&[subject("y", 1)]);
@@ -142,7 +143,8 @@ fn each_grant_waits_one_ballot_timeout_for_a_verdict_that_is_pending() {
         assert_eq!(voter.proposal(1).as_ref(), Some(&grant), "no longer than that");
         voter.follow(&grant);
     }
-    // No grant waits for a doubt that is ten seconds old and that no majority shares: it may be due to one bad link.
+    // No grant waits for a suspicion that is ten seconds old and that no majority shares: it may be
+    // due to one bad link.
     voter.wait(10_000 * MS);
     let lease = id("lease3");
     let grant = Delta::Acquire { lease: lease.clone(), owner: voter.owner(), request: 3 };

@@ -7,7 +7,7 @@ use gossip::{BootId, Epoch, Identity};
 
 use crate::names::{disk, genesis, id, lease, life, subject, subjects};
 
-/// How many lives one view can end, at most.
+/// How many incarnations one view can end, at most.
 const TOGETHER: usize = 8;
 
 /// The incarnations of x that are tried.
@@ -17,7 +17,7 @@ fn owner(incarnation: u64) -> Identity {
     Identity { id: id("x"), storage: disk(8), incarnation: life(incarnation), boot: BootId([9; 16]) }
 }
 
-/// All deltas about any of these lives.
+/// All deltas about any of these incarnations.
 fn deltas() -> Vec<Delta> {
     let of = |life: u64| {
         let (subject, all, request) = (subject("x", life), subjects("x", life), 1);
@@ -39,7 +39,7 @@ fn explore(view: &View, deltas: &[Delta], depth: u32, seen: &mut impl FnMut(&Vie
     }
 }
 
-/// Whether a voter that has stored this view vouches for that life.
+/// Whether a voter that has stored this view vouches for that incarnation.
 fn vouches(view: &View, incarnation: u64) -> bool {
     let now = Moment::default();
     Vouching::new(now, None).vouch(view, &disk(1), &owner(incarnation), now)
@@ -75,8 +75,9 @@ fn whoever_is_gone_or_suspended_is_so_with_all_its_earlier_lives() {
     assert!(gone > 1000 && suspended > 1000, "{gone} gone, {suspended} suspended");
 }
 
-/// S2, S4: once the record of the dead is full, each new entry drops an old one. If it could drop one of the same view,
-/// no later view would say that this life is over, and it would be vouched for again.
+/// S2, S4: once the table of tombstones is full, each new one drops an old one. If it could drop
+/// one of the same view, no later view would say that this incarnation has ended, and it would get
+/// vouchers again.
 #[test]
 fn those_who_end_together_are_all_on_record_in_that_view() {
     let mut view = View { epoch: Epoch::GENESIS.next(), ..genesis() };
@@ -85,7 +86,7 @@ fn those_who_end_together_are_all_on_record_in_that_view() {
             Gone { incarnation: life(1000 + number as u64), cause: Cause::Left, epoch: Epoch::GENESIS };
         assert!(view.gone.insert(id(&format!("n{number}")), gone));
     }
-    // These incarnations are below all on record. By name, the lowest comes first or last.
+    // These incarnations are below all tombstones. By name, the lowest comes first or last.
     for rising in [true, false] {
         let mut all = Subjects::default();
         for number in 0..TOGETHER {
@@ -101,8 +102,9 @@ fn those_who_end_together_are_all_on_record_in_that_view() {
     }
 }
 
-/// S2, S6: how long an end stays on record does not depend on how low the incarnation was. Otherwise a member that has
-/// been away for a while would bring back a life whose end has just been dropped.
+/// S2, S6: how long a tombstone is kept does not depend on how low its incarnation is. Otherwise a
+/// member that has been away for a while would reintroduce an incarnation whose tombstone has just
+/// been dropped.
 #[test]
 fn the_newer_half_of_the_record_of_the_dead_is_kept() {
     let mut view = Arc::new(View { epoch: Epoch::GENESIS.next(), ..genesis() });

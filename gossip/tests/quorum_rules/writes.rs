@@ -50,7 +50,7 @@ fn after_a_failed_write_no_question_of_a_voter_is_answered() {
     for good in [true, false] {
         let mut voter = after_a_write(good);
         assert_eq!(answer(&mut voter, subject("b", 1)), good.then_some(Opinion::Trust));
-        // Nor does it ask observers to find an answer, or other voters about its own cases.
+        // Nor does it poll observers to find a reply, or other voters for its own suspicion rounds.
         voter.sees.observers = vec![Key(1)];
         assert_eq!(answer(&mut voter, subject("y", 1)), None);
         voter.sees.doubted = vec![subject("z", 1)];
@@ -96,7 +96,8 @@ fn after_a_failed_write_nothing_is_promised_accepted_or_proposed() {
     }
 }
 
-/// A change of voters relies on both messages: that a voter has stored the seal, and which disk a new voter has.
+/// A reconfiguration relies on both messages: that a voter has stored the joint configuration, and
+/// which storage id a new voter has.
 #[test]
 fn after_a_failed_write_no_seal_is_certified_and_nobody_enlists() {
     for good in [true, false] {
@@ -111,7 +112,7 @@ fn after_a_failed_write_no_seal_is_certified_and_nobody_enlists() {
     }
 }
 
-/// Watching goes on: an observer's opinions do not depend on its disk.
+/// Failure detection continues: an observer's opinions do not depend on its disk.
 #[test]
 fn after_a_failed_write_an_observer_still_says_what_it_hears() {
     let mut voter = after_a_write(false);

@@ -1,10 +1,10 @@
-//! Nodes that only seal and open.
+//! Test nodes that only encrypt and decrypt.
 
 use gossip::seal::{Keys, Sealer};
 use gossip::wire::{Encoder, Head, Life, Tag};
 use gossip::{BootId, Config, DATAGRAM_MAX, Identity, Incarnation, NodeId, StorageId};
 
-/// Four keys, and an invalid one for whoever counts further.
+/// Four keys.
 pub(crate) const KEYS: [&str; 4] = [
     "key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=",
     "key ICEiIyQlJicoKSorLC0uLzAxMjM0NTY3ODk6Ozw9Pj8=",
@@ -41,7 +41,7 @@ pub(crate) fn plain(from: Life, to: Tag, head: &Head) -> Vec<u8> {
     buf[..len].to_vec()
 }
 
-/// All that the sealer makes of a plain datagram.
+/// All datagrams that the sealer produces for one plain datagram.
 pub(crate) fn sealed(by: &mut Sealer, plain: &[u8]) -> Vec<Vec<u8>> {
     let mut sent = Vec::new();
     by.seal(plain, |datagram| sent.push(datagram.to_vec()));

@@ -1,4 +1,4 @@
-//! What is not from a member, or was seen before, is refused.
+//! A node rejects datagrams that are forged or replayed.
 
 use gossip::seal::Sealer;
 use gossip::wire::{Head, Reject, Tag, reseal};
@@ -7,7 +7,7 @@ use gossip_sim::rng::Rng;
 
 use crate::cast::{KEYS, PLAIN, config, identity, keys, plain, sealed, sealer};
 
-/// A datagram from n1 to the first life of n2.
+/// A datagram from n1 to the first incarnation of n2.
 fn said(by: &mut Sealer) -> Vec<u8> {
     let said =
         plain(identity(1, 1).life(), identity(2, 1).life().tag(), &Head::LeaveAck { version: version() });
@@ -58,19 +58,19 @@ fn each_reason_is_told_from_the_others() {
     assert_eq!(opened(&[0; DATAGRAM_MAX + 1]), Err(Reject::Size));
     assert_eq!(opened(&changed(0, 0)), Err(Reject::Magic));
     assert_eq!(opened(&changed(2, 0x21)), Err(Reject::Version));
-    // Another cipher, an unknown flag, and a release that seals nothing.
+    // Another cipher, an unknown flag, and a release without encryption.
     for (at, to) in [(3, 1 | 4), (3, 1 | 128), (2, 0x10)] {
         assert_eq!(opened(&changed(at, to)), Err(Reject::Flags), "{at}: {to}");
     }
     assert_eq!(opened(&changed(4, !good[4])), Err(Reject::Key));
     assert_eq!(opened(&changed(30, !good[30])), Err(Reject::Checksum));
-    // What a minor version says is authenticated as well.
+    // The minor version is authenticated as well.
     assert_eq!(opened(&changed(2, good[2] + 1)), Err(Reject::Checksum));
     let clear = plain(identity(1, 1).life(), identity(2, 1).life().tag(), &Head::Who);
     assert_eq!(opened(&clear), Err(Reject::Key));
     assert!(opened(&good).is_ok());
     assert_eq!(opened(&good), Err(Reject::Replay));
-    // A copy with another count is no new datagram.
+    // A copy with another counter does not pass as a new datagram.
     assert_eq!(opened(&[&good[..16], &[0; 6], &good[22..]].concat()), Err(Reject::Checksum));
 }
 
@@ -87,7 +87,8 @@ fn clusters_that_share_a_key_by_mistake_stay_apart() {
     assert_eq!(theirs.open(&mut good), Err(Reject::Checksum));
 }
 
-/// Whoever has no key gets no more bytes than he has sent, whatever he repeats, and to whomever.
+/// No amplification: an attacker without the key receives no more bytes than it sent, whatever it
+/// replays to any node.
 #[test]
 fn an_answer_to_a_copy_is_no_longer_than_the_copy() {
     let mut caller = sealer(1, &KEYS[..1]);
@@ -104,7 +105,8 @@ fn an_answer_to_a_copy_is_no_longer_than_the_copy() {
     }
 }
 
-/// What was recorded on the way to somebody else, or to a former life, teaches nobody anything.
+/// A recorded datagram that was addressed to another node or to a previous incarnation does not
+/// change the receiver's state.
 #[test]
 fn only_what_is_said_to_this_very_life_counts() {
     let mut a = sealer(1, &KEYS[..1]);
@@ -113,7 +115,7 @@ fn only_what_is_said_to_this_very_life_counts() {
         recorded.iter().for_each(|copy| assert!(other.open(&mut copy.clone()).is_ok()));
         assert_eq!(other.heard().count(), 0);
     }
-    // The same process in its next life.
+    // The same process in its next incarnation.
     let mut b = sealer(2, &KEYS[..1]);
     b.open(&mut recorded[0].clone()).expect("genuine");
     b.begin(&identity(2, 2));
@@ -121,7 +123,8 @@ fn only_what_is_said_to_this_very_life_counts() {
     assert_eq!(b.heard().count(), 0);
 }
 
-/// Nothing that anybody sends makes a node panic, or passes for a member's. Half of it gets past the first checks.
+/// No input makes a node panic, or passes as a member's datagram. Half of the inputs pass the first
+/// checks.
 #[test]
 fn nonsense_is_refused() {
     let mut rng = Rng::new(1);
@@ -137,7 +140,7 @@ fn nonsense_is_refused() {
         if bytes != good {
             assert!(b.open(&mut bytes).is_err(), "round {round}: {bytes:?}");
         }
-        // Plain text can be forged. It may say anything, as long as nobody falls over it.
+        // Plain text can be forged. It may contain anything, as long as the node does not panic.
         if bytes.len() > 8 {
             bytes[3] = 2 * rng.index(2) as u8;
             bytes[4..8].copy_from_slice(&plain(identity(1, 1).life(), Tag(0), &Head::Who)[4..8]);

@@ -1,4 +1,4 @@
-//! Lists of keys as people save them.
+//! Parsing of key files, in the forms in which users save them.
 
 use gossip::seal::{Keys, KeysError};
 

@@ -9,7 +9,8 @@ fn hex(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-/// Key 00 01 … 1f, cluster `golden`, the datagram of `tests/golden/who.hex`, the first of its life.
+/// Key 00 01 … 1f, cluster `golden`, the datagram of `tests/golden/who.hex`, the first of its
+/// incarnation.
 #[test]
 fn a_sealed_datagram_is_what_it_always_was() {
     let mut who = plain(Life(0x1111_2222_3333_4444), Tag(0x5555_6666), &Head::Who);

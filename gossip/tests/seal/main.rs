@@ -1,4 +1,5 @@
-//! Sealed datagrams: fixed by golden bytes, closed to whoever lacks the key, and understood while keys change.
+//! Authenticated encryption of datagrams: golden bytes, rejection of senders without the key, and
+//! key rotation.
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
 mod cast;

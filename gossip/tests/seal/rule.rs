@@ -1,4 +1,4 @@
-//! Nodes go on understanding each other while their lists change, in whatever order.
+//! Nodes can decrypt each other's datagrams while their key lists change, in any order.
 
 use std::collections::VecDeque;
 
@@ -11,18 +11,18 @@ use crate::cast::{KEYS, PLAIN, config, identity, keys, plain, sealed};
 const NODES: usize = 5;
 const SEEDS: u64 = 50;
 
-/// What carries one message: several copies, if the receiver was not known.
+/// The datagrams of one message: several copies, if the receiver was not known.
 type Sent = (usize, Vec<Vec<u8>>);
 
-/// Nodes that each say something to each other in every step. Between any two of them, a message takes its time and none overtakes
-/// another.
+/// Nodes that each send a message to every other in each step. Messages are delayed, but not
+/// reordered on a link.
 struct Net {
     step: usize,
     nodes: Vec<Option<Sealer>>,
     lives: Vec<u64>,
     delays: Vec<Vec<usize>>,
     links: Vec<Vec<VecDeque<Sent>>>,
-    /// Messages of which no copy was understood.
+    /// Messages of which no copy could be decrypted.
     lost: Vec<(usize, usize, usize, Reject)>,
 }
 
@@ -81,14 +81,14 @@ impl Net {
         }
     }
 
-    /// Who speaks what to a node.
+    /// The entries that the other nodes use towards this node.
     fn heard(&self, node: usize) -> Vec<Entry> {
         let sealer = self.nodes[node].as_ref().expect("it runs");
         let present = |life| (0..NODES).any(|other| self.identity(other).life() == life);
         sealer.heard().filter(|&(life, _)| present(life)).map(|(_, entry)| entry).collect()
     }
 
-    /// Whether everybody speaks the newest entry of this list to everybody.
+    /// Whether all nodes use the newest entry of this list towards all others.
     fn speaks(&self, lines: &[&str]) -> bool {
         let newest = keys(lines).entries().next().expect("an entry");
         (0..NODES).all(|node| self.heard(node) == [newest; NODES - 1])
@@ -101,8 +101,8 @@ fn shuffled(rng: &mut Rng) -> Vec<usize> {
     order
 }
 
-/// All files get the new entry on top, in random order and at random times; then the old one is removed from each as soon as its own
-/// node says that nobody uses it.
+/// All files get the new entry on top, in random order and at random times; then the old one is
+/// removed from each file as soon as its node reports that no peer uses it.
 fn replace(net: &mut Net, rng: &mut Rng, old: &str, new: &str) {
     for node in shuffled(rng) {
         net.list(node, &[new, old]);
@@ -134,7 +134,7 @@ fn nothing_is_lost_while_keys_are_replaced_or_plain_text_ends() {
     }
 }
 
-/// A node that was away comes back with the list of before or after, and is understood at once.
+/// A node that was down restarts with the old or the new list, and can communicate at once.
 #[test]
 fn a_node_that_was_away_meanwhile_is_understood() {
     for seed in 0..SEEDS {
@@ -158,7 +158,7 @@ fn a_node_that_was_away_meanwhile_is_understood() {
     }
 }
 
-/// A new key may be taken back. What is under way then is lost, and nothing more.
+/// A new key can be withdrawn. Only the datagrams in flight at that moment are lost.
 #[test]
 fn a_key_can_be_taken_back() {
     for seed in 0..SEEDS {
@@ -179,7 +179,7 @@ fn a_key_can_be_taken_back() {
     }
 }
 
-/// A node of the first release reads plain text only, and no names of keys.
+/// A 0.1.0 node reads only plain text, and no key names.
 #[test]
 fn who_cannot_read_it_is_not_spoken_to_in_a_key() {
     let mut new = Sealer::new(&config(), keys(&[KEYS[0], PLAIN]), &identity(1, 1));

@@ -1,4 +1,4 @@
-//! Parts of a cluster that meet again after none of them had a majority (D6).
+//! Healing of a partition in which no side had a majority (D6).
 
 use gossip_sim::SECOND;
 use gossip_sim::fault::{Fault, Scenario};
@@ -27,9 +27,9 @@ fn apart_seeds() -> u64 {
     std::env::var("APART_SEEDS").ok().and_then(|n| n.parse().ok()).unwrap_or(10)
 }
 
-/// When three parts meet again, each has long suspected the others, and all vouchers have run out. So only a few
-/// milliseconds lie between a suspicion and a death. Without D6, or without either half of it, nodes die in most of these
-/// runs.
+/// When three sides reconnect, each has long suspected the others, and all vouchers have expired.
+/// So an eviction can follow a suspicion within a few milliseconds. Without D6, or without either
+/// half of it, nodes are evicted in most of these runs.
 ///
 /// `APART_SEEDS=n` runs the first n seeds.
 #[test]
@@ -46,8 +46,9 @@ fn nobody_is_dead_because_three_parts_meet_again() {
     assert_eq!(dead, 0, "nobody has crashed");
 }
 
-/// A node that was often suspected lately has to show up to 32 heartbeats before it is trusted, which takes longer than
-/// ten intervals. But it is heard, so nobody accuses it meanwhile (D4).
+/// A node that was often suspected lately has to deliver up to 32 heartbeats before it is trusted,
+/// which takes longer than ten intervals. But it is heard, so no voter counts it as silent
+/// meanwhile (D4).
 #[test]
 fn nobody_is_suspended_because_three_parts_meet_for_the_eighth_time() {
     for seed in 1..=apart_seeds() {
@@ -65,8 +66,9 @@ fn nobody_is_suspended_because_three_parts_meet_for_the_eighth_time() {
     }
 }
 
-/// Two parts meet eight intervals before the third, and are a majority without it. One of their voters restarted while
-/// they were apart. It counts as having come back, although nobody has ever doubted its present life.
+/// Two sides reconnect eight intervals before the third, and are a majority without it. One of
+/// their voters restarted during the partition. It counts as reconnected, although its current
+/// incarnation was never suspected.
 #[test]
 fn nobody_is_dead_because_one_that_meets_the_others_is_new() {
     for seed in 1..=apart_seeds() {
@@ -87,8 +89,9 @@ fn nobody_is_dead_because_one_that_meets_the_others_is_new() {
     }
 }
 
-/// The price of D6 is a delay. One of three voters is dead, and the link between the others comes and goes. The death is
-/// on record soon after the link is back, even if it has come back before, and does not stay for long.
+/// D6 costs a delay. One of three voters has crashed, and the link between the others flaps. The
+/// eviction follows soon after the link recovers, even if it has recovered before and does not stay
+/// up for long.
 #[test]
 fn who_crashed_is_dead_soon_after_the_others_meet_though_not_for_long() {
     for seed in 1..=10 {
@@ -97,7 +100,8 @@ fn who_crashed_is_dead_soon_after_the_others_meet_though_not_for_long() {
             let cut = |from: usize, to: usize| Fault::Net(Rule::OneWay(vec![from], vec![to]));
             scenario.with(from, until, cut(0, 1)).with(from, until, cut(1, 0))
         };
-        // The voter dies in the fifth outage, when the other two have learnt not to trust each other soon.
+        // The voter crashes in the fifth outage, when the other two have become slow to trust each
+        // other again.
         let scenario =
             (0..6).fold(Scenario::calm(seed, 3, 100).voters(3), cut).with(480, 1200, Fault::Kill(2));
         let run = run_until(&scenario, 54 * SECOND);
@@ -109,7 +113,7 @@ fn who_crashed_is_dead_soon_after_the_others_meet_though_not_for_long() {
     }
 }
 
-/// One of five voters that comes and goes holds nothing up: the others are a majority.
+/// One flapping voter out of five delays nothing: the others are a majority.
 #[test]
 fn a_voter_that_comes_and_goes_does_not_keep_others_from_a_verdict() {
     for seed in 1..=10 {

@@ -1,12 +1,13 @@
-//! Links that lose everything for a while, each independently of the others.
+//! Burst loss, independent on each link.
 
 use gossip_sim::SECOND;
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::network::Rule;
 use gossip_sim::run::Run;
 
-/// T4: for seconds at a time, some nodes do not hear a node, and it does not hear others. It is alive, and what matters
-/// reaches it through other nodes. With half of W, somebody is declared dead in two of these ten seeds.
+/// T4: for seconds at a time, some nodes do not hear a node, and it does not hear others. It is
+/// alive, and what matters reaches it through other nodes. With half of W, a node is evicted in two
+/// of these ten seeds.
 ///
 /// `BURST_SEEDS=n` runs the first n seeds instead.
 #[test]

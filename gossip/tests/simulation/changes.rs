@@ -1,4 +1,5 @@
-//! Changes of voters under faults: whatever happens to the next voters before the change is decided, the old ones go on.
+//! Reconfiguration under faults: whatever happens to the next voters before the change is decided,
+//! the old voters keep working.
 //!
 //! `SIM_CHANGES=10000 cargo test --release -p gossip --test simulation old_voters -- --nocapture` tries so many schedules.
 
@@ -18,9 +19,10 @@ use gossip_sim::{MS, Nanos, SECOND};
 const HOSTS: usize = 8;
 /// The voters at first are n0, n1 and n2. This host neither votes nor fails, and wants a lease.
 const CONTENDER: usize = 7;
-/// Faults come within this time after somebody has asked for other voters.
+/// Faults occur within this time after the reconfiguration was requested.
 const FAULTS: Nanos = 2_500 * MS;
-/// A ballot takes no longer, as a rule. Who dies during the ballot cannot be told from who dies right after it.
+/// A ballot normally takes no longer. A crash during the ballot cannot be distinguished from one
+/// right after it.
 const BALLOT: Nanos = 40 * MS;
 
 #[derive(Debug, Clone, Copy)]
@@ -84,19 +86,19 @@ fn is_changed(world: &World, next: &BTreeSet<usize>) -> bool {
     voters == Some(names)
 }
 
-/// What became of a schedule.
+/// The outcome of a schedule.
 #[derive(Debug, PartialEq)]
 enum Outcome {
-    /// The lease was granted so long after the last fault.
+    /// The lease was granted this long after the last fault.
     Granted(Nanos),
     /// Most of the new voters died during the ballot that made them voters.
     Unlucky,
-    /// Nobody gets the lease.
+    /// The lease is never granted.
     Stuck,
 }
 
-/// Plays a schedule. A fault that comes after the change was decided is left out: it hits voters in office. `each` is called all
-/// the time.
+/// Runs a schedule. Skips faults that come after the change was decided, since they would hit the
+/// current voters. `each` is called throughout.
 fn play(world: &mut World, schedule: &Schedule, mut each: impl FnMut(&mut World)) -> Outcome {
     let began = world.now;
     let names: Vec<NodeId> = schedule.next.iter().map(|&host| world.hosts[host].id.clone()).collect();
@@ -203,8 +205,9 @@ fn whatever_happens_to_the_next_voters_the_old_voters_go_on() {
 /// A datagram, and the host that sent it.
 type Said = (usize, Box<[u8]>);
 
-/// The network repeats what the next voters said before they died. Nobody can tell that from their word, so the vote goes to the
-/// dead. This shows that the test above would notice voters that go by what they were told long ago.
+/// The network replays what the next voters sent before they crashed. The old voters cannot detect
+/// that, so crashed nodes become voters. This shows that the test above would catch voters that
+/// rely on stale replies.
 #[test]
 fn next_voters_whose_old_word_still_counts_are_caught() {
     let mut world = cluster(1);

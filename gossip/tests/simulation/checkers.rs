@@ -1,7 +1,7 @@
 //! Tests that the checkers of decisions catch violations, rule by rule.
 //!
-//! Each mutant breaks one rule before any other. Where no message could break a rule, disks and events are changed behind
-//! the nodes' backs.
+//! Each mutant breaks one rule before any other. Where no message could break a rule, the test
+//! edits disks and events directly.
 
 use std::sync::Arc;
 
@@ -21,8 +21,8 @@ use gossip_sim::world::{Next, World};
 /// Turns the newest view into the one that is put on the disks.
 type Change<'a> = &'a dyn Fn(&View) -> View;
 
-/// The result of a run in which all hosts crash, and find a changed view on their disks when they restart. By then n4 has
-/// died in its second life, and n3 holds a lease.
+/// The result of a run in which all hosts crash, and find a changed view on their disks when they
+/// restart. By then the second incarnation of n4 has been evicted, and n3 holds a lease.
 fn with_disks_changed(change: Change<'_>) -> Result<(), String> {
     let scenario = Scenario::calm(3, 5, 100)
         .voters(3)
@@ -118,7 +118,7 @@ fn a_view_that_does_not_follow_from_the_one_before_is_caught() {
     }
 }
 
-/// S1: within one life, a node never goes back to an earlier view.
+/// S1: within one incarnation, a node never goes back to an earlier view.
 #[test]
 fn a_view_after_a_later_one_is_caught() {
     let scenario = one_dies();
@@ -224,8 +224,9 @@ fn waited_for() -> Scenario {
     Scenario::calm(3, 5, 100).voters(3).with(20, 190, Fault::Lease(4, 0)).with(40, 190, Fault::Lease(3, 0))
 }
 
-/// Nobody hears n11, for just long enough that it is suspended but not dead. Beyond a full mesh, nodes need not be in
-/// quorum. So at the end only the readings about n11 show whether it was restored.
+/// No node hears n11, for just long enough that it is suspended but not evicted. Beyond a full
+/// mesh, nodes need not be in quorum. So at the end only the verdicts that nodes report about n11
+/// show whether it was restored.
 fn silenced_by_all() -> Scenario {
     let silence = Rule::OneWay(vec![11], Vec::from_iter(0..11));
     let mut scenario = Scenario::calm(3, 12, 100).voters(5).with(150, 157, Fault::Net(silence));
@@ -233,7 +234,7 @@ fn silenced_by_all() -> Scenario {
     scenario
 }
 
-/// The owner of a lease dies, and then everybody who knew it restarts.
+/// The owner of a lease crashes, and then all nodes that knew it restart.
 fn owner_forgotten() -> Scenario {
     let scenario = Scenario::calm(3, 5, 100).voters(3).with(20, 1000, Fault::Lease(4, 0));
     let scenario = scenario.with(50, 51, Fault::Kill(4));
@@ -265,8 +266,9 @@ fn rules_that_nothing_else_breaks_are_caught() {
         (&one_dies(), &broken::keeps_decisions_from_one, &["L4"], "keeps decisions from one"),
         (&heard_by_one_of_three(), &broken::are_two_faced, &["flapping"], "are two-faced"),
         (&waited_for(), &broken::gives_back_for_another, &["S5"], "gives back for another"),
-        // S7: a disk has lost its promises, but passes for the same disk, so two views can follow one. If its number of
-        // starts is lost too, the nodes notice it themselves, and the disk votes for nothing.
+        // S7: a disk has lost its promises but kept its storage id, so two different views can
+        // follow the same one. If its number of starts is lost too, the nodes detect the rollback,
+        // and that voter stops voting.
         (&wiped(), &broken::forgets_promises, &["S1"], "forgets promises"),
         (&wiped(), &broken::forgets_promises_and_starts, &["I3"], "forgets promises and starts"),
     ];

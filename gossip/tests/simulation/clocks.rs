@@ -1,4 +1,5 @@
-//! Bounds on clocks, under everything that clocks and networks do. After every step the truth is inside.
+//! Bounds on clock offsets under clock and network faults. After every step, the bounds contain the
+//! true value.
 
 use std::collections::BTreeSet;
 
@@ -41,7 +42,7 @@ fn scenario(seed: u64) -> Scenario {
     scenario
 }
 
-/// Runs a schedule, and looks at every host that does anything.
+/// Runs a schedule, and checks every host after each of its steps.
 fn check(scenario: &Scenario, mutation: Mutation<'_>) -> Result<TruthInside, String> {
     let mut checker = TruthInside::default();
     let mut run = Run::new(scenario, false, mutation);
@@ -82,7 +83,7 @@ fn a_voter_whose_clock_was_set_believes_no_older_news_of_the_time() {
     assert_eq!(check(&scenario(328), &|_| {}).err(), None);
 }
 
-/// Each of these would give better guesses, and no bounds.
+/// Each of these mutants would give better estimates, but invalid bounds.
 #[test]
 fn nodes_that_claim_to_know_more_are_caught() {
     let calm = || Scenario::calm(3, 5, 100).voters(3);
@@ -104,7 +105,7 @@ fn nodes_that_claim_to_know_more_are_caught() {
     }
 }
 
-/// Nobody is said to have a wrong clock whose clock is right.
+/// No correct clock is reported as wrong.
 #[test]
 fn a_wrong_accusation_is_caught() {
     let scenario = Scenario::calm(1, 5, 100).voters(3);
@@ -118,7 +119,7 @@ fn a_wrong_accusation_is_caught() {
     assert_eq!(look(&run.world).err().filter(|what| what.starts_with("C3")), None);
 }
 
-/// Who says what about clocks, and when, in intervals.
+/// The clock events of a run: when (in intervals), on which host, and which.
 fn said(scenario: &Scenario) -> Vec<(Nanos, usize, Event)> {
     let mut run = Run::new(scenario, false, &|_| {});
     let (mut said, interval) = (Vec::new(), run.world.interval());
@@ -144,8 +145,8 @@ fn who(said: &[(Nanos, usize, Event)], wanted: impl Fn(&Event) -> bool) -> BTree
     said.iter().filter(|(_, _, event)| wanted(event)).map(|(_, host, _)| *host).collect()
 }
 
-/// A clock that is set by a second is reported by its own host and by all others within two seconds, and once it is set right, so is
-/// that. Nobody else's clock is mentioned.
+/// When a clock is set wrong by a second, its own host and all others report that within two
+/// seconds, and likewise when it is corrected. No other clock is reported.
 #[test]
 fn a_wrong_clock_is_reported_by_everybody_until_it_is_good_again() {
     let scenario = Scenario::calm(1, 7, 100).voters(5).with(100, 101, Fault::WallJump(2, 1)).with(
@@ -167,7 +168,7 @@ fn a_wrong_clock_is_reported_by_everybody_until_it_is_good_again() {
     );
 }
 
-/// The clocks of two of three voters are set to different times. Nobody can say who is right.
+/// The clocks of two of three voters are set to different times. No node can tell which is right.
 #[test]
 fn clocks_that_all_differ_accuse_nobody() {
     let scenario = Scenario::calm(1, 5, 100)
@@ -184,7 +185,7 @@ fn clocks_that_all_differ_accuse_nobody() {
     assert_eq!(who(&said, |event| matches!(event, Event::ClockOff { id, .. } if id.as_str() == "n0")), all);
 }
 
-/// Without a majority there is no time, and the dead have no clock.
+/// Without a majority there is no cluster time, and dead nodes have no clock offset.
 #[test]
 fn the_dead_have_no_clock_and_without_most_of_the_voters_there_is_no_time() {
     let mut scenario = Scenario::calm(1, 5, 100).voters(5);

@@ -1,4 +1,4 @@
-//! A node that reaches hardly anybody.
+//! Rejoin backoff: a node whose datagrams reach hardly any other node.
 
 use std::time::Duration;
 
@@ -6,7 +6,8 @@ use gossip_sim::network::Rule;
 use gossip_sim::rng::Rng;
 use gossip_sim::world::{World, config};
 
-/// A cluster whose nodes wait before they come back, or do not. In a large one, nobody vouches for nodes that want no lease.
+/// A cluster with or without rejoin backoff. In a large one, nodes that want no lease get no
+/// vouchers.
 fn cluster(hosts: usize, large: bool, waits: bool, seed: u64) -> World {
     let config = config(200).voters(["n0", "n1", "n2"]).full_mesh_max(if large { 4 } else { 16 });
     let mut world = World::new(config.build().expect("valid"), hosts, seed);
@@ -17,8 +18,8 @@ fn cluster(hosts: usize, large: bool, waits: bool, seed: u64) -> World {
     world
 }
 
-/// One node hears others and is hardly heard itself, for an hour. Returns how many lives it has had, and whether it is well five
-/// minutes after that has ended.
+/// For an hour, one node hears the others but is hardly heard itself. Returns how many incarnations
+/// it has had, and whether it is healthy five minutes after the fault ends.
 fn lives(seed: u64, large: bool, waits: bool) -> (u64, bool) {
     let mut rng = Rng::new(seed);
     let hosts = if large { 12 } else { 5 + rng.index(3) };
@@ -44,7 +45,7 @@ fn a_node_that_hardly_anybody_hears_does_not_come_and_go_all_the_time() {
     }
 }
 
-/// The same node without that patience.
+/// The same node without backoff.
 #[test]
 fn a_node_that_comes_back_at_once_is_caught() {
     for (seed, large) in [(1, false), (2, true)] {
@@ -53,7 +54,7 @@ fn a_node_that_comes_back_at_once_is_caught() {
     }
 }
 
-/// A node that is stopped now and then, for long enough to be declared dead. Between its pauses it is as well as any.
+/// A node that is repeatedly paused for long enough to be evicted, and is healthy in between.
 #[test]
 fn who_was_well_comes_back_at_once_however_often_it_has_died() {
     for large in [false, true] {

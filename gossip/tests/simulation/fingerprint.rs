@@ -1,4 +1,4 @@
-//! Whether a change of the code changes what the nodes do, in the least.
+//! Detects whether a code change alters the nodes' behaviour in any way.
 //!
 //! `SIM_FINGERPRINT=1 cargo test -p gossip --test simulation fingerprint -- --nocapture` prints one hash over everything
 //! that the nodes send, write and report in 300 random schedules. It stays the same as long as the nodes do exactly the same.
@@ -25,7 +25,7 @@ fn fingerprints(first: u64, count: u64, threads: u64) -> Vec<Fingerprint> {
     all.into_iter().map(|(_, fingerprint)| fingerprint).collect()
 }
 
-/// A run replays exactly, whichever thread it is on, and another run is told from it.
+/// A run has the same fingerprint on any thread, and a different run has a different one.
 #[test]
 fn a_fingerprint_replays() {
     let (once, again) = (fingerprints(1, 4, 1), fingerprints(1, 4, 3));

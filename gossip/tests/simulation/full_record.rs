@@ -1,5 +1,5 @@
-//! A full record of the dead, as every cluster has for good once it has lost enough names. Each further end drops an
-//! earlier entry, and the floor rises past lives that are healthy.
+//! A full table of tombstones, which every cluster has permanently once it has lost enough names.
+//! Each new tombstone drops an earlier one, and the low-water mark rises past healthy incarnations.
 
 use gossip::Epoch;
 use gossip::core::quorum::GONE_MAX;
@@ -12,8 +12,8 @@ use gossip_sim::run::{Run, run};
 
 const VOTERS: usize = 5;
 
-/// A run in which nothing goes wrong but what is added. The record is full of lives that are higher than those of all
-/// hosts here.
+/// A run with no faults except those that the test adds. The table is full of incarnations that are
+/// higher than those of all hosts here.
 fn calm(seed: u64, hosts: usize) -> Scenario {
     let record = Some(Record { room: 0, life: 1_000 });
     Scenario { record, ..Scenario::calm(seed, hosts, 100).voters(VOTERS) }
@@ -28,14 +28,14 @@ fn lives_after(scenario: &Scenario) -> Vec<u64> {
     world.hosts.iter().map(|host| host.stored).collect()
 }
 
-/// S2, S4: several nodes are cut off together and evicted in one view, in lives lower than all on record. Each of them
-/// learns of its end.
+/// S2, S4: several nodes are cut off together and evicted in one view, with incarnations lower than
+/// all tombstones. Each of them learns of its eviction.
 #[test]
 fn who_is_evicted_together_with_others_does_not_go_on_as_before() {
     let hosts = 14;
     for seed in 1..6 {
-        // They return right after that. If they stayed away for longer, one that is missing on the record would be
-        // evicted once more.
+        // They reconnect right after that. If they stayed away for longer, a node without a
+        // tombstone would be evicted once more.
         let apart = Fault::Net(Rule::Partition(Vec::from_iter(VOTERS..hosts)));
         let scenario = calm(seed, hosts).with(50, 68, apart);
         let lives = lives_after(&scenario);
@@ -44,7 +44,7 @@ fn who_is_evicted_together_with_others_does_not_go_on_as_before() {
     }
 }
 
-/// L2: a node that has just started knows hardly any names, and that does not end its neighbours.
+/// L2: a node that has just started knows few names, which must not make its neighbours stop.
 #[test]
 fn a_restart_does_not_end_neighbours_that_the_floor_has_passed() {
     let (hosts, restarted) = (200, 10);
@@ -57,14 +57,14 @@ fn a_restart_does_not_end_neighbours_that_the_floor_has_passed() {
     assert_eq!(over, [restarted]);
 }
 
-/// L2, V2: each farewell raises the floor, faster than heartbeats can show that their senders have seen it. That ends
-/// nobody's lease.
+/// L2, V2: each graceful leave raises the low-water mark, faster than heartbeats can show that
+/// their senders have seen it. No holder loses its lease because of that.
 #[test]
 fn a_lease_is_kept_while_many_leave() {
     let (hosts, holder, leaving) = (70, 5, 6..68);
     for seed in 1..4 {
         let mut scenario = calm(seed, hosts).with(20, 400, Fault::Lease(holder, 0));
-        // This death raises the floor above all lives here.
+        // This eviction raises the low-water mark above all incarnations here.
         scenario = scenario.with(30, 31, Fault::Kill(hosts - 1));
         for host in leaving.clone() {
             let at = 80 + (host as u64 - 6) / 2;
@@ -83,9 +83,9 @@ fn a_lease_is_kept_while_many_leave() {
     }
 }
 
-/// L4: the only nodes that know all others may restart together, and then know nobody. They take the others for
-/// strangers, which are not above the floor that their disks know. A life that has outlived the floor says so, or both
-/// sides would stay apart for ever.
+/// L4: the only nodes that know all others may restart together, and then know no members. To them
+/// the others are unknown nodes at or below the stored low-water mark. An incarnation that has
+/// survived the mark says so; otherwise both sides would stay partitioned for ever.
 #[test]
 fn those_who_all_restart_at_once_and_those_who_do_not_meet_again() {
     for seed in 1..6 {

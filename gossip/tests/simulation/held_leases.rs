@@ -15,8 +15,8 @@ fn owner_at(run: &mut Run<'_>, seed: u64, intervals: u64) -> Option<String> {
     view.leases.iter().next().map(|(_, grant)| grant.owner.id.to_string())
 }
 
-/// V5: all voters are replaced, and nobody is out of reach. What the old voters promised holds until it runs out, and by
-/// then the new voters have vouched as well.
+/// V5: all voters are replaced, and all nodes are reachable. The old voters' vouchers hold until
+/// they expire, and by then the new voters have given theirs.
 #[test]
 fn a_lease_outlives_a_change_of_voters() {
     for seed in 1..21 {
@@ -35,8 +35,8 @@ fn a_lease_outlives_a_change_of_voters() {
     }
 }
 
-/// P4: each step of a ballot waits for a write of every voter, and here a write takes longer than the time that a ballot
-/// gives a step at first. The owner of the lease dies, and the lease passes on all the same.
+/// P4: each phase of a ballot waits for a write of every voter, and here a write takes longer than
+/// the initial ballot timeout. The owner of the lease crashes, and the lease still passes on.
 #[test]
 fn voters_with_slow_disks_decide_too() {
     for (seed, write) in (1..21).zip([250, 450, 900].map(|length| length * MS).into_iter().cycle()) {
@@ -51,8 +51,8 @@ fn voters_with_slow_disks_decide_too() {
     }
 }
 
-/// T4, E1: no voter reaches the owner of a lease, and it reaches no voter, but its neighbours hear it well. It has
-/// stepped down, so somebody else must get the lease while that lasts.
+/// T4, E1: the owner of a lease and the voters cannot reach each other, but its neighbours hear it
+/// well. It has stepped down, so another node must get the lease during the fault.
 #[test]
 fn the_lease_of_an_owner_that_only_its_neighbours_hear_passes_on() {
     let (owner, other, voters) = (20, 10, Vec::from_iter(0..5));
@@ -72,9 +72,9 @@ fn the_lease_of_an_owner_that_only_its_neighbours_hear_passes_on() {
     }
 }
 
-/// L3: the same in a full mesh. Some neighbour always reaches the owner when a voter asks, so at first no voter takes it
-/// for dead. But such a long silence would keep the lease from everybody else, so it counts, whoever else hears the
-/// owner.
+/// L3: the same in a full mesh. An indirect probe always reaches the owner, so at first no voter
+/// suspects it. But such a long silence would keep the lease from all other nodes, so it counts
+/// even if other nodes hear the owner.
 #[test]
 fn in_a_full_mesh_the_lease_of_an_owner_that_no_voter_hears_passes_on() {
     let (owner, other, voters) = (5, 4, vec![0, 1, 2]);
@@ -92,8 +92,8 @@ fn in_a_full_mesh_the_lease_of_an_owner_that_no_voter_hears_passes_on() {
     }
 }
 
-/// L1, L3: all nodes but the only voter die together. The voter cannot tell that from being cut off, but it is the
-/// majority by itself, and by its word the others are dead.
+/// L1, L3: all nodes but the only voter crash together. The voter cannot tell that from being cut
+/// off, but it is a majority by itself, and evicts the others.
 #[test]
 fn a_voter_that_is_left_alone_declares_the_others_dead_and_takes_their_lease() {
     for seed in 1..6 {
@@ -108,9 +108,10 @@ fn a_voter_that_is_left_alone_declares_the_others_dead_and_takes_their_lease() {
     }
 }
 
-/// E1: the same as in the larger cluster above, but the voters reach the owner again as soon as it is suspended, on a
-/// network that loses nearly every third datagram. All its observers hear it and are *unsure*, and its vouchers ran out
-/// long ago. If one lost call counted, a majority of voters that lose one each would end it.
+/// E1: the same as in the larger cluster above, but the voters reach the owner again as soon as it
+/// is suspended, on a network that loses nearly every third datagram. All its observers hear it and
+/// are *unsure*, and its vouchers expired long ago. If one lost probe counted, a majority of voters
+/// that each lose one would evict it.
 #[test]
 fn an_owner_that_voters_reach_again_is_not_lost_with_a_few_datagrams() {
     let (owner, voters) = (20, Vec::from_iter(0..5));
@@ -146,9 +147,9 @@ fn an_owner_that_voters_reach_again_is_not_lost_with_a_few_datagrams() {
     assert!(lost <= 5, "{lost} of 20 were lost");
 }
 
-/// L1, L3: the power fails everywhere, and the host that owns a lease also loses its disk. It comes back as if for the
-/// first time, in the very incarnation that owns the lease. Only the view remembers the owner, and others must not wait
-/// for the lease for ever.
+/// L1, L3: the power fails everywhere, and the host that owns a lease also loses its disk. It
+/// restarts as if for the first time, with the same incarnation number that owns the lease. Only
+/// the view remembers the owner, and other nodes must not wait for the lease for ever.
 #[test]
 fn the_lease_of_an_owner_that_begins_anew_while_nobody_remembers_it_passes_on() {
     for seed in 1..21 {
@@ -167,7 +168,8 @@ fn the_lease_of_an_owner_that_begins_anew_while_nobody_remembers_it_passes_on() 
     }
 }
 
-/// E4: an announced pause is no silence, not even for voters that have started since and never heard the node.
+/// E4: an announced pause does not count as silence, even for voters that have started since and
+/// never heard the node.
 #[test]
 fn who_has_announced_a_pause_is_not_declared_dead_by_voters_that_start_meanwhile() {
     for seed in 1..11 {
@@ -188,8 +190,9 @@ fn who_has_announced_a_pause_is_not_declared_dead_by_voters_that_start_meanwhile
     }
 }
 
-/// L1, L3: a process crashes again and again, each time before the vouchers for it run out. Its first life owned a lease,
-/// and is dead once that life's vouchers have run out, whatever becomes of the later ones.
+/// L1, L3: a process crashes repeatedly, each time before its vouchers expire. Its first
+/// incarnation owned a lease, and is evicted once that incarnation's vouchers have expired,
+/// whatever happens to the later ones.
 #[test]
 fn the_lease_of_a_process_that_crashes_again_and_again_becomes_free() {
     for seed in 1..11 {

@@ -1,4 +1,4 @@
-//! Small messages to all members: each at most once, and few are missed.
+//! Best-effort broadcasts: each member receives a message at most once, and few members miss one.
 //!
 //! `SIM_HINTS=1000 cargo test -p gossip --test simulation hints -- --nocapture` sends that many in each cluster, and prints
 //! how many members missed one.
@@ -11,7 +11,7 @@ use gossip_sim::network::Rule;
 use gossip_sim::run::env;
 use gossip_sim::world::{Step, World, config};
 
-/// How often a member got a message: by receiver, sender, and what it says.
+/// How often a member received a message: by receiver, sender and payload.
 type Told = BTreeMap<(usize, NodeId, Box<[u8]>), u32>;
 
 fn listen(world: &mut World, length: Duration, told: &mut Told) {
@@ -27,8 +27,8 @@ fn listen(world: &mut World, length: Duration, told: &mut Told) {
     }
 }
 
-/// How many times a member misses a message, of how many, in a cluster of so many hosts whose network loses this share of all
-/// datagrams.
+/// The number of missed deliveries and of expected ones, in a cluster of this many hosts whose
+/// network loses this share of all datagrams.
 fn missed(hosts: usize, loss: f64, messages: u64) -> (u64, u64) {
     let mut world = World::new(config(100).build().expect("valid"), hosts, 7);
     world.start_all();

@@ -1,4 +1,4 @@
-//! What many requests for leases cost others (D2).
+//! How heavy lease traffic affects the time to an eviction (D2).
 
 use std::time::Duration;
 
@@ -9,7 +9,7 @@ use gossip_sim::world::{World, config};
 const HOSTS: usize = 12;
 const VOTERS: usize = 5;
 
-/// Runs for 10 ms, after some host has asked for a lease, or has given its lease back.
+/// Makes one host request or release a lease, and runs for 10 ms.
 fn turn(world: &mut World, held: &mut [bool; HOSTS]) {
     let host = world.rng.index(HOSTS);
     let now = world.hosts[host].now(world.now);
@@ -22,7 +22,7 @@ fn turn(world: &mut World, held: &mut [bool; HOSTS]) {
     world.run_for(Duration::from_millis(10));
 }
 
-/// How long after its crash a node is on record as dead, in milliseconds.
+/// The time from a node's crash to its eviction, in milliseconds.
 fn dead_after(seed: u64) -> u64 {
     let voters = (0..VOTERS).map(|n| format!("n{n}"));
     let mut world = World::new(config(100).voters(voters).build().expect("valid"), HOSTS, seed);
@@ -43,8 +43,9 @@ fn dead_after(seed: u64) -> u64 {
     (world.now - crashed) / MS
 }
 
-/// Leases are asked for or given back a hundred times a second. Grants wait while a verdict is pending, so a death is on
-/// record about as soon as without them: after 1.04 s, by the median. If they did not wait, it would take 1.34 s.
+/// Leases are requested or released a hundred times a second. Grants wait while a verdict is
+/// pending, so an eviction takes about as long as without them: a median of 1.04 s. If they did not
+/// wait, it would take 1.34 s.
 #[test]
 fn a_death_does_not_wait_for_leases() {
     let mut after = Vec::from_iter((1..=20).map(dead_after));

@@ -1,4 +1,5 @@
-//! The level of views is raised once everybody has been able to follow for long enough, and not before.
+//! The cluster version is raised once all nodes have supported the higher one for long enough, and
+//! not before.
 
 use std::time::Duration;
 
@@ -13,7 +14,7 @@ fn cluster(config: ConfigBuilder) -> World {
     world
 }
 
-/// Whether everybody has a view of the higher level. The nodes agree.
+/// Whether all nodes have a view with the higher cluster version. They must agree.
 fn is_raised(world: &World) -> bool {
     let raised: Vec<bool> =
         (0..5).filter_map(|host| world.view(host)).map(|view| view.level().get() == 1).collect();
@@ -26,7 +27,7 @@ fn the_level_is_raised_once_nobody_was_away_for_long_enough() {
     let mut world = cluster(config(100).raise_after(Duration::from_secs(20)));
     world.run_for(Duration::from_secs(15));
     assert!(!is_raised(&world));
-    // Nobody knows what a voter that is away will read.
+    // The other voters cannot know which version a voter that is down will support.
     world.crash(2);
     world.run_for(Duration::from_secs(10));
     assert!(!is_raised(&world));

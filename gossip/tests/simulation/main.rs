@@ -6,12 +6,12 @@
 //! - `SIM_FIRST=n`: the first seed.
 //! - `SIM_THREADS=n`: the number of threads.
 //! - `SIM_HOSTS=n`: leave out seeds with more hosts. They have more writes, and longer runs from each.
-//! - `SIM_RECORD=1`: leave out seeds that begin without a record of the dead.
+//! - `SIM_RECORD=1`: leave out seeds that begin without tombstones.
 //! - `SIM_WRITES=n`: for up to n writes of each seed, chosen at random, go on with a crash before the disk has the write,
 //!   and with one right after, until the cluster has recovered. `SIM_WRITES=all` does so for every write.
 //! - `SIM_LOG=file`: write the whole log of the last failed seed to this file. Otherwise only its end is printed.
 //!
-//! `fingerprint.rs` tells whether a change of the code changes what the nodes do.
+//! `fingerprint.rs` detects whether a code change alters the nodes' behaviour.
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
 mod apart;
@@ -112,8 +112,8 @@ fn voters_bury_a_dead_node() {
     assert_eq!(view.epoch.get(), 2, "suspended, and dead: nothing else was decided");
 }
 
-/// A node that started after an observer's death has never heard that observer, and so does not suspect it. Even so, the
-/// observer's last opinions do not count.
+/// A node that started after an observer's crash has never heard that observer, and so does not
+/// suspect it. Even so, the observer's last opinions do not count.
 #[test]
 fn what_a_dead_node_said_last_counts_for_nobody_who_never_heard_it() {
     let restarts = |host| Fault::Crash { host, disk: false };
@@ -133,8 +133,8 @@ fn what_a_dead_node_said_last_counts_for_nobody_who_never_heard_it() {
     assert_eq!(observer.member(&world.hosts[0].id).map(|member| member.accusers), Some(0));
 }
 
-/// S7: a second history is an error while anybody remembers the first. If all disks that knew the first are lost, nobody
-/// can know of it (I1).
+/// S7: a second cluster id is an error while any node remembers the first. If all disks that stored
+/// the first are lost, no node can know of it (I1).
 #[test]
 fn a_second_history_is_caught_unless_every_trace_of_the_first_is_lost() {
     let founded =
@@ -150,8 +150,8 @@ fn a_second_history_is_caught_unless_every_trace_of_the_first_is_lost() {
     assert!(look(&second).is_err_and(|what| what.starts_with("S7")), "one disk remembers");
 }
 
-/// S1, as subscribers see it: nobody is told of an earlier view after a later one, and nobody is told something else than
-/// others are.
+/// S1, as subscribers see it: none receives an earlier view after a later one, and all receive the
+/// same verdicts.
 #[test]
 fn verdicts_told_in_another_order_or_otherwise_are_caught() {
     let world =
@@ -180,7 +180,8 @@ fn verdicts_told_in_another_order_or_otherwise_are_caught() {
     }
 }
 
-/// S3 beyond a full mesh: while nothing goes wrong, only a node that an observer suspected is suspended.
+/// S3 beyond a full mesh: while no fault is active, only a node that an observer suspected is
+/// suspended.
 #[test]
 fn a_suspension_that_no_observer_can_explain_is_caught() {
     let mut scenario = Scenario::calm(1, 24, 100).voters(5).with(150, 190, Fault::Pause(20));
@@ -314,7 +315,7 @@ fn all_caught(cases: &[Case<'_>]) {
     }
 }
 
-/// Nobody hears n4, for just long enough that it is suspended but not dead.
+/// No node hears n4, for just long enough that it is suspended but not evicted.
 fn silenced(seed: u64) -> Scenario {
     Scenario::calm(seed, 5, 100).voters(5).with(150, 157, Fault::Net(Rule::OneWay(vec![4], vec![0, 1, 2, 3])))
 }
@@ -324,7 +325,8 @@ fn broken_quorums_are_caught_by_the_checker_they_are_meant_for() {
     use gossip_sim::mutant_quorum as broken;
     let one_bad_link =
         Scenario::calm(3, 5, 100).voters(5).with(150, 250, Fault::Net(Rule::OneWay(vec![4], vec![0])));
-    // With loss, requests reach several voters, and ballots overlap: not in every schedule so that it matters.
+    // With loss, requests reach several voters, and ballots overlap, though not in every schedule
+    // in a way that matters.
     let overlapping = |seed| contended(seed).with(12, 150, Fault::Net(Rule::Loss(0.4)));
     let harmful = |rivals: &Scenario| !caught(rivals, &broken::accepts_everything).is_empty();
     let rivals = (1..30).map(overlapping).find(harmful).expect("it matters in one of thirty schedules");
@@ -344,9 +346,9 @@ fn broken_quorums_are_caught_by_the_checker_they_are_meant_for() {
     ]);
 }
 
-/// A driver that reads the clocks, is paused, and then receives makes its node promise too little (V6; `vouchers.rs`
-/// tests the rule in the core). S4 holds all the same, since a voter also waits until the silence has lasted for L_v, and
-/// does not count its own pause (D7).
+/// A driver that reads the clocks, is paused, and then receives makes its voter's vouchers expire
+/// too early (V6; `vouchers.rs` tests the rule in the core). S4 still holds, since a voter also
+/// waits until the silence has lasted for L_v, and does not count its own pause (D7).
 #[test]
 fn a_voter_whose_clocks_were_read_too_early_waits_for_the_silence() {
     // Two of three voters receive a holder's last heartbeat only after a pause that is longer than a voucher lasts.
@@ -413,7 +415,8 @@ fn a_voter_that_hears_little_of_its_guests_is_not_silent_to_them() {
     assert!(all_ms.iter().all(|&longest_ms| longest_ms <= 4_000), "{all_ms:?}");
 }
 
-/// While every node is alone, nobody has a majority. When that ends, nobody is missing.
+/// While every node is isolated, there is no majority. When the partition heals, no node has been
+/// evicted.
 #[test]
 fn after_everybody_was_alone_nobody_is_dead() {
     for seed in 1..6 {
@@ -438,8 +441,9 @@ fn loses_vouchers(world: &mut World, heartbeats: std::ops::Range<u64>) {
     }));
 }
 
-/// T4: every node is isolated for long, and hears that of the others. A node without a majority does not hold that
-/// against others, although it could ask and vote. Otherwise all would be suspended, and nobody would vouch any more.
+/// T4: every node is isolated for a long time, and learns that the others are too. A voter without
+/// a majority does not count that against other nodes, although it could poll and vote. Otherwise
+/// all would be suspended, and no node would get vouchers any more.
 #[test]
 fn while_everybody_is_isolated_nobody_is_suspended() {
     let mut scenario = Scenario::calm(1, 5, 100).voters(5);
@@ -449,8 +453,9 @@ fn while_everybody_is_isolated_nobody_is_suspended() {
     assert_eq!(newest_view(&world).epoch, gossip::Epoch::GENESIS);
 }
 
-/// E1: most of a cluster dies together, and most observers of the dead die with them. The voters live, and call the nodes
-/// themselves. The end of the run checks that all the dead are on record.
+/// E1: most of a cluster crashes together, including most observers of the crashed nodes. The
+/// voters survive, and probe the nodes themselves. The end of the run checks that all crashed nodes
+/// are evicted.
 #[test]
 fn who_dies_together_with_all_observers_is_found() {
     let mut scenario = Scenario::calm(2, 40, 100).voters(5);
@@ -474,8 +479,8 @@ fn who_is_suspended_by_mistake_is_restored() {
     assert_eq!(restored, 20, "each was suspended once, and restored once");
 }
 
-/// T4: a node that was isolated for long is heard again and restored. Its isolation until then does not count against it,
-/// since nobody vouched for it while it was suspended.
+/// T4: a node that was isolated for a long time is heard again and restored. Its isolation until
+/// then does not count against it, since it could get no vouchers while it was suspended.
 #[test]
 fn who_was_isolated_is_let_in_again_and_left_alone() {
     for seed in 1..21 {
@@ -487,8 +492,8 @@ fn who_was_isolated_is_let_in_again_and_left_alone() {
     }
 }
 
-/// S3, E1: a voter that has never heard a life has no opinion of it. If that life does not answer the voter's call, the
-/// voter still counts among those that suspect it.
+/// S3, E1: a voter that has never heard an incarnation has no opinion of it. If that incarnation
+/// does not reply to the voter's probe, the voter still counts among those that suspect it.
 #[test]
 fn a_voter_that_never_heard_a_life_may_count_against_it() {
     let scenario = Scenario::calm(1, 5, 100)
@@ -502,7 +507,7 @@ fn a_voter_that_never_heard_a_life_may_count_against_it() {
     assert_eq!(gone.incarnation.get(), 2, "n3 hears it all the time, but no majority does");
 }
 
-/// A change that one side of a partition no longer passes on as news when the partition heals.
+/// A change that one side of a partition has stopped disseminating by the time the partition heals.
 fn estranged(seed: u64) -> Scenario {
     Scenario::calm(seed, 20, 100).with(20, 80, Fault::Net(Rule::Partition(vec![0, 1, 2]))).with(
         30,
@@ -563,7 +568,8 @@ fn shrinking_keeps_what_matters() {
     assert!(matches!(small.faults[0].fault, Fault::Pause(_)));
 }
 
-/// Datagrams that decode, but may say anything: nothing panics, and nothing grows without bound.
+/// Datagrams that decode but have arbitrary content: nothing panics, and nothing grows without
+/// bound.
 #[test]
 fn nonsense_with_good_checksums_is_survived() {
     for seed in 0..20 {

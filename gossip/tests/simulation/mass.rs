@@ -1,7 +1,7 @@
 //! Many nodes fail at once: a rack without power, a batch job that ends, a zone that is gone.
 //!
-//! `SIM_MASS=1000 cargo test -p gossip --test simulation together -- --nocapture` kills half of so many nodes, and says how long
-//! it takes until all are on record.
+//! `SIM_MASS=1000 cargo test -p gossip --test simulation together -- --nocapture` kills half of
+//! that many nodes, and prints how long it takes until all of them are evicted.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -16,12 +16,13 @@ use gossip_sim::scale::acquainted::{acquainted, acquainted_by};
 use gossip_sim::world::{World, config};
 use gossip_sim::{Nanos, SECOND};
 
-/// How long the simulation goes on between two looks.
+/// How long the simulation runs between two checks.
 const STEP: Nanos = SECOND / 100;
 
-/// Kills these hosts together. Returns how long it takes until all are on record as dead, or what is wrong after so long.
+/// Kills these hosts together. Returns how long it takes until all are evicted, or an error after
+/// `longest`.
 fn buried_within(longest: Nanos, mut world: World, killed: &BTreeSet<usize>) -> Result<Nanos, String> {
-    // So many heartbeats tell the detectors what is normal.
+    // Let the detectors learn the normal arrival times.
     world.run_for(50 * world.config.interval());
     killed.iter().for_each(|&host| world.crash(host));
     let (began, observer) = (world.now, (0..).find(|host| !killed.contains(host)).expect("somebody lives"));
@@ -35,7 +36,8 @@ fn buried_within(longest: Nanos, mut world: World, killed: &BTreeSet<usize>) -> 
                 grounds(&world, id)
             ));
         }
-        // The record has room for some of them only. All that were on it are no longer members.
+        // The table of tombstones may have room for only some of them. All that had a tombstone are
+        // no longer members.
         let full = view.gone.len() >= killed.len().min(GONE_MAX) && view.suspended.is_empty();
         let members = || world.hosts[observer].node.as_ref().map_or(0, |node| node.members().count());
         if full && members() < world.hosts.len() - killed.len() {
@@ -57,7 +59,8 @@ fn buried_within(longest: Nanos, mut world: World, killed: &BTreeSet<usize>) -> 
     }
 }
 
-/// What nodes think of one that is alive and was accused, and how the voters are.
+/// Diagnostics for a live node that was suspected: the nodes' opinions of it, and the health of the
+/// voters.
 fn grounds(world: &World, id: &NodeId) -> String {
     let mut text = String::new();
     for host in &world.hosts[..5] {
@@ -69,7 +72,7 @@ fn grounds(world: &World, id: &NodeId) -> String {
     text + &format!("\nitself: {:?}", own.map(|node| (node.quorum().standing(), node.counters())))
 }
 
-/// When to give up, far beyond what is allowed: the time is worth knowing then, too.
+/// The timeout. It is far beyond the allowed time, so that a failing run still reports a figure.
 fn longest(killed: usize) -> Nanos {
     (40 + killed as u64 / 50) * SECOND
 }
@@ -92,7 +95,8 @@ fn however_many_die_together_they_are_on_record_within_five_seconds() {
         let killed = random_hosts(nodes, count, &mut rng);
         let took = buried_within(longest(count), acquainted(nodes, seed, &mut |_, _| ()), &killed);
         println!("{count} of {nodes}: {:.2?} s", took.as_ref().map(|took| *took as f64 / 1e9));
-        // A decision names eight, so beyond five hundred the time grows with their number.
+        // One decision evicts at most eight nodes, so beyond five hundred the time grows with their
+        // number.
         assert!(
             took.is_ok_and(|took| took <= count.max(500) as u64 * SECOND / 100),
             "{count} of {nodes}, seed {seed}"
@@ -107,7 +111,8 @@ fn observers(world: &World, host: usize) -> BTreeSet<usize> {
     said.iter().map(|said| at(&said.observer)).collect()
 }
 
-/// Some nodes survive all who observe them. Nobody takes them for dead, however many others have to be looked at first.
+/// Some nodes survive all their observers. None of them is evicted, however many other nodes the
+/// voters have to examine first.
 #[test]
 fn who_survives_all_its_observers_is_left_alone() {
     for seed in 0..env("SIM_ORPHANS", 1) {
@@ -128,7 +133,7 @@ fn who_survives_all_its_observers_is_left_alone() {
     }
 }
 
-/// Otherwise it could not know, once thousands have died, whether its own life has ended meanwhile.
+/// Otherwise, after thousands of evictions, it could not know whether it has been evicted itself.
 #[test]
 fn who_hears_no_neighbour_learns_of_views_from_the_voters() {
     let mut world = acquainted(100, 1, &mut |_, _| ());
@@ -136,7 +141,7 @@ fn who_hears_no_neighbour_learns_of_views_from_the_voters() {
     let far_from_voters = |host: &usize| observers(&world, *host).iter().all(|observer| *observer >= 5);
     let orphan = (5..100).find(far_from_voters).expect("most are");
     observers(&world, orphan).into_iter().for_each(|host| world.crash(host));
-    // Before they are dead, it gets no other neighbours.
+    // Until they are evicted, it gets no other neighbours.
     world.run_for(8 * world.config.interval());
     let view = world.view(orphan).expect("a history");
     assert!(view.gone.is_empty() && !view.suspended.is_empty(), "{view:?}");
@@ -154,7 +159,8 @@ fn in_the_economy_profile_most_are_on_record_soon_after_their_leases() {
     assert!(took.is_ok_and(|took| took <= (15 + half as u64 / 100) * SECOND));
 }
 
-/// The check is worth something: it notices voters that never certify a death, and those that declare everybody dead.
+/// Tests the check itself: it catches voters that never issue a certificate, and voters that evict
+/// live nodes.
 #[test]
 fn voters_that_bury_nobody_or_the_living_are_caught() {
     let caught = |mutation: Mutation<'_>| {

@@ -1,4 +1,4 @@
-//! Joining, leaving, coming back, moving, and conflicts over a name.
+//! Joining, leaving, rejoining, address changes, and name conflicts.
 
 mod opinions;
 
@@ -82,7 +82,7 @@ fn a_seed_that_does_not_answer_is_called_for_ever_and_reported() {
     let all = events(&mut world, 60 * SECOND);
     let rounds = all.iter().filter(|(_, e)| matches!(e, Event::SeedsSilent { .. })).count();
     assert!((25..60).contains(&rounds), "{rounds}");
-    // An hour later somebody answers at last.
+    // An hour later a seed finally replies.
     world.run_for(Duration::from_secs(3600));
     world.start(0, 1);
     world.drain(0);
@@ -136,7 +136,7 @@ fn electorate(voters: [&str; 3], seed: u64) -> World {
     world
 }
 
-/// The voters put the departure on record, and nobody talks to the node any more.
+/// The voters record the leave in a view, and no node sends to it any more.
 #[test]
 fn who_does_not_vote_leaves_at_once_and_is_told_nothing_else() {
     for seed in 0..10 {
@@ -168,8 +168,8 @@ fn a_voter_that_comes_back_and_knows_nobody_is_called_soon() {
     }
 }
 
-/// Nodes that are declared dead while they are cut off begin another life and call their seeds. If the seeds have moved,
-/// the others call them, at the addresses where they last heard them.
+/// Nodes that are evicted while they are cut off start a new incarnation and contact their seeds.
+/// If the seeds have moved, the other nodes contact them at their last known addresses.
 #[test]
 fn the_evicted_are_called_where_they_were_buried() {
     let config = config(100).voters(["n0", "n1", "n2"]).build().expect("valid");
@@ -185,7 +185,7 @@ fn the_evicted_are_called_where_they_were_buried() {
     for host in 0..3 {
         world.relocate(host, SocketAddr::from(([10, 9, 0, host as u8], 7000)));
     }
-    // They restart, since their former lives would know where the others are.
+    // They restart, since their previous incarnations would know where the others are.
     for host in [3, 4] {
         world.crash(host);
         let incarnation = world.hosts[host].stored + 1;
@@ -200,8 +200,8 @@ fn the_evicted_are_called_where_they_were_buried() {
     assert_well(&world);
 }
 
-/// A disk that was put back from a backup is detected by members that have seen it in a later life, even after that life
-/// has been declared dead.
+/// Members detect a disk that was restored from a backup if they have seen it with a later
+/// incarnation, even after that incarnation has been evicted.
 #[test]
 fn a_disk_that_goes_back_in_time_is_another_disk() {
     for (buried, forgotten) in [(false, false), (true, false), (true, true)] {
@@ -228,8 +228,8 @@ fn a_disk_that_goes_back_in_time_is_another_disk() {
         assert_eq!(gone(0, &world), Some(if buried { 3 } else { 2 }));
 
         if forgotten {
-            // n0 has restarted. It knows from its view that the life is over, but not from which disk that life ran, and
-            // it answers before the others.
+            // n0 has restarted. It knows from its view that the incarnation has ended, but not its
+            // storage id, and it replies before the others.
             world.crash(0);
             world.start(0, 2);
             world.drain(0);
@@ -259,7 +259,7 @@ fn a_disk_that_goes_back_in_time_is_another_disk() {
     }
 }
 
-/// How many datagrams a host sends in answer to this record, if another host tells it.
+/// How many datagrams a host sends in reply when another host sends it this record.
 fn answers(world: &mut World, host: usize, by: usize, record: &Record) -> usize {
     let to = world.hosts[host].node.as_ref().expect("it runs").identity().life().tag();
     let from = world.hosts[by].node.as_ref().expect("it runs").identity().life();
@@ -274,8 +274,9 @@ fn answers(world: &mut World, host: usize, by: usize, record: &Record) -> usize 
     })
 }
 
-/// A node answers an old record with a farewell, but not another farewell. Otherwise two nodes that both know that a life
-/// is over would answer each other for ever.
+/// A node replies to an old record with a leave message, but does not reply to a leave message.
+/// Otherwise two nodes that both know that an incarnation has ended would reply to each other for
+/// ever.
 #[test]
 fn who_believes_in_a_node_that_left_is_told_and_who_does_not_is_not() {
     let mut world = cluster(3, 5);
@@ -307,7 +308,7 @@ fn a_restarted_node_is_a_new_life() {
 #[test]
 fn a_second_process_of_the_same_name_and_incarnation_is_refused() {
     let mut world = cluster(5, 5);
-    // A sixth host has the name of the second, and also believes that it is in its first life.
+    // A sixth host has the name of the second, and also starts with the first incarnation.
     let mut twin = Host::new(77, &mut Rng::new(5));
     twin.id = world.hosts[1].id.clone();
     world.addrs.insert(twin.addr, world.hosts.len());
@@ -396,7 +397,8 @@ fn halves_find_each_other_after_a_long_partition() {
     }
 }
 
-/// Neither cluster misses anybody, so only the few nodes whose turn it is call their seeds.
+/// Neither cluster has an unreachable member, so only the few nodes whose turn it is contact their
+/// seeds.
 #[test]
 fn two_clusters_that_never_met_become_one() {
     for seed in 1..=5 {
@@ -430,7 +432,8 @@ fn a_node_that_does_not_know_its_address_is_told() {
     assert_well(&world);
 }
 
-/// Nobody answers the first node until others have called it, and these know where it is only from its datagrams.
+/// The first node gets no reply until other nodes have contacted it, and they know its address only
+/// from its datagrams.
 #[test]
 fn the_first_node_learns_its_address_too() {
     let mut world = World::new(config(100).build().expect("valid"), 3, 13);

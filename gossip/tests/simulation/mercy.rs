@@ -1,11 +1,12 @@
-//! A silence shorter than L_v kills nobody, whether voters have vouched for the node or not (D7).
+//! Minimum silence (D7): no node is evicted for a silence shorter than the lease length, whether or
+//! not it has vouchers.
 
 use gossip_sim::SECOND;
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::network::Rule;
 use gossip_sim::run::Run;
 
-/// How many nodes are on record as dead at `until`, and whether anything was decided by then.
+/// How many nodes have been evicted at `until`, and whether anything was decided by then.
 fn dead(scenario: &Scenario, until: u64) -> (usize, bool) {
     let mut run = Run::new(scenario, false, &|_| {});
     while run.world.now < until {
@@ -15,8 +16,8 @@ fn dead(scenario: &Scenario, until: u64) -> (usize, bool) {
     (view.gone.len(), view.epoch > gossip::Epoch::GENESIS)
 }
 
-/// Only those voters that happen to observe it vouch for a node that neither votes nor has a lease. So its death is
-/// decided by what observers say.
+/// A node that neither votes nor holds a lease gets vouchers only from voters that happen to
+/// observe it. So its eviction depends on its observers' opinions.
 #[test]
 fn nobody_is_dead_who_was_stopped_for_less_than_a_promise() {
     let mut suspensions = 0;

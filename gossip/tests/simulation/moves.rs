@@ -1,5 +1,5 @@
-//! Hosts get other addresses, one or many at once: a new lease of DHCP, containers that are scheduled anew, a VPN that
-//! reconnects. Nodes are bound to all addresses of their hosts, and nobody tells them.
+//! Hosts change their addresses, one or many at once: a new DHCP lease, rescheduled containers, a
+//! VPN that reconnects. Nodes are bound to all addresses of their hosts, and are not notified.
 
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
@@ -12,8 +12,8 @@ use gossip_sim::rng::Rng;
 use gossip_sim::run::Mutation;
 use gossip_sim::world::{World, config};
 
-/// Moves these hosts together. Fails if the cluster is not one again half a minute later, with the new addresses on record, or if
-/// anybody was declared dead although most voters stayed where they were.
+/// Moves these hosts together. Fails if the cluster has not converged on the new addresses half a
+/// minute later, or if a node was evicted although most voters kept their addresses.
 fn moves(
     hosts: usize,
     moved: &BTreeSet<usize>,

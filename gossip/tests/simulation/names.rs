@@ -1,4 +1,5 @@
-//! Machines that are copied, rebuilt and mixed up: who bears a name, and which cluster a node belongs to.
+//! Machines that are cloned, rebuilt or misconfigured: which process owns a name, and which cluster
+//! a node belongs to.
 
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
@@ -33,8 +34,9 @@ fn refuses_name((_, event): &(usize, Event)) -> bool {
     matches!(event, Event::Refused { reason: Refusal::NameConflict, .. })
 }
 
-/// A second machine is started with the configuration of a running one, and an empty disk or none. The running node must go on in
-/// the same life, all others must go on knowing it, and the copy must be refused and reported.
+/// A second machine is started with the configuration of a running one, and an empty disk or none.
+/// The running node must keep its incarnation, all others must keep it as a member, and the copy
+/// must be refused and reported.
 fn copied(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
     let mut rng = Rng::new(seed);
     let mut world = cluster(&mut rng);
@@ -98,8 +100,8 @@ fn whoever_helps_a_copy_above_the_running_node_is_caught() {
     assert!((0..5).all(|seed| copied(seed, &helps).is_err()));
 }
 
-/// A machine is lost, and built anew under its old name, perhaps elsewhere: with an empty disk, in the first incarnation. It must get
-/// in.
+/// A machine is lost, and rebuilt under its old name, perhaps elsewhere: with an empty disk, in the
+/// first incarnation. It must be able to join.
 fn rebuilt(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
     let mut rng = Rng::new(seed);
     let mut world = cluster(&mut rng);
@@ -143,8 +145,9 @@ fn whoever_refuses_a_rebuilt_machine_for_ever_is_caught() {
     assert!((0..5).all(|seed| rebuilt(seed, &refuses).is_err()));
 }
 
-/// Two clusters with one name and a history each. Then some nodes of one learn addresses of the other, and a stray node knows both.
-/// They must stay apart, and both sides must say so.
+/// Two clusters with the same name and different cluster ids. Then some nodes of one learn
+/// addresses of the other, and a stray node knows both. They must not merge, and both sides must
+/// report the conflict.
 fn two_clusters(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
     let mut rng = Rng::new(seed);
     let (first, second) = (3 + rng.index(3), 3 + rng.index(3));
@@ -169,7 +172,7 @@ fn two_clusters(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
     let genesis = |world: &World, host: usize| world.view(host).map(|view| view.genesis);
     assert!(genesis(&world, 0).is_some() && genesis(&world, both - 1).is_some(), "both have a history");
     mutation(&mut world);
-    // Somebody is given the other cluster's seeds.
+    // Some nodes are given the other cluster's seeds.
     for _ in 0..1 + rng.index(3) {
         let host = rng.index(both);
         let others = seeds(&world, if host < first { first } else { 0 });
@@ -206,7 +209,7 @@ fn two_clusters_of_one_name_stay_apart_whoever_knows_both() {
     }
 }
 
-/// Nodes that do not say which history they follow.
+/// Nodes that do not send their cluster id.
 #[test]
 fn clusters_that_do_not_tell_each_other_apart_are_caught() {
     let says_nothing = |world: &mut World| {

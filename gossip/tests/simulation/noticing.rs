@@ -1,10 +1,11 @@
-//! How soon all survivors know of a death, what the watching costs while nothing happens, and how often it is wrong.
+//! How soon all survivors know of a crash, what failure detection costs in an idle cluster, and how
+//! often it is wrong.
 //!
 //! Twenty nodes, five of them voters, on virtual time: the figures depend on the code and the seed alone.
 //!
 //! - `NOTICE=100,400,economy`: these settings, by their intervals in milliseconds.
 //! - `NOTICE_KILLS=n`: how many kills, each in a cluster of its own.
-//! - `NOTICE_MINUTES=n`: for how many minutes links are bad, for each kind of badness.
+//! - `NOTICE_MINUTES=n`: how many minutes each kind of link fault lasts.
 
 use std::time::Duration;
 
@@ -18,7 +19,7 @@ const HOSTS: usize = 20;
 /// IP and UDP.
 const HEADERS: u64 = 28;
 
-/// What a setting is called, and its interval.
+/// A setting's name and interval.
 #[derive(Debug, Clone)]
 struct Setting {
     name: String,
@@ -86,7 +87,7 @@ impl Setting {
         while known.contains(&None) {
             let Some(step) = world.step(killed + 60 * SECOND) else { panic!("after a minute, not all know") };
             let Step::Host(host, events) = step else { continue };
-            // News of a decision may overtake news of the opinions behind it.
+            // A decision may arrive before the opinions that led to it.
             let tells = |event: &Event| match event {
                 Event::Opinion { target, opinion: Opinion::Suspect, .. } => *target == name,
                 Event::Verdict { id, verdict: Verdict::Suspended { .. } | Verdict::Dead { .. }, .. } => {
@@ -166,14 +167,16 @@ fn noticing() {
     }
 }
 
-/// Some heartbeats stay punctual, so nobody takes itself for cut off. Judged one by one, the others cause forty suspicions.
+/// Some heartbeats stay punctual, so no observer considers itself cut off. Judged one by one, the
+/// others cause forty suspicions.
 #[test]
 fn neighbours_that_are_late_together_are_seldom_suspected() {
     let (mistakes, dead) = Setting::named("100").mistakes(&Rule::Overtaken(250 * MS), 3);
     assert!(mistakes <= 15.0 && dead == 0, "{mistakes} false suspicions a minute, {dead} dead");
 }
 
-/// n0 never hears n1, and for a while nobody does. Then only the answers that others pass on can end its suspicion.
+/// n0 never hears n1, and for a while no node does. Afterwards only replies to indirect probes can
+/// end n0's suspicion.
 #[test]
 fn a_suspicion_ends_soon_after_others_reach_the_node_again() {
     for seed in 1..=8 {

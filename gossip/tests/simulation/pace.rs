@@ -1,6 +1,7 @@
-//! Heartbeats on which no promise depends are left out. That saves traffic, and must cost neither leases nor lives.
+//! Links on which no voucher depends use a reduced heartbeat rate. That saves traffic, and must not
+//! cause a lost lease or an eviction.
 //!
-//! `SIM_PACE=n` tries so many victims.
+//! `SIM_PACE=n` tries that many victims.
 
 use std::time::Duration;
 
@@ -82,7 +83,7 @@ fn promises_are_renewed_every_interval_for_as_long_as_a_lease_is_wanted() {
     assert!(sent(&mut world, 10) < holding * 2 / 3);
 }
 
-/// At some time after a lease was given back, the promises are no longer renewed.
+/// Some time after a lease was released, the node's vouchers are no longer renewed.
 #[test]
 fn a_lease_that_is_wanted_again_does_not_rest_on_old_promises() {
     let (mut world, lease) = (cluster(4 * INTERVAL), NodeId::new("leader").expect("a name"));
@@ -128,7 +129,7 @@ fn deaths_are_decided_about_as_soon_as_with_all_heartbeats() {
         println!("watched every {apart:?}: dead after {} ms, {} at worst", median / MS, worst / MS);
         (median, worst)
     });
-    // Fewer observers expect each heartbeat, so the first of them looks later.
+    // Fewer observers expect each heartbeat, so the first of them notices later.
     assert!(few.0 <= all.0 + 25 * MS && few.1 <= all.1 + 100 * MS);
 }
 

@@ -1,4 +1,5 @@
-//! How nodes read members about whom nothing was decided (E3), in clusters beyond a full mesh.
+//! The verdicts that nodes derive locally for members that no view mentions (E3), in clusters
+//! beyond a full mesh.
 
 use std::time::Duration;
 
@@ -11,7 +12,7 @@ use gossip_sim::{Nanos, SECOND};
 
 const VOTERS: usize = 5;
 
-/// A cluster on rings, after some time in which nothing went wrong.
+/// A cluster on rings, after some time without faults.
 fn cluster(config: ConfigBuilder, nodes: usize) -> World {
     let config = config.voters((0..VOTERS).map(|n| format!("n{n}")));
     let mut world = World::new(config.build().expect("valid"), nodes, 7);
@@ -21,7 +22,7 @@ fn cluster(config: ConfigBuilder, nodes: usize) -> World {
     world
 }
 
-/// How one host reads another.
+/// One host's verdict about another.
 fn reads(world: &World, host: usize, of: usize) -> Verdict {
     world.hosts[host].node.as_ref().expect("it runs").verdict(&world.hosts[of].id)
 }
@@ -54,8 +55,8 @@ fn followers_on_rings_read_all_as_alive_and_go_on_doing_so() {
     assert_eq!(told(&mut world, Duration::from_secs(30)), 0);
 }
 
-/// There are more members than the node keeps events. It reports the newest ones, and how many were lost. All readings
-/// can still be queried.
+/// There are more members than the node's event queue holds. It reports the newest events, and how
+/// many were lost. All verdicts can still be queried.
 #[test]
 fn what_is_read_of_more_members_than_there_is_room_for_events_is_counted() {
     let config = config(100).events_max(16).voters((0..VOTERS).map(|n| format!("n{n}")));
@@ -71,7 +72,8 @@ fn what_is_read_of_more_members_than_there_is_room_for_events_is_counted() {
             }
         }
     }
-    // Each member is read as undecided at first, and as alive once the voters are known to be well.
+    // Each member is reported as undecided at first, and as alive once the voters are known to be
+    // healthy.
     assert!(told <= 2 * 16, "{told}");
     assert!((120..=130).contains(&(told + lost)), "{lost} lost, and {told} told");
     assert_all_read(&world, 0..60, Verdict::Alive);
@@ -90,7 +92,8 @@ fn who_cannot_reach_the_voters_reads_nobody_as_alive_and_nobody_as_dead() {
     let mut world = cluster(config(100), 60);
     let apart = 20..60;
     world.network.rules.push((0, Rule::Partition((0..20).collect())));
-    // What these nodes know of the voters is at most 2 s old when it no longer counts. A reading changes two intervals later.
+    // What these nodes know of the voters is at most 2 s old when it no longer counts. A verdict
+    // changes two intervals later.
     world.run_for(Duration::from_millis(2_400));
     assert_all_read(&world, apart.clone(), Verdict::Undecided);
     world.run_for(Duration::from_secs(20));
@@ -127,7 +130,8 @@ fn a_majority_of_voters_is_enough_and_less_is_not() {
     }
 }
 
-/// I3: a voter is its disk. A node with a voter's name and another disk does not count as a voter.
+/// I3: a vote belongs to a storage id. A node with a voter's name and another storage id does not
+/// count as a voter.
 #[test]
 fn who_has_the_name_of_a_voter_and_another_disk_does_not_count_as_one() {
     let mut world = cluster(config(100), 40);

@@ -116,9 +116,9 @@ fn when_half_of_a_hundred_crash_together_the_others_hold_together() {
     }
 }
 
-/// E1: with four observers for each node, whole neighbourhoods die at once. The observers that take their place have
-/// never heard the dead, and cannot suspect them. But they say so, and that is enough for the voters to ask, and to call
-/// the dead themselves.
+/// E1: with four observers for each node, whole neighbourhoods crash at once. The observers that
+/// replace them have never heard the crashed nodes, and cannot suspect them. But they report that,
+/// which is enough for the voters to start a suspicion round and probe those nodes themselves.
 #[test]
 fn who_dies_with_its_neighbourhood_is_put_on_record() {
     let mut world = acquainted_by(config(100).full_mesh_max(8).rings(2), 120, 1, &mut |_, _| ());

@@ -1,4 +1,5 @@
-//! Clusters with a key, and somebody on the path who has none. He can record, and repeat to anybody what he has recorded.
+//! Encrypted clusters, and an attacker on the path who has no key. The attacker can record
+//! datagrams, and replay them to any node.
 
 use std::net::SocketAddr;
 
@@ -11,7 +12,8 @@ use gossip_sim::run::{env, run};
 use gossip_sim::sealed::Recorder;
 use gossip_sim::world::World;
 
-/// Random schedules hold all invariants on sealed links, while a fifth of all datagrams is followed by an old one.
+/// Random schedules keep all invariants on encrypted links, while a fifth of all datagrams is
+/// followed by a replay.
 #[test]
 fn whoever_repeats_old_datagrams_breaks_nothing() {
     let (first, seeds) = (env("SIM_FIRST", 1), env("SIM_SEEDS", 20));
@@ -26,8 +28,8 @@ fn whoever_repeats_old_datagrams_breaks_nothing() {
     assert!(repeated > 1000 * seeds);
 }
 
-/// All that can be recorded in a cluster in which two nodes restart and one dies. Right before, that one was not heard by n4 any more,
-/// so what it said to others is news there.
+/// All that can be recorded in a cluster in which two nodes restart and one crashes. n4 stopped
+/// hearing that node just before, so its last datagrams to others are new to n4.
 fn recorded() -> (World, Vec<(SocketAddr, Vec<u8>)>) {
     let scenario = Scenario::calm(1, 6, 100)
         .with(100, 120, Fault::Crash { host: 1, disk: false })
@@ -47,9 +49,9 @@ fn known(world: &World, host: usize) -> Vec<(Identity, SocketAddr, Option<Opinio
     node.members().map(shown).collect()
 }
 
-/// Repeats everything to one host, first from where it came, then from a stranger's address. Nobody comes back, nobody moves, nobody is
-/// trusted again, and the host says no more than it was told, but for eight introductions an interval. Returns how many copies were
-/// recognised.
+/// Replays everything to one host, first from the original addresses, then from an unknown one. No
+/// member returns, changes its address or is trusted again, and the host sends no more than it
+/// received, except for eight introductions per interval. Returns how many replays were recognised.
 fn repeat(world: &mut World, host: usize, heard: &[(SocketAddr, Vec<u8>)]) -> usize {
     let stranger = SocketAddr::from(([192, 0, 2, 1], 7000));
     let (before, now) = (known(world, host), world.hosts[host].now(world.now));
@@ -86,7 +88,8 @@ fn nothing_that_was_recorded_changes_anything() {
     let replays: usize = (0..5).map(|host| repeat(&mut world, host, &heard)).sum();
     assert!(replays > 1000 && heard.len() > 1000, "{replays} of {}", heard.len());
 
-    // A node that has just started knows nobody, and believes nobody who has not spoken to it.
+    // A node that has just started knows no members, and accepts only senders that have addressed
+    // this incarnation.
     world.start(0, 9);
     world.drain(0);
     repeat(&mut world, 0, &heard);

@@ -1,4 +1,4 @@
-//! A machine is set back to a snapshot of its memory while the cluster goes on.
+//! A machine is rolled back to a snapshot of its memory while the cluster keeps running.
 
 use std::time::Duration;
 
@@ -10,8 +10,8 @@ use gossip_sim::world::{World, config};
 
 const KEY: &[u8] = b"key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
 
-/// Whether it goes on right after its own latest life, or that is over and on record meanwhile, it must find out, begin another life and
-/// be trusted by all.
+/// Whether it resumes right after its latest incarnation or after that has been evicted, the node
+/// must detect the rollback, start a new incarnation and be trusted by all.
 fn set_back(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
     let mut rng = Rng::new(seed);
     let (hosts, sealed) = (4 + rng.index(5), rng.chance(0.7));

@@ -1,7 +1,7 @@
 //! A switch fails, and all nodes behind it are gone at once: how soon all others know, and what they send meanwhile.
 //!
-//! `SIM_STORM=10000 cargo test --release -p gossip --test simulation switch -- --nocapture`: in a cluster of so many nodes.
-//! `SIM_ALONE=48`: beside so many single deaths.
+//! `SIM_STORM=10000 cargo test --release -p gossip --test simulation switch -- --nocapture` runs it
+//! in a cluster of that many nodes. `SIM_ALONE=48` adds that many single crashes for comparison.
 
 use std::collections::BTreeMap;
 
@@ -14,14 +14,14 @@ use gossip_sim::{Nanos, SECOND};
 
 /// How many nodes are behind one switch.
 const RACK: usize = 48;
-/// The traffic of a node is what it sends in so long.
+/// The window over which a node's traffic is measured.
 const WINDOW: Nanos = SECOND;
 
 #[derive(Debug)]
 struct Storm {
     /// When the last survivor knew of the last death.
     all_know: Nanos,
-    /// When all deaths were on record.
+    /// When all crashed nodes were evicted.
     decided: Nanos,
     /// The busiest second of each survivor, the voters first.
     peaks: Vec<Peak>,
@@ -56,7 +56,7 @@ fn sent(world: &World) -> Vec<f64> {
     world.hosts.iter().map(sent).collect()
 }
 
-/// Whom an event tells to be in trouble.
+/// The node that an event reports as failing.
 fn accused(event: &Event) -> Option<&NodeId> {
     match event {
         Event::Opinion { target, opinion: Opinion::Suspect, .. } => Some(target),
@@ -65,7 +65,7 @@ fn accused(event: &Event) -> Option<&NodeId> {
     }
 }
 
-/// Kills so many nodes at once, none of them a voter.
+/// Kills this many nodes at once, none of them a voter.
 fn kill(nodes: usize, count: usize, seed: u64) -> Storm {
     let mut world = acquainted(nodes, seed, &mut |_, _| ());
     world.run_for(std::time::Duration::from_nanos(60 * INTERVAL));
@@ -111,7 +111,7 @@ fn kill(nodes: usize, count: usize, seed: u64) -> Storm {
             *peak = Peak { bytes, times: bytes / usual[host] };
         }
         last = now;
-        // Then the observers take back their opinions, and meet new neighbours.
+        // Then the observers withdraw their opinions, and get new neighbours.
         if let Some((all_know, decided)) =
             all_know.zip(decided).filter(|(_, at)| second * WINDOW > at + WINDOW)
         {

@@ -1,4 +1,4 @@
-//! The figures that the gossip layer promises, for 20 nodes and an interval of 100 ms.
+//! The performance targets of the gossip layer, for 20 nodes and an interval of 100 ms.
 
 use std::time::Duration;
 
@@ -40,7 +40,7 @@ fn learnt(world: &mut World, length: Nanos) -> Vec<(Formed, bool)> {
                     let own = observer == world.hosts[host].id;
                     learnt.push(((world.now, host, target.to_string(), opinion), own));
                 }
-                // News of a decision may overtake news of the opinions behind it.
+                // A decision may arrive before the opinions that led to it.
                 Event::Verdict { id, verdict: Verdict::Suspended { .. } | Verdict::Dead { .. }, .. } => {
                     learnt.push(((world.now, host, id.to_string(), Opinion::Suspect), false));
                 }
@@ -92,7 +92,8 @@ fn a_killed_node_is_suspected_by_all_survivors_within_a_second() {
         let (times, missed) = detection(seconds, None);
         let (median, max) = (times[times.len() / 2], times[times.len() - 1]);
         println!("killed after {seconds} s: median {median:.3} s, max {max:.3} s, missed {missed}");
-        // In the first seconds of a cluster, no detector has any experience, so the bound is a little higher.
+        // In the first seconds of a cluster the detectors have few samples, so the bound is a
+        // little higher.
         let bound = if seconds < 10 { 0.8 } else { 0.6 };
         assert!(missed == 0 && median <= bound && max <= 1.0, "{median} {max} {missed}");
     }
@@ -221,7 +222,7 @@ fn the_economy_profile_declares_nobody_dead_under_loss() {
     }
 }
 
-/// Promises last ten intervals, and here that is eight seconds.
+/// Vouchers last ten intervals, which here is eight seconds.
 #[test]
 fn in_the_economy_profile_a_killed_node_is_dead_after_eight_to_ten_seconds() {
     for seed in 0..5 {

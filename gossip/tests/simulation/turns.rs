@@ -1,4 +1,5 @@
-//! Many nodes want one lease, and each gives it back as soon as it has it, and asks again at once.
+//! Fairness: many nodes want one lease, and each releases it as soon as it has it, and requests it
+//! again at once.
 
 use std::collections::BTreeMap;
 
@@ -42,7 +43,7 @@ fn each_contender_gets_its_turn() {
                 ask(&mut world, host, true);
             }
         }
-        // In every stretch of twice twelve grants, everybody has a turn.
+        // In every window of twice twelve grants, each contender has a turn.
         for stretch in granted.windows(2 * CONTENDERS) {
             let mut turns: BTreeMap<usize, usize> = BTreeMap::new();
             stretch.iter().for_each(|host| *turns.entry(*host).or_default() += 1);

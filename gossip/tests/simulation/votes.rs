@@ -1,4 +1,5 @@
-//! Voters that lose their disks: everybody is told, the new disks get the vote, and if most are lost, another history begins.
+//! Voters that lose their disks: all nodes report it, the new disks become voters, and if a
+//! majority is lost, the cluster is bootstrapped again.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -56,7 +57,7 @@ fn gets_lease(world: &mut World, host: usize) -> bool {
     world.hosts[host].node.as_ref().is_some_and(|node| node.quorum().holds(&lease).is_some())
 }
 
-/// A minority of the voters loses its disks. They are admitted again without anybody asking for it.
+/// A minority of the voters loses its disks. They are readmitted automatically.
 fn readmitted(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
     let mut rng = Rng::new(seed);
     let (voters, hosts) = ([3, 5][rng.index(2)], 6 + rng.index(6));
@@ -91,7 +92,7 @@ fn voters_that_stay_without_a_vote_are_caught() {
             if let Head::Quorum(envelope) = &mut frame.head
                 && matches!(envelope.message, Message::Enlisted { .. })
             {
-                // An answer to a question that nobody has asked.
+                // A reply to a poll that was never sent.
                 envelope.message = Message::Testimony { question: 0, opinion: Opinion::Unsure, silent_ms: 0 };
             }
         }));
@@ -99,7 +100,7 @@ fn voters_that_stay_without_a_vote_are_caught() {
     assert!((0..3).all(|seed| readmitted(seed, &silent).is_err()));
 }
 
-/// A voter that crashes or leaves is not heard. Nothing is wrong with its disk, and nobody says so.
+/// A voter that crashes or leaves is silent. No node reports its disk as lost.
 #[test]
 fn who_stops_is_silent_and_its_disk_is_well() {
     for (hosts, leaves) in [(5, false), (5, true), (14, false), (14, true)] {
@@ -131,8 +132,9 @@ fn who_stops_is_silent_and_its_disk_is_well() {
     }
 }
 
-/// Most voters lose their disks, and others remember what they decided. Everybody says that nothing can be decided any more. All are
-/// started anew without that history, but for those `left_out`, and can hold leases again.
+/// Most voters lose their disks, and other nodes remember their decisions. All nodes report that
+/// nothing can be decided any more. All except those `left_out` are restarted without the old
+/// cluster state, and can hold leases again.
 fn given_up(seed: u64, left_out: &[usize]) -> Result<(), String> {
     let mut rng = Rng::new(seed);
     let hosts = 4 + rng.index(5);
@@ -179,7 +181,7 @@ fn a_history_whose_disks_are_lost_is_given_up_and_another_begins() {
     }
 }
 
-/// Founders that still remember the old history.
+/// Initial voters that still have the old cluster state.
 #[test]
 fn founders_that_follow_the_old_history_are_caught() {
     assert!((0..4).all(|seed| given_up(seed, &[0, 1, 2]).is_err()));

@@ -1,11 +1,11 @@
-//! Who may be sent work while nothing can be decided.
+//! Which members can be sent work while the voters cannot decide.
 
 use std::time::Duration;
 
 use gossip::{Member, Verdict};
 use gossip_sim::world::{World, config};
 
-/// What a node tells its program about the others.
+/// The members that a node reports to its application.
 fn members(world: &World, of: usize, wanted: fn(&Member) -> bool) -> Vec<String> {
     let node = world.hosts[of].node.as_ref().expect("it is up");
     let others = node.members().filter(|member| member.record.identity.id != world.hosts[of].id);

@@ -17,7 +17,7 @@ pub enum Action {
     Grant(u8),
     /// This host learns the next view.
     Learn(u8),
-    /// The disk has what this host has begun to write.
+    /// This host's write in progress becomes durable.
     Written(u8),
     /// This voter restarts: from the last write that was completed, or (if `true`) from the one under way.
     Restart(u8, bool),

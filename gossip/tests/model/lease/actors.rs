@@ -15,7 +15,8 @@ use super::names::{disk, length, life, name, voters};
 use super::state::{Host, Link, Said, State};
 use crate::machines::stubs::{NOTHING, Sees, Wish};
 
-/// Suspects everybody, always. Runs in which a voter does not certify are covered by those in which its certificate is lost.
+/// Always suspects every node. Runs in which a voter does not certify are covered by those in which
+/// its certificate is lost.
 pub const SUSPICIOUS: Sees<'static> = Sees { opinion: Some(Opinion::Suspect), ..NOTHING };
 
 #[derive(Debug)]
@@ -115,7 +116,8 @@ impl Leases {
         let hosts = (0..(disks + self.outsiders().count()) as u8).map(|host| {
             let member =
                 self.scope.disks.get(usize::from(host)).is_some_and(|n| self.scope.voters.contains(n));
-            // The voters have been running for long, so no earlier promise is left.
+            // The voters have been running for a long time, so no voucher from before their start
+            // is left.
             let found = Durable {
                 founders: member.then(|| self.founders.clone()),
                 view: Some(view.clone()),
@@ -144,7 +146,7 @@ impl Leases {
         state
     }
 
-    /// Lets a host act, and collects what it says.
+    /// Lets a host act, and collects its outputs.
     pub fn act(&self, state: &mut State, host: u8, act: impl FnOnce(&mut Quorum<Wish>)) {
         let at = usize::from(host);
         let epoch = state.hosts[at].epoch();
@@ -161,7 +163,8 @@ impl Leases {
             }
             while let Some(output) = quorum.poll_output() {
                 match output {
-                    // Whether next voters are there decides when the change comes, and not whether it is safe. All are.
+                    // Whether the next voters are reachable affects when the change happens, not
+                    // whether it is safe. Here all are.
                     Output::Send { to: Recipient::Voter(from), message: Message::Enlist } => {
                         let genesis = quorum.view().map_or(GenesisId(0), |view| view.genesis);
                         let message = Message::Enlisted { name: name("next") };

@@ -1,20 +1,21 @@
-//! The bounds within which a model is explored: who takes part, and what may happen.
+//! The bounds within which a model is explored: the participants, and the possible events.
 
 use super::mutants::Mutant;
 use crate::machines::explore::full;
 
-/// Who takes part, and what may happen.
+/// The participants, and the possible events.
 #[derive(Debug, Clone)]
 pub struct Scope {
     /// The voters of the first view, by the numbers of their disks: 1, 2, …
     pub voters: Vec<u8>,
-    /// The disks of all hosts that are in any electorate.
+    /// The disks of all hosts that are in any voter configuration.
     pub disks: Vec<u8>,
-    /// Whose leases are watched: names and incarnations. The name `vN` is the voter with disk N.
+    /// The holders whose leases are checked: names and incarnations. The name `vN` is the voter
+    /// with disk N.
     pub holders: Vec<(&'static str, u64)>,
-    /// Who may be suspended, and in which incarnation.
+    /// The nodes that may be suspended, and in which incarnation.
     pub suspects: Vec<(&'static str, u64)>,
-    /// The electorates that may be sealed.
+    /// The next voters with which a joint configuration may be entered.
     pub seals: Vec<Vec<u8>>,
     pub unseals: bool,
     pub restores: bool,
@@ -81,7 +82,8 @@ pub const THERE_MEANWHILE: &[&str] = &["seal", "suspend", "change", "evict"];
 pub const THERE_AGAIN: &[&str] = &["seal", "unseal", "seal", "change", "suspend", "evict"];
 pub const THERE_AND_BACK: &[&str] = &["seal", "change", "seal", "change", "suspend", "evict"];
 
-/// One voter replaces another. They have nothing in common, so the old voter's word is worth nothing afterwards.
+/// One voter replaces another. The configurations are disjoint, so the old voter's vouchers are
+/// worthless afterwards.
 pub fn apart(order: &'static [&'static str]) -> Scope {
     replaced(&[1], &[2], order)
 }

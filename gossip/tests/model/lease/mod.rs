@@ -1,12 +1,14 @@
 //! Vouchers, verdicts and changes of voters: the real `Quorum` of every host, over a register that is assumed to work.
 //!
-//! The register is atomic: there is one chain of views, and hosts may learn of each view arbitrarily late. Decisions that
-//! need no knowledge of time (suspend, restore, seal, unseal) are made at any moment at which the real `View` allows
-//! them. Evictions and changes are decided only if a real voter proposes them.
+//! The register is atomic: there is one chain of views, and hosts may learn of each view
+//! arbitrarily late. Decisions that need no knowledge of time (suspend, restore, enter or abort a
+//! joint configuration) are made at any moment at which the real `View` allows them. Evictions and
+//! changes are decided only if a real voter proposes them.
 //!
-//! Messages arrive late, twice, or never. Heartbeats are sent all the time, so an acknowledgement can have any age at
-//! which it still counts. All clocks tick together, each at its own rate. Time never ends, since states are compared by
-//! what is left of it (see `Quorum::gist`).
+//! Messages arrive late, twice, or never. Heartbeats are sent all the time, so an acknowledgement
+//! can have any age at which it still counts. All clocks tick together, each at its own rate. Time
+//! is unbounded, since states are compared by the time that remains until their deadlines (see
+//! `Quorum::gist`).
 
 mod actions;
 mod actors;
@@ -92,7 +94,7 @@ fn lease_together() {
     caught("NoGate, all together", Leases::of(Scope { mutant: Some(Mutant::NoGate), ..two.clone() }), T3);
     // With two voters, both have to restart to show this.
     mutant(Mutant::CertifiesAtOnce, Scope { restarts: 2, ..two.clone() });
-    // Once the lease has run out, it may also be given back, and is then free without an eviction.
+    // Once the lease has expired, it may also be released, and is then free without an eviction.
     let given = Scope { order: &[], slow_disks: false, ..two.clone() };
     check("lease, all together, one voter, given back", Scope { order: &[], ..together(&[1]) });
     caught("Revives, all together", Leases::of(Scope { mutant: Some(Mutant::Revives), ..given.clone() }), S5);

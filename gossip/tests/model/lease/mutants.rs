@@ -5,21 +5,21 @@
 pub enum Mutant {
     /// A certificate counts for whatever suspension is in force when it arrives.
     CertificateUnbound,
-    /// A voter that is asked about X@2 does not remember what it promised to X@1.
+    /// A voter that is asked about X@2 forgets the vouchers that it gave to X@1.
     OldLifeForgotten,
     /// A voter acts on a view before it is on the disk.
     VolatileView,
     /// A voter forgets its vouchers when it stores a view.
     ForgetsAtView,
-    /// A restarted voter assumes that it has vouched for nobody.
+    /// A restarted voter assumes that it has given no vouchers.
     CertifiesAtOnce,
-    /// A restarted voter waits for the present L_v, not for the longest that it ever promised.
+    /// A restarted voter waits for the current L_v, not for the longest that it ever used.
     ForgetsLongest,
     /// The holder relies on a voucher for all of L_v.
     WholeVoucher,
     /// The holder counts a voucher from when it arrived.
     FromArrival,
-    /// The holder reads only its raw clock, which nobody slews.
+    /// The holder reads only its raw clock, which is never slewed.
     HolderReadsRaw,
     /// The voter reads only its boot clock, which may be slewed.
     VoterReadsBoot,
@@ -27,19 +27,19 @@ pub enum Mutant {
     ReadsTooEarly,
     /// A voter restarts from an old copy of its disk.
     RolledBack,
-    /// The holder takes a voucher bound to any electorate for one bound to the first.
+    /// The holder treats a voucher of any voter configuration as one of the first.
     ElectorateUnbound,
-    /// Under a seal, a majority of the old voters is enough.
+    /// In a joint configuration, a majority of the old voters is enough.
     SealedByOne,
-    /// A change does not wait until the voters have certified the seal.
+    /// A change does not wait until the voters have certified the joint configuration.
     ChangeAtOnce,
-    /// A certificate of one seal counts for another.
+    /// A certificate for one joint configuration counts for another.
     SealUnbound,
     /// A suspended voter no longer counts as a voter.
     Shrinks,
-    /// A voter takes its own voucher as given, whatever the electorate, and does not record it.
+    /// A voter assumes its own voucher in any voter configuration, and does not record it.
     SelfUnrecorded,
-    /// The resource admits everybody.
+    /// The resource admits every token.
     NoGate,
     /// An expired handle revives with the next voucher.
     Revives,

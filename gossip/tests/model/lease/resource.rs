@@ -118,7 +118,7 @@ impl Leases {
         }
     }
 
-    /// The first holder's release, if it wants to give the lease back.
+    /// The first holder's release, if it has requested one.
     pub fn wish(&self, state: &State) -> Option<Delta> {
         state.resource.as_ref()?;
         let Wanted::Return { token, .. } = self.wanted(state)? else { return None };

@@ -1,4 +1,4 @@
-//! A state of the model: the hosts, the vouchers and messages on their way, and the chain of views.
+//! A state of the model: the hosts, the vouchers and messages in flight, and the chain of views.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -41,7 +41,7 @@ impl Host {
     }
 }
 
-/// A voucher on its way.
+/// A voucher in flight.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Parcel {
     pub voter: u8,
@@ -52,7 +52,7 @@ pub struct Parcel {
     pub age: u32,
 }
 
-/// A message that stays on its way for ever, to all hosts that it concerns.
+/// A message that stays in flight for ever, to all hosts that it concerns.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Said {
     Certificate(u8, Subject, Epoch),

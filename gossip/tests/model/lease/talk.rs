@@ -70,7 +70,8 @@ impl Leases {
                     .get(&subject.id)
                     .is_some_and(|s| s.incarnation == subject.incarnation && (unbound || s.since == *since))
             }
-            // A message about an earlier seal counts for nothing, and would only displace one about the present seal.
+            // A message about an earlier joint configuration has no effect, and would only displace
+            // one about the current one.
             Said::Sealed(_, epoch, _) => {
                 let unbound = self.scope.mutant == Some(Mutant::SealUnbound);
                 view.electorate.next.is_some() && (unbound || *epoch >= view.electorate.since)

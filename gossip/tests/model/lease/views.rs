@@ -51,7 +51,7 @@ impl Leases {
         Some(())
     }
 
-    /// Shows a host the next view: as a step, or as a whole view if a mutant has changed it.
+    /// Shows a host the next view: as a delta, or as a snapshot if a mutant has changed it.
     pub fn learn(&self, state: &mut State, host: u8) -> Option<()> {
         let next = state.hosts[usize::from(host)].epoch().next();
         let link = state.chain.get(next.get() as usize)?.clone();
@@ -107,8 +107,9 @@ impl Leases {
         self.forget(state, host);
     }
 
-    /// Runs a host's timers. Here they ring at once, after everything that gives the host something to do. By its stored
-    /// view the host opens and closes cases; what else it waits for depends on the clock.
+    /// Runs a host's timers. Here they fire at once, after everything that gives the host work. The
+    /// host opens and closes suspicion rounds according to its stored view; its other timers depend
+    /// on the clock.
     fn wake(&self, state: &mut State, host: u8) {
         let now = state.hosts[usize::from(host)].now;
         self.act(state, host, |quorum| quorum.handle_timeout(now, &SUSPICIOUS));

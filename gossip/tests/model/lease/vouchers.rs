@@ -52,7 +52,8 @@ impl Leases {
         self.act(state, holder, |quorum| quorum.handle_voucher(storage, electorate, length, sent));
     }
 
-    /// How many ages, in ticks, a heartbeat may have when it arrives. A late one gives the holder less for the same promise.
+    /// How many ages, in ticks, a heartbeat may have when it arrives. A late one gives the holder
+    /// less time for the same voucher.
     pub fn ages(&self, holder: u8) -> u32 {
         if !self.scope.late {
             return 1;

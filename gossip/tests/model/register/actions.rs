@@ -14,9 +14,9 @@ use super::state::{Host, Packet, State};
 #[derive(Clone, PartialEq)]
 pub enum Action {
     Deliver(Arc<Packet>),
-    /// The disk has what this voter has begun to write.
+    /// This voter's write in progress becomes durable.
     Written(u8),
-    /// A timer of this voter runs out.
+    /// A timer of this voter fires.
     Timeout(u8),
     /// This voter crashes and restarts: from what the disk had, or (if `true`) from what was being written.
     Crash(u8, bool),

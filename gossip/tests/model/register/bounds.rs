@@ -1,4 +1,5 @@
-//! The bounds within which the model is explored: who is asked, and what may happen.
+//! The bounds within which the model is explored: the voters that get requests, and the possible
+//! events.
 
 use super::mutants::Mutant;
 
@@ -14,7 +15,8 @@ pub struct Scope {
     pub crashes: u8,
     /// Whether the third voter may lose its disk.
     pub wipes: bool,
-    /// Whether timers run out: then voters finish what they have accepted, and proposers repeat themselves and give up.
+    /// Whether timers fire: then voters finish what they have accepted, and proposers retransmit
+    /// and give up.
     pub timers: bool,
     /// Whether a write takes time.
     pub slow_disks: bool,

@@ -13,7 +13,8 @@ pub enum Mutant {
     Amnesiac,
     /// A proposer asks two voters to accept different values in one ballot.
     TwoValues,
-    /// A restarted proposer uses its ballots again: they do not name its life, and it has forgotten them.
+    /// A restarted proposer reuses its ballots: they do not contain its incarnation, and it has
+    /// forgotten them.
     SameLife,
     /// A voter reports what it has promised and accepted before that is on its disk.
     Unwritten,

@@ -17,7 +17,7 @@ pub fn addr(of: u8) -> SocketAddr {
     SocketAddr::from(([127, 0, 0, 1], u16::from(of) + 1))
 }
 
-/// Has heard everybody, and has no opinion of anybody.
+/// Has heard every node, and has no opinion of any.
 pub const CALM: Sees<'static> = Sees { heard: &|of| Some(owner(of.clone())), ..NOTHING };
 
 pub fn owner(id: NodeId) -> Identity {

@@ -1,4 +1,4 @@
-//! What must never happen, and what must be possible.
+//! The safety and reachability properties.
 
 use gossip::StorageId;
 use gossip::core::quorum::Message;

@@ -1,4 +1,5 @@
-//! A state of the model: the voters with their disks, the messages on their way, and what has been decided.
+//! A state of the model: the voters with their disks, the messages in flight, and what has been
+//! decided.
 
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -41,7 +42,7 @@ impl Host {
         self.quorum.writing().is_some() || self.disk.as_ref().is_some_and(|(has, newest)| has != newest)
     }
 
-    /// Whether the disk has this view or a later one, or has accepted the step to it.
+    /// Whether the disk has this view or a later one, or has accepted the delta that leads to it.
     pub fn keeps(&self, view: &View) -> bool {
         let disk = self.disk.as_ref().map_or(self.quorum.stored(), |(has, _)| has);
         let Some(stored) = &disk.view else { return false };
@@ -50,7 +51,7 @@ impl Host {
     }
 }
 
-/// A message on its way.
+/// A message in flight.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Packet {
     pub from: u8,
@@ -66,7 +67,7 @@ pub struct State {
     pub net: Vec<Arc<Packet>>,
     pub crashes: u8,
     pub wiped: bool,
-    /// For each epoch after the genesis, the hash of the first view that a voter has stored.
+    /// For each epoch after view 0, the hash of the first view that a voter has stored.
     pub decided: Vec<u64>,
     pub split: bool,
     /// Whether a voter has stored a view that was not on the disks of a majority.
@@ -98,7 +99,8 @@ impl fmt::Debug for State {
 }
 
 impl State {
-    /// Whether a majority has this view on its disks. A lost disk counts as one that had it, since nobody knows.
+    /// Whether a majority has this view on its disks. A lost disk counts as having had it, since
+    /// its contents are unknown.
     pub fn is_kept(&self, view: &View) -> bool {
         let lost = |storage: u8| self.wiped && storage > VOTERS;
         let keeps = |host: &&Host| lost(host.storage) || host.keeps(view);

@@ -1,4 +1,4 @@
-//! What nodes think of each other: when silence counts, when it does not, and when trust returns.
+//! Nodes' opinions of each other: when silence counts, when it does not, and when trust returns.
 
 use super::*;
 
@@ -52,8 +52,8 @@ fn one_bad_link_is_not_a_dead_node() {
     assert_well(&world);
 }
 
-/// S8: a process was paused soon after it had met a node. However long the pause was, it was no time in which the process
-/// could have heard the node.
+/// S8: a process was paused soon after it had met a node. However long the pause was, it does not
+/// count as time in which the process could have heard the node.
 #[test]
 fn a_pause_is_no_time_in_which_a_new_acquaintance_could_have_been_heard() {
     let mut world = World::new(config(100).build().expect("valid"), 4, 12);
@@ -84,7 +84,8 @@ fn a_pause_is_no_time_in_which_a_new_acquaintance_could_have_been_heard() {
     assert!(doubted(&events(&mut world, SECOND)), "by now it has not heard it for a second");
 }
 
-/// Cuts a host off for longer than any silence may last. Returns for how long after that another one goes on suspecting it.
+/// Cuts a host off for longer than any tolerated silence. Returns how long another host still
+/// suspects it afterwards.
 fn suspected_after_a_cut(world: &mut World) -> Duration {
     world.network.rules.push((0, Rule::Partition(vec![3])));
     world.run_for(Duration::from_secs(6));
@@ -168,8 +169,8 @@ fn opinions_that_no_longer_count_are_withdrawn() {
     }
 }
 
-/// Beyond a full mesh, too, while a crashed node is suspected: what one observer thinks is a row of the matrix, and a member
-/// has as many accusers as its column shows.
+/// This also holds beyond a full mesh while a crashed node is suspected: one observer's opinions
+/// are a row of the matrix, and a member has as many `accusers` as its column shows.
 #[test]
 fn rows_and_columns_of_the_matrix_agree() {
     for full_mesh_max in [8, 24] {
@@ -195,7 +196,7 @@ fn rows_and_columns_of_the_matrix_agree() {
         let accusing =
             column(&world.hosts[7].id).iter().filter(|said| said.opinion == Opinion::Suspect).count();
         assert!(accusing > 2, "{accusing}");
-        // This node's own opinion is not published by anybody else.
+        // No other node publishes this node's own opinion.
         assert!((accusing - 1..=accusing).contains(&dead.accusers), "{accusing}, {}", dead.accusers);
     }
 }
