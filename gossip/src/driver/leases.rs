@@ -186,8 +186,7 @@ impl Leases {
         _ = answer.send(Ok(OwnedLease { cell, commands: self.commands.clone() }));
     }
 
-    /// Releases one lease that the core holds or requests without a handle or a caller, or while barred. Returns whether there
-    /// was one.
+    /// Releases one lease that the core holds or requests without a handle or a caller, or while barred. True if it did.
     fn release_stray(&mut self, core: &mut Core) -> bool {
         let stray = core.quorum().leases().find(|(lease, wanted)| {
             let returned = matches!(wanted, Wanted::Return { again: false, .. });

@@ -56,8 +56,7 @@ impl Node {
         }
     }
 
-    /// Returns the leases that this node has [taken over](Builder::start_from). Until this call the node keeps them; later calls
-    /// return none.
+    /// Returns the leases that this node has [taken over](Builder::start_from). It keeps them until this call; later calls return none.
     ///
     /// # Cancel safety
     ///

@@ -317,8 +317,7 @@ impl Node {
         Events::new(first.or_else(|| self.shared.events.upgrade().map(|events| events.subscribe())))
     }
 
-    /// Subscribes to the member list: yields it now and after each change of a member or an opinion. A slow subscriber skips
-    /// intermediate states.
+    /// Yields the member list now and after each change of a member or an opinion. A slow subscriber skips intermediate states.
     ///
     /// A decision of the voters counts as a change. A [`verdict`](crate::Member::verdict) that moves between alive and undecided
     /// does not, because it is only this node's local assessment; [`Event::Verdict`] reports it.

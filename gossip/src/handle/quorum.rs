@@ -29,8 +29,7 @@ impl Node {
     }
 
     /// Whether this node has stable storage, and whether that has failed. After a failure, which
-    /// [`Event::StorageFailed`](crate::Event::StorageFailed) reports once, the node neither votes nor gives vouchers until it
-    /// restarts.
+    /// [`Event::StorageFailed`](crate::Event::StorageFailed) reports once, the node neither votes nor vouches until a restart.
     pub fn storage(&self) -> StorageState {
         self.shared.shared_status.storage()
     }

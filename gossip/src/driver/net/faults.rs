@@ -54,8 +54,7 @@ impl LinkFaults {
         Self { shared: Arc::new(Shared { seed, ..Shared::default() }) }
     }
 
-    /// Sets the fault of the link with `peer`, or, without a peer, of all links that have no fault of their own.
-    /// Datagrams that any fault is delaying at that moment are lost.
+    /// Sets the fault of the link with `peer`, or with `None` the default for all links. All delayed datagrams are lost.
     pub fn set(&self, direction: Direction, peer: Option<SocketAddr>, fault: Fault) {
         self.rules().insert((direction, peer), fault);
         self.shared.version.fetch_add(1, Ordering::Release);

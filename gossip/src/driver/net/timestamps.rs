@@ -29,8 +29,7 @@ mod system {
     type Headers = MultiHeaders<SockaddrStorage>;
 
     thread_local! {
-        /// Reusable headers: first for sockets that may have IPv6 senders, then for IPv4 sockets. They are thread-local because
-        /// they are not `Send`.
+        /// Reusable headers, which are not `Send`: first for sockets that may have IPv6 senders, then for IPv4 sockets.
         static CACHED: [Cell<Option<Headers>>; 2] = const { [const { Cell::new(None) }; 2] };
     }
 
@@ -259,8 +258,7 @@ mod tests {
         }
     }
 
-    /// Sockets of one thread share headers. What one receive leaves in them must not harm the next, whether that socket
-    /// has no stamps, is of another family, or takes both families.
+    /// A thread's sockets share headers, which must work after a socket without timestamps, of another family, or dual-stack.
     #[test]
     fn sockets_of_one_thread_do_not_disturb_each_other() {
         let (Some(stamped), Some(unstamped)) = (of_every_kind(), of_every_kind()) else { return };

@@ -104,8 +104,7 @@ impl Storage {
     }
 
     /// Discards a cluster that has lost most voters' storage. This storage gets a new id: the same voters would otherwise
-    /// bootstrap the same cluster id again and reuse its tokens. The view remains until the node has read it, and the next write
-    /// removes it.
+    /// bootstrap the same cluster id again and reuse its tokens. The view stays for the node to read, until the next write.
     pub(crate) fn abandon_history(
         &mut self,
         cluster_id: GenesisId,

@@ -235,8 +235,7 @@ struct Task {
     /// When the alarm fires, if it is set.
     alarm_at: Option<Duration>,
     wakeups: Wakeups,
-    /// The most datagrams received from one queue per iteration. This is the queue's capacity, so an iteration receives all
-    /// heartbeats that had arrived when it began.
+    /// The limit per queue and iteration: the queue's capacity, so that all heartbeats already queued are received.
     receive_max: usize,
     /// Present if other tasks may block the runtime.
     blocked: Option<BlockDetector>,
