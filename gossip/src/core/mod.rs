@@ -1,27 +1,22 @@
-//! The state machine of one node, without input or output.
+//! The protocol as two state machines without I/O: [`Node`] and [`Quorum`](quorum::Quorum).
 //!
-//! Lives here: everything that a node decides. Flows in: datagrams, the passing of time, and commands, each with a
-//! reading of the clocks. Flows out: datagrams to send, the next moment to be woken, and events. Never here: a socket,
-//! a task, a clock, randomness that the caller did not seed, or an iteration whose order depends on anything but the
-//! inputs.
+//! [`Node`] is a complete member: it joins, gossips and detects failures. It contains a `Quorum`, which decides views, evictions and
+//! leases, and can also be driven alone. Inputs are datagrams, timeouts and commands, each with a reading of the clocks. Outputs are
+//! datagrams, the next timeout, events and state to store. The core has no sockets, tasks, clocks or unseeded randomness, so equal
+//! inputs give equal outputs. Each component changes only its own state, and reads the others through arguments.
 //!
-//! Each folder is a room that changes only itself, and reads others through arguments. [`Node`] owns the rooms and routes
-//! between them:
-//!
-//! ```text
-//! datagram ─► wire ─► node ─┬─► directory   who there is: members, rings, news
-//!                           ├─► watch       whom I hear: heartbeats, silences, opinions
-//!                           ├─► quorum      what a majority decides and vouches for
-//!                           ├─► reading     verdicts, decided or read
-//!                           ├─► seeds       whom to call
-//!                           ├─► place       where others see me
-//!                           ├─► clocks      how far clocks are apart, and what time it is
-//!                           ├─► health      how the voters are
-//!                           ├─► hints       small messages to all
-//!                           └─► life        may this life go on?
-//! ```
-//!
-//! All rooms share the `context`: identity, time, and the ways out.
+//! | folder | contents |
+//! | --- | --- |
+//! | `node` | `Node`, which owns the components and routes between them |
+//! | `membership` | the member list, rings, dissemination, anti-entropy and broadcasts |
+//! | `detection` | heartbeats, probes and this node's opinions |
+//! | `lifecycle` | seeds, this node's address, graceful leave and rejoin |
+//! | `quorum` | bootstrap, eviction, vouchers, leases, reconfiguration and catch-up |
+//! | `view`, `paxos` | the decided state, and the consensus on each change to it |
+//! | `status` | verdicts, the health of the voters and the cluster version |
+//! | `clock_offset` | clock offsets and cluster time |
+//! | `context` | what all components share: identity, time, timers and output queues |
+//! | `types`, `events` | plain data, events and counters |
 
 pub(crate) mod clock_offset;
 mod context;
@@ -36,11 +31,10 @@ pub(crate) mod status;
 pub(crate) mod types;
 pub(crate) mod view;
 
-/// Consensus on the next view, as programs see it: the trait [`Register`](register::Register), and the embedded engine behind it,
-/// [`Paxos`](register::Paxos).
+/// Consensus on the next view: the trait [`Register`](register::Register) and its built-in engine, [`Paxos`](register::Paxos).
 ///
-/// [`Node`] decides with Paxos. A program that drives a [`Quorum`](quorum::Quorum) by itself can hand it any engine that agrees on
-/// opaque values, such as a store with transactions on a key.
+/// [`Node`] uses Paxos. A program that drives a [`Quorum`](quorum::Quorum) itself can supply any engine that agrees on opaque values,
+/// such as a key-value store with transactions.
 pub mod register {
     pub use super::paxos::{Ballot, Ballots, Paxos, RegisterMessage, Round};
     pub use super::quorum::{Desk, Register};

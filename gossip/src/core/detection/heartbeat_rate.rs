@@ -1,40 +1,39 @@
-//! Which heartbeats to a peer are left out.
+//! The heartbeat rate of a link: which heartbeats to skip.
 //!
-//! Promises have to be renewed every interval. Watching needs less: neighbours get their heartbeats in turns, so one of them has always
-//! heard this node a moment ago. So a link without promises is *calm* while both ends find it well, and carries one heartbeat in
-//! several intervals. Each says how many will be left out after it, so the receiver always knows when the next one is due.
+//! Vouchers need a heartbeat every interval; detection does not, since neighbours' heartbeats are staggered. So a link without
+//! vouchers runs at a reduced rate while both ends find it healthy. Each heartbeat says how many will be skipped after it.
 
 use crate::wire::Pace;
 
-/// For how many intervals a link carries all heartbeats after it was new, or something was wrong with it.
+/// How long a link stays at the full rate after it was created or had a fault.
 const FULL_RATE_INTERVALS: u64 = 20;
 
-/// One end of a link. Times are numbers of this node's intervals.
+/// One end of a link. Times are this node's heartbeat numbers.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct HeartbeatRate {
-    /// Whether this node relies on the peer's promises, or gives them to all.
-    pub(crate) promises: bool,
-    /// Which of the heartbeats a calm link carries.
+    /// Whether this node relies on the peer's vouchers, or gives vouchers to all peers.
+    pub(crate) vouchers: bool,
+    /// The offset that staggers this link's heartbeats at the reduced rate.
     pub(super) round: u8,
-    /// What the peer's newest heartbeat said. None if it wants them all, with promises.
+    /// The pace in the peer's newest heartbeat. `None` if the peer wants every heartbeat, with vouchers.
     heard: Option<Pace>,
-    /// What this node's newest heartbeat says.
-    said: Option<Pace>,
+    /// The pace in this node's newest heartbeat.
+    announced: Option<Pace>,
     full_rate_until: u64,
     /// By when the peer expects the next heartbeat.
     due: u64,
 }
 
 impl HeartbeatRate {
-    /// Asks for all heartbeats, and sends them, for a while.
-    pub(super) fn hurry(&mut self, seq: u64) {
+    /// Switches both directions to the full rate for a while.
+    pub(super) fn use_full_rate(&mut self, seq: u64) {
         self.full_rate_until = seq + FULL_RATE_INTERVALS;
     }
 
-    /// Whether the heartbeat `seq` is sent. This node can spare so many in a row, if it leaves any out on this link. An `urgent` one is
-    /// sent in any case, and changes nothing about the others.
+    /// Whether to send heartbeat `seq`. `spares` is how many in a row this node may skip, if it skips any on this link. An `urgent`
+    /// heartbeat is always sent, and does not shift the others.
     pub(super) fn sends(&mut self, seq: u64, spares: Option<u8>, urgent: bool) -> bool {
-        let spares = spares.filter(|_| !self.promises);
+        let spares = spares.filter(|_| !self.vouchers);
         let spares = spares.map(|spares| if seq < self.full_rate_until { 0 } else { spares });
         let agreed = spares.unwrap_or(0).min(self.heard.map_or(0, Pace::spares));
         if seq < self.due && agreed > 0 && !urgent {
@@ -42,28 +41,28 @@ impl HeartbeatRate {
         }
         let skips = agreed - ((seq + u64::from(self.round)) % u64::from(agreed + 1)) as u8;
         self.due = seq + 1 + u64::from(skips);
-        self.said = spares.map(|spares| Pace::new(skips, spares));
+        self.announced = spares.map(|spares| Pace::new(skips, spares));
         true
     }
 
-    /// What the heartbeat that is being sent says.
-    pub(crate) fn said(&self) -> Option<Pace> {
-        self.said
+    /// The pace for the heartbeat that is being sent.
+    pub(crate) fn announced(&self) -> Option<Pace> {
+        self.announced
     }
 
-    /// Takes a heartbeat whose number is so many `steps` above that of the one before. Returns how many were lost, at least.
-    pub(super) fn hear(&mut self, pace: Option<Pace>, steps: u64) -> u64 {
+    /// Records a heartbeat whose number is `steps` above the previous one. Returns a lower bound on the heartbeats lost.
+    pub(super) fn record(&mut self, pace: Option<Pace>, steps: u64) -> u64 {
         let skipped = std::mem::replace(&mut self.heard, pace).map_or(0, Pace::skips);
         let apart = 1 + u64::from(skipped.max(pace.map_or(0, Pace::skips)));
         steps.saturating_sub(1 + u64::from(skipped)).div_ceil(apart)
     }
 
-    /// How many heartbeats the peer may have left out after one that was lost.
+    /// How many heartbeats the peer may have skipped after a lost one.
     pub(super) fn skips_max(&self) -> u32 {
-        self.heard.filter(|_| self.said.is_some()).map_or(0, |_| Pace::SKIPS_MAX.into())
+        self.heard.filter(|_| self.announced.is_some()).map_or(0, |_| Pace::SKIPS_MAX.into())
     }
 
-    /// Whether the peer may rely on promises. They would run out again and again on a calm link.
+    /// Whether the peer may rely on vouchers. At the reduced rate they would keep expiring.
     pub(crate) fn wants_vouchers(&self) -> bool {
         self.heard.is_none()
     }
@@ -73,7 +72,7 @@ impl HeartbeatRate {
 mod tests {
     use super::*;
 
-    fn calm() -> HeartbeatRate {
+    fn reduced() -> HeartbeatRate {
         HeartbeatRate { heard: Some(Pace::new(3, 3)), ..HeartbeatRate::default() }
     }
 
@@ -82,37 +81,37 @@ mod tests {
     }
 
     #[test]
-    fn heartbeats_are_left_out_only_if_both_ends_can_spare_them() {
-        assert_eq!(sent(&mut calm(), 2..13), [2, 4, 8, 12]);
-        assert_eq!(sent(&mut HeartbeatRate { round: 1, ..calm() }, 2..13), [2, 3, 7, 11]);
-        assert_eq!(sent(&mut HeartbeatRate { heard: Some(Pace::new(0, 1)), ..calm() }, 2..7), [2, 4, 6]);
-        assert_eq!(sent(&mut HeartbeatRate { heard: None, ..calm() }, 4..7), [4, 5, 6]);
-        let mut promised = HeartbeatRate { promises: true, ..calm() };
-        assert_eq!((sent(&mut promised, 4..7), promised.said()), (vec![4, 5, 6], None));
+    fn heartbeats_are_skipped_only_if_both_ends_agree() {
+        assert_eq!(sent(&mut reduced(), 2..13), [2, 4, 8, 12]);
+        assert_eq!(sent(&mut HeartbeatRate { round: 1, ..reduced() }, 2..13), [2, 3, 7, 11]);
+        assert_eq!(sent(&mut HeartbeatRate { heard: Some(Pace::new(0, 1)), ..reduced() }, 2..7), [2, 4, 6]);
+        assert_eq!(sent(&mut HeartbeatRate { heard: None, ..reduced() }, 4..7), [4, 5, 6]);
+        let mut vouching = HeartbeatRate { vouchers: true, ..reduced() };
+        assert_eq!((sent(&mut vouching, 4..7), vouching.announced()), (vec![4, 5, 6], None));
     }
 
     #[test]
-    fn an_urgent_heartbeat_does_not_put_off_the_next() {
-        let mut rate = calm();
+    fn an_urgent_heartbeat_does_not_delay_the_next() {
+        let mut rate = reduced();
         assert!(rate.sends(4, Some(3), false) && rate.sends(6, Some(3), true));
-        assert_eq!(rate.said(), Some(Pace::new(1, 3)));
+        assert_eq!(rate.announced(), Some(Pace::new(1, 3)));
         assert_eq!(sent(&mut rate, 7..12), [8]);
     }
 
     #[test]
     fn a_link_in_trouble_carries_all_heartbeats_for_a_while() {
-        let mut rate = calm();
+        let mut rate = reduced();
         assert_eq!(sent(&mut rate, 4..6), [4]);
-        rate.hurry(5);
+        rate.use_full_rate(5);
         assert_eq!(sent(&mut rate, 6..25).len(), 19);
-        assert_eq!(rate.said(), Some(Pace::new(0, 0)));
+        assert_eq!(rate.announced(), Some(Pace::new(0, 0)));
         assert_eq!(sent(&mut rate, 25..33), [25, 28, 32]);
     }
 
     #[test]
-    fn what_was_left_out_is_not_lost() {
-        let lost = |steps| calm().hear(Some(Pace::new(3, 3)), steps);
+    fn skipped_heartbeats_do_not_count_as_lost() {
+        let lost = |steps| reduced().record(Some(Pace::new(3, 3)), steps);
         assert_eq!([1, 4, 5, 8, 12].map(lost), [0, 0, 1, 1, 2]);
-        assert_eq!(HeartbeatRate::default().hear(None, 4), 3);
+        assert_eq!(HeartbeatRate::default().record(None, 4), 3);
     }
 }

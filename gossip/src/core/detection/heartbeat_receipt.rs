@@ -1,4 +1,4 @@
-//! Taking heartbeats: what each shows of its sender, of the way between, and of the sender's hearing.
+//! Receiving heartbeats: arrival times, loss, acknowledgements, round-trip time and the return of trust.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -12,43 +12,47 @@ use crate::core::types::time::Moment;
 use crate::wire::{Heartbeat, Pace};
 
 impl Detection {
-    /// Takes a heartbeat of the peer at this position. Returns false if it is not newer than all earlier ones.
-    pub(crate) fn hear(&mut self, cx: &mut Context, at: usize, beat: &Heartbeat, pace: Option<Pace>) -> bool {
+    /// Records a heartbeat of the peer at position `at`. Returns false if it is stale.
+    pub(crate) fn record(
+        &mut self,
+        cx: &mut Context,
+        at: usize,
+        beat: &Heartbeat,
+        pace: Option<Pace>,
+    ) -> bool {
         let peer = self.peers.at(at);
         let steps = peer.heard.map_or(1, |(seq, _)| beat.seq.get().saturating_sub(seq));
         if steps == 0 {
             cx.counters.heartbeats_stale += 1;
             return false;
         }
-        peer.end_rest(steps, cx.arrived);
+        peer.end_skip(steps, cx.arrived);
         if peer.is_away(cx.arrived) {
             peer.returned = Some(cx.now.boot);
         }
-        self.lately.note(cx.now.boot, peer.late_by(cx.arrived), cx.config.interval);
+        self.lateness.note(cx.now.boot, peer.late_by(cx.arrived), cx.config.interval);
         peer.beat(beat, pace.map_or(0, Pace::skips), cx.arrived, cx.now.into());
-        peer.gained = self.schedule.gained(cx.now.into());
-        let lost = peer.rate.hear(pace, steps);
+        peer.slew = self.schedule.slew(cx.now.into());
+        let lost = peer.rate.record(pace, steps);
         if lost > 0 {
-            peer.rate.hurry(self.schedule.seq());
+            peer.rate.use_full_rate(self.schedule.seq());
         }
         self.loss.heartbeat(lost);
         cx.counters.heartbeats += 1;
         true
     }
 
-    /// Whether a heartbeat acknowledges one that this life has yet to send. Then this process goes on from an old state of its
-    /// memory: its machine was set back to a snapshot.
-    pub(crate) fn is_set_back(&self, beat: &Heartbeat) -> bool {
+    /// Whether a heartbeat acknowledges one that this node has not sent yet: its machine was then restored from a snapshot.
+    pub(crate) fn is_rolled_back(&self, beat: &Heartbeat) -> bool {
         beat.ack.is_some_and(|ack| ack.seq.get() > self.schedule.seq())
     }
 
-    /// Notes the address that a peer's newest heartbeat came from. Returns whether the peer has moved.
+    /// Records the source address of a peer's newest heartbeat. Returns whether it has changed.
     pub(crate) fn follow(&mut self, at: usize, from: SocketAddr) -> bool {
-        !is_same_place(std::mem::replace(&mut self.peers.at(at).addr, from), from)
+        !is_same_addr(std::mem::replace(&mut self.peers.at(at).addr, from), from)
     }
 
-    /// Takes the acknowledgement in a heartbeat, and with it the round-trip time, without the time for which the peer held
-    /// it. Returns when the acknowledged heartbeat was sent.
+    /// Records an acknowledgement and the round-trip time, less the hold time. Returns when the acknowledged heartbeat was sent.
     pub(crate) fn acknowledged(&mut self, cx: &Context, at: usize, beat: &Heartbeat) -> Option<Moment> {
         let peer = self.peers.at(at);
         peer.ack_lag = beat.ack_lag;
@@ -63,28 +67,27 @@ impl Detection {
         Some(sent)
     }
 
-    /// Handles a fresh heartbeat from a peer that may not have been trusted. Returns whether it is trusted again, which has
-    /// to be published.
+    /// Ends a peer's silence. Returns whether the peer has regained trust, which the caller must publish.
     pub(crate) fn on_fresh_heartbeat(&mut self, cx: &mut Context, at: usize) -> bool {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         self.peers.at(at).probe = None;
-        // The next turn looks whether the new silence matters.
+        // The next turn checks the new silence.
         let look_at = std::mem::replace(&mut self.peers.at(at).look_at, Duration::MAX);
         if cx.timers.at(Timer::Detection) == Some(look_at) {
-            // The node was to be woken for this peer first. That is no longer necessary.
+            // The timer was set for this peer.
             self.arm(cx);
         }
         let peer = self.peers.at(at);
         if peer.opinion == Opinion::Trust {
             return false;
         }
-        if peer.shown == 0 {
+        if peer.recovery_beats == 0 {
             peer.returned = Some(now);
         }
-        peer.shown += 1;
-        // A peer that was suspected often lately has to show more heartbeats: 1, 2, 4, … 32.
+        peer.recovery_beats += 1;
+        // The more often a peer was suspected recently, the more heartbeats it needs: 1, 2, 4, … 32.
         let wanted = 1 << peer.lapses_lately(now, interval).saturating_sub(1).min(5);
-        let trusted = peer.shown >= wanted;
+        let trusted = peer.recovery_beats >= wanted;
         if trusted {
             self.form_opinion(cx, at, Opinion::Trust);
         }
@@ -98,15 +101,14 @@ impl Detection {
     }
 }
 
-/// Whether two addresses lead to the same socket. A link-local address that is received names the interface that it came in by. One
-/// in a record does not, since other hosts count their interfaces differently.
-pub(crate) fn is_same_place(one: SocketAddr, other: SocketAddr) -> bool {
+/// Compares IP address and port only. A received link-local address also has a host-specific scope id, which records lack.
+pub(crate) fn is_same_addr(one: SocketAddr, other: SocketAddr) -> bool {
     (one.ip(), one.port()) == (other.ip(), other.port())
 }
 
-/// The earliest moment at which a heartbeat can have been written that acknowledges one which was `sent` then.
+/// The earliest time at which the peer can have written `beat`, which acknowledges the heartbeat that this node `sent`.
 pub(crate) fn written_after(cx: &Context, beat: &Heartbeat, sent: Moment) -> Duration {
     let held = Duration::from_micros(beat.ack.map_or(0, |ack| ack.held.into()));
-    // It was held by another clock, and both may be slewed by a tenth.
+    // The peer's clock measured the hold time, and both clocks may be slewed by a tenth.
     (sent.boot + held * 4 / 5).min(cx.arrived)
 }

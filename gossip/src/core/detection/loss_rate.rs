@@ -1,19 +1,17 @@
-//! How many datagrams the network loses, as far as this node can tell from gaps between its neighbours' heartbeats.
-//!
-//! All links are taken together: what happens to one of them may soon happen to others, and one alone says too little too late.
+//! The datagram loss rate, estimated from gaps in heartbeat numbers. One link gives too few samples, so all links share one estimate.
 
-/// How much one heartbeat counts.
+/// The weight of one heartbeat in the moving average.
 const GAIN: f64 = 1.0 / 64.0;
 /// A longer gap is an outage rather than loss, and counts as this many lost heartbeats.
 const GAP_MAX: u64 = 16;
-/// However good the network, a relay reaches a live neighbour no more often than this. It may have died with others.
+/// The highest assumed probability that a relay reaches a live neighbour. The relay may have crashed too.
 const REACH_MAX: f64 = 0.9;
 
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct LossRate(f64);
 
 impl LossRate {
-    /// Notes that a heartbeat arrived, and that this many before it were lost.
+    /// Records a heartbeat that arrived after `lost` lost ones.
     pub(super) fn heartbeat(&mut self, lost: u64) {
         for _ in 0..lost.min(GAP_MAX) {
             self.0 += GAIN * (1.0 - self.0);
@@ -21,7 +19,7 @@ impl LossRate {
         self.0 -= GAIN * self.0;
     }
 
-    /// What it is worth, in decades, that a relay has not reached a neighbour. Question and answer take four steps.
+    /// The evidence, in units of φ, that one failed indirect probe gives. The probe and its reply take four datagrams.
     pub(super) fn relay_evidence(self) -> f64 {
         let reach = (1.0 - self.0).powi(4).min(REACH_MAX);
         -(1.0 - reach).log10()
@@ -33,7 +31,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_more_is_lost_the_less_a_relay_is_worth() {
+    fn loss_weakens_the_evidence_of_a_failed_relay() {
         let mut loss = LossRate::default();
         assert!((loss.relay_evidence() - 1.0).abs() < 1e-9, "{loss:?}");
         for _ in 0..300 {

@@ -1,10 +1,7 @@
-//! Whom this node hears: its neighbours' heartbeats, their silences, and what it thinks of them.
+//! Failure detection: heartbeats, direct and indirect probes, and this node's opinion of each neighbour.
 //!
-//! Lives here: one [`Peer`] for each node that this one exchanges heartbeats with, with its failure detector. Flows in:
-//! heartbeats, the passing of time, and who is to be observed. Flows out: questions to relays, and changes of opinion
-//! ([`Detection::poll`]). Never here: what other observers think, or what the voters decide.
-//!
-//! Taking a heartbeat and writing one must not allocate.
+//! [`Detection`] keeps a [`Peer`] with a φ detector for each node with which this node exchanges heartbeats, and outputs changes of
+//! opinion ([`Detection::poll`]). It holds neither other observers' opinions nor verdicts. Handling a heartbeat must not allocate.
 
 mod detector;
 mod heartbeat_rate;
@@ -29,8 +26,8 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use self::detector::{Detector, Experience};
-pub(crate) use self::heartbeat_receipt::{is_same_place, written_after};
+use self::detector::{Detector, Prior};
+pub(crate) use self::heartbeat_receipt::{is_same_addr, written_after};
 use self::heartbeat_schedule::{Schedule, Turn};
 use self::local_health::LocalHealth;
 pub use self::local_health::between_looks;
@@ -57,7 +54,7 @@ pub(crate) struct Detection {
     pub(crate) peers: Peers,
     pub(crate) schedule: Schedule,
     pub(crate) pauses: LocalHealth,
-    lately: RecentLateness,
+    lateness: RecentLateness,
     loss: LossRate,
     budget: ProbeBudget,
     name_probes: NameProbes,
@@ -65,44 +62,42 @@ pub(crate) struct Detection {
     retired: Retired,
     sweep: Sweep,
     suspicions: SuspicionBroadcast,
-    /// The interval in which it was last said with whom promises are exchanged.
-    paced: u64,
-    /// A version that another node believes this node's opinions have reached. The next set goes beyond it.
-    floor: Option<Version>,
-    said: VecDeque<OpinionChange>,
+    /// The heartbeat number at the last call of [`assign_rates`](Self::assign_rates).
+    rates_seq: u64,
+    /// A version of this node's opinions that another node claims to have. The next published version exceeds it.
+    claimed: Option<Version>,
+    changes: VecDeque<OpinionChange>,
 }
 
-/// What this node has to say about a peer.
+/// A change in this node's assessment of a peer.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) enum OpinionChange {
-    /// Its opinion, and the suspicion level behind it.
+    /// The new opinion, and the suspicion level behind it.
     Opinion { key: Key, incarnation: Incarnation, opinion: Opinion, phi: f64 },
-    /// It no longer observes the peer, so its last opinion means nothing from now on.
+    /// This node no longer observes the peer, so its last opinion is void.
     Unobserved { key: Key },
 }
 
 impl Detection {
-    /// The next thing to report, if any.
     pub(crate) fn poll(&mut self) -> Option<OpinionChange> {
-        self.said.pop_front()
+        self.changes.pop_front()
     }
 
-    /// Queues a heartbeat for every peer whose turn it is, looks who is late, and wakes this node up for the next turn. If there are
-    /// `urgent` news, no heartbeat is left out.
+    /// Queues the heartbeats of the current turn, finds late peers and schedules the next turn. If `urgent`, it skips no heartbeat.
     pub(crate) fn send_heartbeats(&mut self, cx: &mut Context, urgent: bool) {
         let interval = cx.config.interval;
         if let Some(turn) = self.schedule.take_turn(cx.now.into(), interval) {
-            let (seq, spares) = (self.schedule.seq(), cx.config.heartbeats_spared());
-            // Somebody has to expect a heartbeat in each interval, or a death would be noticed later.
-            let few = self.trusted().count() < 2 * usize::from(spares);
-            // Most guests have only called or answered a call. One that takes this node for a neighbour is soon heard.
-            let waits = |peer: &Peer| peer.neighbour || peer.heard.is_some() || seq <= peer.met_at_beat + 1;
+            let (seq, skips_max) = (self.schedule.seq(), cx.config.heartbeats_spared());
+            // Some neighbour must expect a heartbeat in every interval, or a crash would be detected later.
+            let few = self.trusted().count() < 2 * usize::from(skips_max);
+            // Most guests have only sent or answered a join request. One that regards this node as a neighbour soon sends heartbeats.
+            let waits = |peer: &Peer| peer.neighbour || peer.heard.is_some() || seq <= peer.added_at_seq + 1;
             for peer in self.peers.iter_mut().filter(|peer| peer.turn == turn && waits(peer)) {
                 if few || peer.opinion != Opinion::Trust || peer.probe.is_some() {
-                    peer.rate.hurry(seq);
+                    peer.rate.use_full_rate(seq);
                 }
-                let alike = spares > 0 && peer.detector.interval() == interval;
-                if peer.rate.sends(seq, alike.then_some(spares), urgent) {
+                let same_interval = skips_max > 0 && peer.detector.interval() == interval;
+                if peer.rate.sends(seq, same_interval.then_some(skips_max), urgent) {
                     cx.outbox.push(Outgoing::Heartbeat(peer.instance, seq));
                 }
             }
@@ -114,27 +109,27 @@ impl Detection {
         self.find_late_peers(cx);
     }
 
-    /// Once an interval, after everything that was to be sent.
+    /// Runs once per interval, after the heartbeats have been queued.
     pub(crate) fn tick(&mut self, cx: &mut Context) {
         self.pauses.recover();
         self.budget.renew(self.peers.len());
-        self.dismiss_guests(cx);
+        self.expire_guests(cx);
         self.probe_claimed_names(cx);
-        if self.schedule.is_milestone() {
-            self.share_experience(cx.config.interval);
+        if self.schedule.is_pooling_due() {
+            self.share_prior(cx.config.interval);
         }
     }
 
-    /// Removes guests that have stopped sending, so that they are no longer answered.
-    fn dismiss_guests(&mut self, cx: &Context) {
-        let patience = 10 * cx.config.interval;
-        let gone = |p: &Peer| !p.neighbour && cx.now.boot.saturating_sub(p.rested().max(p.met)) > patience;
-        while let Some(key) = self.peers.iter().find(|p| gone(p)).map(|p| p.key) {
+    /// Removes guests that have stopped sending, so that this node stops answering them.
+    fn expire_guests(&mut self, cx: &Context) {
+        let limit = 10 * cx.config.interval;
+        let expired = |p: &Peer| !p.neighbour && cx.now.boot.saturating_sub(p.skip_end().max(p.met)) > limit;
+        while let Some(key) = self.peers.iter().find(|p| expired(p)).map(|p| p.key) {
             self.peers.remove(key);
         }
     }
 
-    /// Takes a pause of this process out of everybody's silence.
+    /// Subtracts a local pause from every peer's silence.
     pub(crate) fn handle_local_pause(&mut self, cx: &mut Context, late: Duration) {
         self.pauses.handle_local_pause(cx.now.boot, late, cx.config.interval);
         cx.counters.pauses += 1;
@@ -147,42 +142,41 @@ impl Detection {
     }
 }
 
-/// Who is observed.
 impl Detection {
-    /// Makes neighbours of the `wanted` peers, which are sorted, and guests of the others.
+    /// Makes the `wanted` peers (sorted) neighbours, and all others guests.
     pub(crate) fn observe(&mut self, wanted: &[Key], now: Duration) {
         for peer in self.peers.iter_mut() {
             if peer.set_neighbour(wanted.binary_search(&peer.key).is_ok(), now) && peer.published {
-                self.said.push_back(match peer.neighbour {
-                    true => said(peer, 0.0),
+                self.changes.push_back(match peer.neighbour {
+                    true => change_of(peer, 0.0),
                     false => OpinionChange::Unobserved { key: peer.key },
                 });
             }
         }
     }
 
-    /// Says with whom promises are exchanged, and spreads the heartbeats to all other neighbours evenly over time.
-    pub(crate) fn pace(&mut self, cx: &Context, promises: impl Fn(Key) -> bool) {
-        self.paced = self.schedule.seq();
+    /// Marks the links that carry vouchers, and staggers the reduced-rate heartbeats to all other neighbours.
+    pub(crate) fn assign_rates(&mut self, cx: &Context, vouchers: impl Fn(Key) -> bool) {
+        self.rates_seq = self.schedule.seq();
         for peer in self.peers.iter_mut() {
-            peer.rate.promises = promises(peer.key);
+            peer.rate.vouchers = vouchers(peer.key);
         }
-        let mut calm: Vec<_> = self.peers.iter_mut().filter(|p| p.neighbour && !p.rate.promises).collect();
-        calm.sort_by_key(|peer| peer.turn);
-        for (peer, round) in calm.into_iter().zip((0..=cx.config.heartbeats_spared()).cycle()) {
+        let mut reduced: Vec<_> = self.peers.iter_mut().filter(|p| p.neighbour && !p.rate.vouchers).collect();
+        reduced.sort_by_key(|peer| peer.turn);
+        for (peer, round) in reduced.into_iter().zip((0..=cx.config.heartbeats_spared()).cycle()) {
             peer.rate.round = round;
         }
     }
 
-    /// Whether promises are exchanged with anybody, and that was asked for long ago. Who has just had a lease may want it again.
-    pub(crate) fn has_renewed_for_long(&self) -> bool {
-        /// In intervals.
-        const LONG: u64 = 100;
+    /// Whether a link was marked for vouchers long ago. The mark outlasts a lease, because the node may soon want the lease again.
+    pub(crate) fn has_old_voucher_links(&self) -> bool {
+        const KEPT_INTERVALS: u64 = 100;
 
-        self.schedule.seq() >= self.paced + LONG && self.peers.iter().any(|peer| peer.rate.promises)
+        self.schedule.seq() >= self.rates_seq + KEPT_INTERVALS
+            && self.peers.iter().any(|peer| peer.rate.vouchers)
     }
 
-    /// Adds a peer. If there is no room, a guest is not added, and a neighbour takes the place of a guest.
+    /// Adds a peer. If the table is full, a neighbour replaces a guest, and a guest is not added.
     pub(crate) fn add_peer(&mut self, cx: &Context, record: &Record, neighbour: bool) {
         if self.peers.len() >= Peers::MAX {
             if !neighbour {
@@ -193,33 +187,31 @@ impl Detection {
         }
         let interval = cx.config.interval;
         let mut peer = self.retired.resume(cx, record, neighbour).unwrap_or_else(|| {
-            let detector = Detector::new(interval, self.experience(interval).as_ref());
+            let detector = Detector::new(interval, self.prior(interval).as_ref());
             Peer::new(record, neighbour, detector, cx.now.boot)
         });
-        peer.met_at_beat = self.schedule.seq();
+        peer.added_at_seq = self.schedule.seq();
         peer.turn = Turn::rarest(self.peers.iter().map(|peer| peer.turn), interval);
-        peer.rate.hurry(self.schedule.seq());
-        peer.pausing(record, cx.config.pause_max, cx.now.boot);
+        peer.rate.use_full_rate(self.schedule.seq());
+        peer.start_pause(record, cx.config.pause_max, cx.now.boot);
         self.peers.add(peer);
     }
 
-    /// What the detectors of all peers with this interval have learnt together.
-    fn experience(&self, interval: Duration) -> Option<Experience> {
-        Experience::of(self.peers.iter().map(|peer| &peer.detector), interval)
+    /// The pooled statistics of all detectors with this interval.
+    fn prior(&self, interval: Duration) -> Option<Prior> {
+        Prior::of(self.peers.iter().map(|peer| &peer.detector), interval)
     }
 
-    /// Shares experience among detectors that are all young. Together they have had far more heartbeats than each of
-    /// them.
-    fn share_experience(&mut self, interval: Duration) {
-        let Some(experience) = self.experience(interval) else { return };
+    /// Gives new detectors the pooled statistics, which rest on far more heartbeats than their own.
+    fn share_prior(&mut self, interval: Duration) {
+        let Some(prior) = self.prior(interval) else { return };
         for peer in self.peers.iter_mut().filter(|peer| peer.detector.interval() == interval) {
             if let Some(last) = peer.heard {
-                peer.detector.learn_from(&experience, last);
+                peer.detector.learn_from(&prior, last);
             }
         }
     }
 
-    /// The neighbour with this key.
     pub(crate) fn neighbour(&self, key: Key) -> Option<&Peer> {
         self.peers.iter().find(|peer| peer.neighbour && peer.key == key)
     }
@@ -234,12 +226,12 @@ impl Detection {
         self.peers.iter().filter(|peer| peer.neighbour && peer.opinion == Opinion::Trust)
     }
 
-    /// Whether this node has lost nearly all its neighbours, so that news may not reach it.
-    pub(crate) fn is_orphaned(&self) -> bool {
+    /// Whether this node has lost nearly all its neighbours, so that updates may not reach it.
+    pub(crate) fn lacks_neighbours(&self) -> bool {
         self.trusted().count() < 2 && self.peers.iter().filter(|peer| peer.is_doubted()).count() >= 2
     }
 
-    /// Whether this node trusts no neighbour, and has waited for one in vain.
+    /// Whether this node trusts no neighbour and has timed out on at least one.
     pub(crate) fn is_cut_off(&self) -> bool {
         self.trusted().next().is_none() && self.has_doubts()
     }
@@ -248,7 +240,7 @@ impl Detection {
         self.retired.doubts().next().is_some() || self.peers.iter().any(Peer::is_doubted)
     }
 
-    /// Whether a life may be sent the views that it asks for. Peers always are, others within limits.
+    /// Whether to answer a catch-up request. Peers are always answered, and other nodes are rate-limited.
     pub(crate) fn may_serve(&mut self, instance: InstanceId) -> bool {
         self.peers.position(instance).is_some() || self.budget.may_serve()
     }
@@ -259,41 +251,39 @@ impl Detection {
     }
 }
 
-/// Opinions on their way out.
 impl Detection {
-    /// Reports this node's opinion of a peer. A guest happens to be heard, but is not observed.
-    fn say_opinion(&mut self, at: usize, phi: f64) {
+    /// Queues this node's opinion of a peer, unless the peer is a guest: guests are not observed.
+    fn queue_opinion(&mut self, at: usize, phi: f64) {
         let peer = self.peers.at(at);
         if peer.neighbour {
-            self.said.push_back(said(peer, phi));
+            self.changes.push_back(change_of(peer, phi));
         }
     }
 
-    /// Notes that another node believes this node's opinions to have reached a version that they have not. Only their
-    /// owner may have the newest version.
+    /// Makes the next version of this node's opinions exceed one that another node claims to have: the owner must have the newest.
     pub(crate) fn exceed(&mut self, version: Version) {
-        self.floor = Some(version);
+        self.claimed = Some(version);
     }
 
-    /// The opinions to publish, if they differ from those that were published last.
+    /// The opinions to publish, if they differ from the last published ones.
     pub(crate) fn opinions(&mut self, cx: &Context, known: Option<&Opinions>) -> Option<Arc<Opinions>> {
-        let floor = self.floor.take();
-        let nothing_said = known.map_or(0, |known| known.doubts.iter().len()) == 0;
-        if nothing_said && floor.is_none() && !self.has_doubts() {
+        let claimed = self.claimed.take();
+        let none_published = known.map_or(0, |known| known.doubts.iter().len()) == 0;
+        if none_published && claimed.is_none() && !self.has_doubts() {
             return None;
         }
         let observed = self.peers.iter().filter(|peer| peer.is_doubted()).map(Peer::doubt);
         let doubts = Doubts::sorted(observed.chain(self.retired.doubts()).collect());
-        if floor.is_none() && known.is_some_and(|known| known.doubts == doubts) {
+        if claimed.is_none() && known.is_some_and(|known| known.doubts == doubts) {
             return None;
         }
-        let version = known.map(|known| known.version).max(floor).map_or(Version::FIRST, Version::next);
+        let version = known.map(|known| known.version).max(claimed).map_or(Version::FIRST, Version::next);
         let incarnation = cx.identity.incarnation;
         Some(Arc::new(Opinions { observer: cx.key, incarnation, version, doubts }))
     }
 }
 
-fn said(peer: &Peer, phi: f64) -> OpinionChange {
+fn change_of(peer: &Peer, phi: f64) -> OpinionChange {
     OpinionChange::Opinion { key: peer.key, incarnation: peer.incarnation, opinion: peer.opinion, phi }
 }
 

@@ -1,4 +1,4 @@
-//! Asking the known bearer of a name whether it still lives, when another process claims that name.
+//! Probes the known process of a name when another process claims that name.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -8,10 +8,10 @@ use crate::core::context::Context;
 use crate::core::types::identity::InstanceId;
 use crate::wire::{Head, Tag};
 
-/// In intervals: a bearer that has answered none of as many questions has ended.
-const PATIENCE: u32 = 20;
-/// In intervals: after this long without a new claim, what is known of a bearer is forgotten.
-const FORGOTTEN: u32 = 200;
+/// A known process that answers no probe for this long has ended.
+const TIMEOUT_INTERVALS: u32 = 20;
+/// A probe is dropped after this long without a new claim.
+const KEPT_INTERVALS: u32 = 200;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct NameProbes(Vec<NameProbe>);
@@ -20,40 +20,40 @@ pub(super) struct NameProbes(Vec<NameProbe>);
 struct NameProbe {
     instance: InstanceId,
     addr: SocketAddr,
-    /// When it answered last, or when it was first asked.
+    /// The time of the last reply, or else of the first probe.
     since: Duration,
     answered: bool,
     claimed: Duration,
 }
 
-/// Whether the known bearer of a name still runs.
+/// Whether the known process of a name still runs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Liveness {
-    /// It has answered since another process claimed its name.
+    /// It has replied since another process claimed its name.
     Alive,
     Ended,
-    /// Its answer is still awaited.
+    /// Its reply is outstanding.
     Unknown,
 }
 
 impl NameProbes {
-    /// The most bearers that are asked. Beyond that, others have to wait until one of them is done.
+    /// The most processes probed at a time. Further claims wait.
     const MAX: usize = 64;
 }
 
 impl Detection {
-    /// What probes show of the bearer of a claimed name. It is probed now, and once an interval until the claims end.
-    pub(crate) fn probe_namesake(
+    /// The result of probing the known process of a claimed name. It is probed now, and once per interval until the claims end.
+    pub(crate) fn probe_claimed_name(
         &mut self,
         cx: &mut Context,
         instance: InstanceId,
         addr: SocketAddr,
     ) -> Liveness {
         let now = cx.now.boot;
-        if let Some(bearer) = self.name_probes.0.iter_mut().find(|bearer| bearer.instance == instance) {
-            bearer.claimed = now;
-            return match now < bearer.since + PATIENCE * cx.config.interval {
-                true if bearer.answered => Liveness::Alive,
+        if let Some(probe) = self.name_probes.0.iter_mut().find(|probe| probe.instance == instance) {
+            probe.claimed = now;
+            return match now < probe.since + TIMEOUT_INTERVALS * cx.config.interval {
+                true if probe.answered => Liveness::Alive,
                 true => Liveness::Unknown,
                 false => Liveness::Ended,
             };
@@ -65,23 +65,23 @@ impl Detection {
         Liveness::Unknown
     }
 
-    /// Asks all bearers whose names are claimed.
+    /// Probes the known process of every claimed name.
     pub(super) fn probe_claimed_names(&mut self, cx: &mut Context) {
         let (now, interval) = (cx.now.boot, cx.config.interval);
-        self.name_probes.0.retain(|bearer| now < bearer.claimed + FORGOTTEN * interval);
-        for bearer in &self.name_probes.0 {
-            if now < bearer.since + PATIENCE * interval {
+        self.name_probes.0.retain(|probe| now < probe.claimed + KEPT_INTERVALS * interval);
+        for probe in &self.name_probes.0 {
+            if now < probe.since + TIMEOUT_INTERVALS * interval {
                 let ping = Head::Ping { nonce: Tag::default(), origin: cx.key };
-                cx.send(bearer.addr, bearer.instance.tag(), &ping, &[]);
+                cx.send(probe.addr, probe.instance.tag(), &ping, &[]);
             }
         }
     }
 
-    /// Notes that a life has answered a question.
-    pub(crate) fn has_answered(&mut self, instance: InstanceId, now: Duration) {
-        self.is_present(instance);
-        if let Some(bearer) = self.name_probes.0.iter_mut().find(|bearer| bearer.instance == instance) {
-            (bearer.since, bearer.answered) = (now, true);
+    /// Records a pong, for the sweep and for name conflicts.
+    pub(crate) fn on_pong(&mut self, instance: InstanceId, now: Duration) {
+        self.on_sweep_reply(instance);
+        if let Some(probe) = self.name_probes.0.iter_mut().find(|probe| probe.instance == instance) {
+            (probe.since, probe.answered) = (now, true);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Peers: everything that this node keeps about the nodes with which it exchanges heartbeats.
+//! The state that this node keeps for each node with which it exchanges heartbeats.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -15,49 +15,48 @@ use crate::core::types::time::Moment;
 use crate::core::view::{Epoch, LEASES_MAX};
 use crate::wire::{Ack, Count, Heartbeat, Minor};
 
-/// One life of a neighbour, or of a guest: a node that takes this one for a neighbour.
+/// One incarnation of a neighbour or of a guest. A guest regards this node as its neighbour, but not the reverse.
 #[derive(Debug, Clone)]
 pub(crate) struct Peer {
     pub(crate) key: Key,
     pub(crate) instance: InstanceId,
     pub(crate) incarnation: Incarnation,
-    /// The address at which the peer was last heard, or the one that its record has named since.
+    /// The address at which the peer was last heard, or a newer one from its record.
     pub(crate) addr: SocketAddr,
-    /// What the peer can read.
+    /// The wire version that the peer can read.
     pub(crate) reads: Minor,
-    /// Whether this node takes the peer for a neighbour. Otherwise the peer is a guest: it is answered, but not judged.
+    /// False for a guest, whose heartbeats this node answers but does not judge.
     pub(crate) neighbour: bool,
-    /// Whether the peer still counts as running without having been heard. A known member that a change of the rings has just made a
-    /// neighbour does, for a few intervals.
+    /// Whether the unheard peer counts as running: true for a few intervals after a ring change made a known member a neighbour.
     pub(crate) presumed: bool,
     pub(crate) detector: Detector,
-    /// The peer's newest heartbeat: its number, and when it arrived at this host.
+    /// The number of the peer's newest heartbeat, and when it arrived at this host.
     pub(crate) heard: Option<(u64, Duration)>,
-    /// When that heartbeat was received, on both clocks.
+    /// When this node read that heartbeat, on both clocks.
     pub(crate) heard_at: Option<Moment>,
-    /// By how much a slewed clock may overstate the time for which it lay unread.
-    pub(super) gained: Duration,
-    /// How much of the time since then does not count as silence: this node's own pauses, and announced ones.
+    /// By how much a slewed clock may overstate the time that the heartbeat waited unread.
+    pub(super) slew: Duration,
+    /// The time since then that does not count as silence: local pauses and announced pauses.
     pub(crate) stalled: Duration,
     /// The newest of this node's heartbeats that the peer has acknowledged.
     pub(crate) acked: Option<u64>,
     /// When in each interval this node sends its heartbeat to the peer.
     pub(crate) turn: Turn,
     pub(crate) rate: HeartbeatRate,
-    /// By how much the peer's rest was cut short, because another observer has missed it since.
-    pub(super) rest_cut: Duration,
-    /// The number of this node's own newest heartbeat when the peer was added.
-    pub(crate) met_at_beat: u64,
-    /// How many intervals ago the peer sent the newest heartbeat that, as far as it knows, this node has acknowledged.
+    /// By how much the peer's announced skip was shortened because another observer suspects it.
+    pub(super) skip_cut: Duration,
+    /// This node's heartbeat number when the peer was added.
+    pub(crate) added_at_seq: u64,
+    /// See [`Link::ack_lag`](crate::core::Link::ack_lag).
     pub(crate) ack_lag: u16,
-    /// Since when the peer has said that no majority vouches for it.
+    /// Since when the peer has reported that it lacks vouchers from a majority.
     pub(crate) isolated: Option<Duration>,
-    /// When a view last restored the peer, and how often that has happened lately.
+    /// When a view last restored the peer, and the number of recent restorations.
     pub(crate) restored: Option<(Duration, u32)>,
     /// The newest view that the peer has stored.
     pub(crate) epoch: Option<Epoch>,
-    /// The newest view that the peer has sent here. It may have yet to store it.
-    pub(crate) told: Option<Epoch>,
+    /// The newest view that the peer has sent to this node. The peer may not have stored it yet.
+    pub(crate) offered: Option<Epoch>,
     pub(crate) rtt: Option<Duration>,
     pub(crate) met: Duration,
     pub(crate) opinion: Opinion,
@@ -66,30 +65,29 @@ pub(crate) struct Peer {
     pub(crate) returned: Option<Duration>,
     /// Whether this node publishes its opinion of the peer, if that is not trust.
     pub(crate) published: bool,
-    /// How often the peer was suspected in a row, when it was last suspected, and how many heartbeats it has shown since.
-    /// The more often it was suspected lately, the more it must show.
-    pub(crate) lapses: u32,
-    pub(crate) lapsed: Duration,
-    pub(crate) shown: u32,
+    /// The number of consecutive suspicions, the time of the last, and the heartbeats since. More suspicions require more heartbeats.
+    pub(crate) suspicions: u32,
+    pub(crate) suspected_at: Duration,
+    pub(crate) recovery_beats: u32,
     pub(crate) probe: Option<Probe>,
-    /// Until when the peer has announced that it will be silent.
+    /// The end of the peer's announced pause.
     pub(crate) excused: Option<Duration>,
-    /// When the peer's present silence has to be looked at.
+    /// When to check the peer's current silence.
     pub(crate) look_at: Duration,
     /// Since when the peer's digest has differed from this node's.
-    pub(crate) differs: Option<Duration>,
-    /// In how many surveys in a row the peer was seen elsewhere than its record says.
-    pub(crate) displaced: u32,
+    pub(crate) differs_since: Option<Duration>,
+    /// The number of consecutive surveys in which the peer's address differed from its record.
+    pub(crate) addr_mismatches: u32,
     pub(crate) clock: PeerClock,
 }
 
 impl Peer {
-    /// After this many restorations in a row, the time until the peer counts as silent again grows no longer.
+    /// The number of consecutive restorations after which the backoff stops growing.
     const RESTORATIONS_MAX: u32 = 6;
-    /// Suspicions that are further apart than this many intervals have nothing to do with each other.
-    const LAPSES_APART: u32 = 600;
-    /// In intervals: a silence after which a voter counts as coming back (D6).
-    const AWAY: u32 = 10;
+    /// Suspicions that are further apart than this do not count as consecutive.
+    const STREAK_INTERVALS: u32 = 600;
+    /// The silence after which a voter counts as returning (D6).
+    const AWAY_INTERVALS: u32 = 10;
 
     pub(crate) fn new(record: &Record, neighbour: bool, detector: Detector, now: Duration) -> Self {
         Self {
@@ -103,44 +101,43 @@ impl Peer {
             detector,
             heard: None,
             heard_at: None,
-            gained: Duration::ZERO,
+            slew: Duration::ZERO,
             stalled: Duration::ZERO,
             acked: None,
             turn: Turn::default(),
             rate: HeartbeatRate::default(),
-            rest_cut: Duration::ZERO,
-            met_at_beat: 0,
+            skip_cut: Duration::ZERO,
+            added_at_seq: 0,
             ack_lag: u16::MAX,
             isolated: None,
             restored: None,
             epoch: None,
-            told: None,
+            offered: None,
             rtt: None,
             met: now,
             opinion: Opinion::Unsure,
             level: Level::of(0.0),
             returned: None,
             published: false,
-            lapses: 0,
-            lapsed: Duration::ZERO,
-            shown: 0,
+            suspicions: 0,
+            suspected_at: Duration::ZERO,
+            recovery_beats: 0,
             probe: None,
             excused: None,
             look_at: Duration::MAX,
-            differs: None,
-            displaced: 0,
+            differs_since: None,
+            addr_mismatches: 0,
             clock: PeerClock::default(),
         }
     }
 
-    /// Takes a heartbeat that is newer than all earlier ones, had `arrived` at this host and was received `now`. After it, the peer
-    /// `skips` so many.
+    /// Records the newest heartbeat, which `arrived` at this host and was read at `now`. The peer skips the next `skips` heartbeats.
     pub(crate) fn beat(&mut self, beat: &Heartbeat, skips: u8, arrived: Duration, now: Moment) {
         let (seq, interval) = (beat.seq.get(), beat.interval.get());
         if interval != self.detector.interval() {
             self.detector = Detector::new(interval, None);
         }
-        // No heartbeat counts as having arrived before the peer was met or last heard.
+        // A heartbeat never counts as having arrived before the peer was added or last heard.
         let arrived = arrived.max(self.last_sign());
         self.detector.heartbeat(seq, beat.sent.get(), arrived, interval * skips.into());
         self.heard = Some((seq, arrived));
@@ -148,22 +145,20 @@ impl Peer {
         self.stalled = Duration::ZERO;
     }
 
-    /// Acknowledges the peer's newest heartbeat. The peer relies on it having been held for this long at least, so the time since it
-    /// arrived counts by the slower clock: the other may have been slewed.
+    /// Acknowledges the newest heartbeat. The hold time must be a lower bound despite slewing, so it is taken from the slower clock.
     pub(crate) fn ack(&self, now: Moment) -> Option<Ack> {
         let ((seq, arrived), received) = self.heard.zip(self.heard_at)?;
         let since = now.boot.saturating_sub(received.boot).min(now.raw.saturating_sub(received.raw));
-        let held = received.boot.saturating_sub(arrived + self.gained) + since;
+        let held = received.boot.saturating_sub(arrived + self.slew) + since;
         Some(Ack { seq: Count::clamped(seq), held: u32::try_from(held.as_micros()).unwrap_or(u32::MAX) })
     }
 
-    /// The suspicion level. Whoever answers and is not heard is no less suspect than one that is only not heard.
+    /// The suspicion level. Replies to probes never lower it below the level that the missing heartbeats give.
     pub(crate) fn level(&self, now: Duration) -> f64 {
         self.detector.phi(now).max(self.detector.unheard(now))
     }
 
-    /// Makes the peer a neighbour or a guest. Returns whether that is a change. No heartbeats are expected from a
-    /// guest, so a silence from that time means nothing.
+    /// Makes the peer a neighbour or a guest, and returns whether that is a change. Its silence as a guest does not count.
     pub(crate) fn set_neighbour(&mut self, neighbour: bool, now: Duration) -> bool {
         if neighbour && !self.neighbour {
             self.stall(now.saturating_sub(self.last_sign()));
@@ -174,7 +169,7 @@ impl Peer {
             }
             self.look_at = Duration::MAX;
             if self.opinion != Opinion::Trust {
-                // The old opinion is out of date. A new one will be formed.
+                // The old opinion is out of date.
                 self.opinion = Opinion::Unsure;
                 self.published = false;
             }
@@ -182,43 +177,38 @@ impl Peer {
         std::mem::replace(&mut self.neighbour, neighbour) != neighbour
     }
 
-    /// Whether the peer has announced that it is silent now.
-    pub(crate) fn waits_for_pause(&self, now: Duration) -> bool {
+    pub(crate) fn is_pausing(&self, now: Duration) -> bool {
         self.excused.is_some_and(|until| now < until)
     }
 
-    /// Notes that a view has restored the peer. Nobody vouched for it until now, so it will be isolated for a while, or
-    /// deaf to some nodes. If it is suspended and restored again and again, it takes longer each time until that counts
-    /// against it.
+    /// Records that a view has restored the peer. It had no vouchers until now, so it will be isolated or deaf for a while. Each
+    /// repeated restoration doubles the time until that counts against it.
     pub(crate) fn note_restored(&mut self, now: Duration, deaf_after: Duration) {
-        let lately = |&(at, often): &(Duration, u32)| now < at + 2 * Self::patience(deaf_after, often);
-        let often = self.restored.filter(lately).map_or(0, |(_, often)| often);
-        self.restored = Some((now, (often + 1).min(Self::RESTORATIONS_MAX)));
+        let recent = |&(at, count): &(Duration, u32)| now < at + 2 * Self::backoff(deaf_after, count);
+        let count = self.restored.filter(recent).map_or(0, |(_, count)| count);
+        self.restored = Some((now, (count + 1).min(Self::RESTORATIONS_MAX)));
     }
 
-    /// Whether the peer has been deaf for so long that it counts as silent. `deaf` is how long it has been deaf,
-    /// `deaf_after` the shortest time that can count.
+    /// Whether a peer that has been deaf for `deaf` counts as silent. `deaf_after` is the limit before backoff.
     pub(crate) fn is_deaf(&self, now: Duration, deaf: Duration, deaf_after: Duration) -> bool {
-        let again =
-            |&(restored, often): &(Duration, u32)| now >= restored + Self::patience(deaf_after, often);
+        let again = |&(restored, count): &(Duration, u32)| now >= restored + Self::backoff(deaf_after, count);
         deaf >= deaf_after && self.restored.as_ref().is_none_or(again)
     }
 
-    /// Whether the peer has said for so long that no majority vouches for it that it counts as silent. `deaf_after` is
-    /// the shortest time that can count.
+    /// Whether the peer has been isolated for long enough to count as silent. `deaf_after` is the limit before backoff.
     pub(crate) fn is_long_isolated(&self, now: Duration, deaf_after: Duration) -> bool {
-        let (restored, often) = self.restored.unwrap_or_default();
+        let (restored, count) = self.restored.unwrap_or_default();
         let since = |isolated: Duration| isolated.max(restored);
-        self.isolated.is_some_and(|isolated| now >= since(isolated) + Self::patience(deaf_after, often))
+        self.isolated.is_some_and(|isolated| now >= since(isolated) + Self::backoff(deaf_after, count))
     }
 
-    fn patience(deaf_after: Duration, restored: u32) -> Duration {
+    fn backoff(deaf_after: Duration, restored: u32) -> Duration {
         deaf_after * (1 << restored.saturating_sub(1))
     }
 
-    /// Whether the peer has been silent for long. It may still be trusted: detectors learn to expect outages that come again.
+    /// Whether the peer has been silent for long. It may still be trusted, because detectors learn to expect recurring outages.
     pub(crate) fn is_away(&self, now: Duration) -> bool {
-        now >= self.silent_for(Self::AWAY * self.detector.interval())
+        now >= self.silent_for(Self::AWAY_INTERVALS * self.detector.interval())
     }
 
     /// Whether this node publishes a doubt about the peer.
@@ -230,56 +220,54 @@ impl Peer {
         Doubt { target: self.key, incarnation: self.incarnation, opinion: self.opinion, level: self.level }
     }
 
-    /// Whether it is worth telling the peer news.
+    /// Whether it is worth piggybacking updates on heartbeats to the peer.
     pub(crate) fn listens(&self) -> bool {
         self.opinion == Opinion::Trust
     }
 
-    /// In heartbeats: who shows so many is heard again for the voters, however often it was suspected lately. Its leases may not
-    /// last until this node trusts it again.
-    const HEARD_AGAIN: u32 = 2;
+    /// After this many heartbeats, voters hear that a suspect is trusted. Its leases might expire before it fully regains trust.
+    const HEARD_AGAIN_BEATS: u32 = 2;
 
-    /// What this node says about the peer when voters decide about lives. A peer that is heard, or has announced a
-    /// pause, is not accused of silence, though it has to show more heartbeats before it is trusted.
-    pub(crate) fn testimony(&self, now: Duration) -> Opinion {
+    /// The opinion given to voters: not *suspect* for a peer that is heard or in an announced pause, even before it regains trust.
+    pub(crate) fn opinion_for_voters(&self, now: Duration) -> Opinion {
         match self.opinion {
-            Opinion::Suspect if self.shown >= Self::HEARD_AGAIN => Opinion::Trust,
-            Opinion::Suspect if self.shown > 0 || self.waits_for_pause(now) => Opinion::Unsure,
+            Opinion::Suspect if self.recovery_beats >= Self::HEARD_AGAIN_BEATS => Opinion::Trust,
+            Opinion::Suspect if self.recovery_beats > 0 || self.is_pausing(now) => Opinion::Unsure,
             opinion => opinion,
         }
     }
 
-    /// Takes time out of the peer's silence.
+    /// Subtracts time from the peer's silence.
     pub(crate) fn stall(&mut self, length: Duration) {
         self.detector.stalled(length);
         self.stalled += length;
     }
 
-    /// Ends the peer's rest with a heartbeat whose number is so many `steps` higher. News do not wait until a rest is over.
-    pub(super) fn end_rest(&mut self, steps: u64, arrived: Duration) {
-        let left_out = self.detector.interval().saturating_mul(u32::try_from(steps - 1).unwrap_or(u32::MAX));
-        self.detector.cut_rest(left_out.min(arrived.saturating_sub(self.last_sign())));
-        self.rest_cut = self.rest_cut.min(left_out - self.detector.rest());
-        self.restore_rest();
+    /// Ends the peer's skip with a heartbeat whose number is `steps` higher. Urgent updates can end a skip early.
+    pub(super) fn end_skip(&mut self, steps: u64, arrived: Duration) {
+        let skipped = self.detector.interval().saturating_mul(u32::try_from(steps - 1).unwrap_or(u32::MAX));
+        self.detector.shorten_skip(skipped.min(arrived.saturating_sub(self.last_sign())));
+        self.skip_cut = self.skip_cut.min(skipped - self.detector.skip());
+        self.restore_skip();
     }
 
-    /// Gives back what was cut from the peer's rest, since it has shown a sign of life.
-    pub(super) fn restore_rest(&mut self) {
-        let cut = std::mem::take(&mut self.rest_cut);
+    /// Undoes the shortening of the peer's skip, because the peer has proved to be alive.
+    pub(super) fn restore_skip(&mut self) {
+        let cut = std::mem::take(&mut self.skip_cut);
         self.stall(cut);
     }
 
-    /// When the last heartbeat would have arrived that the peer said it would leave out. Its silence begins then.
-    pub(super) fn rested(&self) -> Duration {
-        self.last_sign() + self.detector.rest()
+    /// When the last skipped heartbeat would have arrived. The peer's silence begins then.
+    pub(super) fn skip_end(&self) -> Duration {
+        self.last_sign() + self.detector.skip()
     }
 
-    /// When the peer will have been silent for `length`, not counting the time that was taken out.
+    /// When the peer will have been silent for `length`, not counting subtracted time.
     pub(crate) fn silent_for(&self, length: Duration) -> Duration {
-        self.rested().saturating_add(self.stalled).saturating_add(length)
+        self.skip_end().saturating_add(self.stalled).saturating_add(length)
     }
 
-    /// Since when the peer has been silent, not counting this node's own pauses and announced ones.
+    /// Since when the peer has been silent, not counting local and announced pauses.
     pub(crate) fn silent_since(&self, now: Duration) -> Duration {
         let excused = self.excused.map_or(Duration::ZERO, |until| until.min(now));
         self.silent_for(Duration::ZERO).max(excused)
@@ -291,73 +279,75 @@ impl Peer {
         now >= self.silent_since(now).max(answered) + length
     }
 
-    /// When the peer was last heard, or when it was met if it never was.
+    /// When the peer was last heard or, if it never was, added.
     pub(crate) fn last_sign(&self) -> Duration {
         self.heard.map_or(self.met, |(_, at)| at)
     }
 
-    /// When the next sign of life is due: an interval after the last heartbeat and its rest or, if that is later, the last answer.
-    pub(crate) fn sign_due(&self) -> Duration {
+    /// When the peer is next due: one interval after the end of its skip or after its last reply, whichever is later.
+    pub(crate) fn next_due(&self) -> Duration {
         let answered = self.probe.as_ref().and_then(Probe::answered).unwrap_or_default();
         self.silent_for(Duration::ZERO).max(answered) + self.detector.interval()
     }
 
-    /// How late a sign of life is that arrives now, if that says something about the network: nobody has taken the peer for dead, and it
-    /// has not announced a pause.
+    /// The lateness of a heartbeat or reply. Zero if the peer is suspected or pausing, since it then says nothing about the network.
     pub(crate) fn late_by(&self, arrived: Duration) -> Duration {
         let expected = self.neighbour && self.heard.is_some() && self.excused.is_none();
         match expected && self.opinion != Opinion::Suspect {
-            true => arrived.saturating_sub(self.sign_due()),
+            true => arrived.saturating_sub(self.next_due()),
             false => Duration::ZERO,
         }
     }
 
-    /// How often the peer was suspected lately.
+    /// The number of recent suspicions of the peer.
     pub(crate) fn lapses_lately(&self, now: Duration, interval: Duration) -> u32 {
-        if now.saturating_sub(self.lapsed) < Self::LAPSES_APART * interval { self.lapses } else { 0 }
+        if now.saturating_sub(self.suspected_at) < Self::STREAK_INTERVALS * interval {
+            self.suspicions
+        } else {
+            0
+        }
     }
 
-    /// Takes over what a newer record of the same life has changed.
+    /// Applies a newer record of the same incarnation.
     pub(crate) fn update(&mut self, before: &Record, record: &Record, pause_max: Duration, now: Duration) {
         if before.addr != record.addr {
             self.addr = record.addr;
         }
         if before.status != record.status {
-            self.excuse_ends(now);
+            self.end_pause(now);
             self.look_at = Duration::MAX;
-            self.pausing(record, pause_max, now);
+            self.start_pause(record, pause_max, now);
         }
     }
 
-    /// Excuses the peer's silence, if its record announces a pause.
-    pub(crate) fn pausing(&mut self, record: &Record, pause_max: Duration, now: Duration) {
+    /// Starts the pause that the peer's record announces, if any.
+    pub(crate) fn start_pause(&mut self, record: &Record, pause_max: Duration, now: Duration) {
         if let Status::Pausing { max } = record.status {
             self.excused = Some(now + max.get().min(pause_max));
         }
     }
 
-    /// Ends an announced pause: the part of it that has passed does not count as silence.
-    pub(crate) fn excuse_ends(&mut self, now: Duration) {
+    /// Ends an announced pause. Its elapsed part does not count as silence.
+    pub(crate) fn end_pause(&mut self, now: Duration) {
         if let Some(until) = self.excused.take() {
             self.stall(now.min(until).saturating_sub(self.last_sign()));
         }
     }
 }
 
-/// All peers, found by their lives. Usually there are a few dozen at most.
+/// All peers, indexed by instance id. There are usually a few dozen at most.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Peers {
-    lives: Vec<InstanceId>,
+    instances: Vec<InstanceId>,
     peers: Vec<Peer>,
 }
 
 impl Peers {
-    /// Room for the neighbours on 16 rings or in the largest full mesh, for the voters, and for as many guests as there
-    /// may be leases.
+    /// Enough for the neighbours on 16 rings or in the largest full mesh, the voters, and one guest for each possible lease.
     pub(crate) const MAX: usize = 64 + LEASES_MAX;
 
     pub(crate) fn position(&self, instance: InstanceId) -> Option<usize> {
-        self.lives.iter().position(|&l| l == instance)
+        self.instances.iter().position(|&l| l == instance)
     }
 
     pub(crate) fn by_instance(&mut self, instance: InstanceId) -> Option<&mut Peer> {
@@ -384,19 +374,19 @@ impl Peers {
         self.peers.iter_mut()
     }
 
-    /// Adds a peer whose key is not there yet. Returns false if there is no room.
+    /// Adds a peer with a new key. Returns false if the table is full.
     pub(crate) fn add(&mut self, peer: Peer) -> bool {
         if self.peers.len() >= Self::MAX {
             return false;
         }
-        self.lives.push(peer.instance);
+        self.instances.push(peer.instance);
         self.peers.push(peer);
         true
     }
 
     pub(crate) fn remove(&mut self, key: Key) -> Option<Peer> {
         let at = self.peers.iter().position(|peer| peer.key == key)?;
-        self.lives.swap_remove(at);
+        self.instances.swap_remove(at);
         Some(self.peers.swap_remove(at))
     }
 }
@@ -404,29 +394,16 @@ impl Peers {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::core::types::identity::{BootId, Identity, NodeId, StorageId, Version};
-    use crate::core::types::record::Metadata;
+    use crate::core::context::tests::record;
 
     const W: Duration = Duration::from_secs(2);
 
     fn peer() -> Peer {
-        let record = Record {
-            identity: Identity {
-                id: NodeId::new("n1").expect("a name"),
-                storage: StorageId([1; 16]),
-                incarnation: Incarnation::FIRST,
-                boot: BootId([1; 16]),
-            },
-            version: Version::FIRST,
-            addr: SocketAddr::from(([10, 0, 0, 1], 7000)),
-            status: Status::Running,
-            metadata: Metadata::default(),
-        };
-        Peer::new(&record, true, Detector::new(W / 20, None), Duration::ZERO)
+        Peer::new(&record(1), true, Detector::new(W / 20, None), Duration::ZERO)
     }
 
     /// Restores a peer that remains deaf and isolated. Returns when it counts as silent again.
-    fn accused_again(peer: &mut Peer, restored: Duration) -> Duration {
+    fn silent_again(peer: &mut Peer, restored: Duration) -> Duration {
         peer.note_restored(restored, W);
         let mut now = restored;
         while !peer.is_deaf(now, now, W) {
@@ -443,12 +420,12 @@ mod tests {
         peer.set_neighbour(false, 10 * W);
         peer.set_neighbour(true, 20 * W);
         assert_eq!(peer.silent_for(W), 21 * W);
-        // Pauses of this process from then on are taken out.
+        // Later local pauses are subtracted.
         peer.stall(3 * W);
         assert_eq!(peer.silent_for(W), 24 * W);
     }
 
-    /// T4: a view that restores a peer starts W anew, and doubles it each time if that happens again soon.
+    /// T4: a view that restores a peer restarts W, and doubles it at each quick repetition.
     #[test]
     fn who_is_suspended_and_restored_again_and_again_is_left_alone_for_longer_each_time() {
         let mut peer = peer();
@@ -456,12 +433,12 @@ mod tests {
         assert!(!peer.is_deaf(W, W - W / 10, W) && peer.is_deaf(W, W, W));
         let mut restored = 2 * W;
         for doubled in [1, 2, 4, 8, 16, 32, 32] {
-            let accused = accused_again(&mut peer, restored);
-            assert_eq!(accused, restored + doubled * W);
-            restored = accused + W / 2;
+            let silent = silent_again(&mut peer, restored);
+            assert_eq!(silent, restored + doubled * W);
+            restored = silent + W / 2;
         }
         // Restorations from long ago do not count.
         let later = restored + 100 * W;
-        assert_eq!(accused_again(&mut peer, later), later + W);
+        assert_eq!(silent_again(&mut peer, later), later + W);
     }
 }

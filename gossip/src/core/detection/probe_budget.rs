@@ -1,67 +1,66 @@
-//! How much a node may say about silent nodes, so that many deaths at once, such as a failed switch, do not set off a storm.
+//! Rate limits on probes and suspicion broadcasts, so that a mass failure, such as a failed switch, causes no message storm.
 
-/// For each peer and interval, a node may ask so many questions, and pass on as many of others.
-const ASKED: usize = 2;
-/// It may ask as many at once as would be for so many intervals. So single silences are always looked into, however far apart
-/// heartbeats are.
-const AT_ONCE: usize = 8;
-/// How often it may pass on accusations in quick succession. After that, it may once in an interval.
-const WARNINGS: usize = 24;
-/// How often in an interval it sends views to members that are not its peers.
-const SERVED: usize = 128;
+/// The probes that a node may send per peer and interval. It may relay as many again.
+const PROBES_PER_PEER: usize = 2;
+/// The burst size, in intervals' worth of probes. It ensures that a single silent peer is always probed, at any interval.
+const BURST_INTERVALS: usize = 8;
+/// The burst size for suspicion broadcasts. The sustained rate is one per interval.
+const BROADCAST_BURST: usize = 24;
+/// The catch-up requests per interval that a node answers for members that are not its peers.
+const CATCH_UPS_MAX: usize = 128;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct ProbeBudget {
-    /// How many questions about silent nodes were asked lately, and passed on.
-    asked: usize,
+    /// The probes recently sent and relayed.
+    sent: usize,
     relayed: usize,
-    /// How often accusations were passed on lately.
+    /// The recent suspicion broadcasts.
     suspicions: usize,
     served: usize,
 }
 
-/// Who is asked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Whom {
     /// The silent node itself.
     Silent,
-    /// Others, which are to ask it. They are the first to be left out.
+    /// A relay. Indirect probes are dropped first when the budget runs low.
     Relay,
 }
 
 impl ProbeBudget {
-    /// Begins another interval, in which so many heartbeats are sent.
+    /// Refills the budget for an interval in which this node sends `heartbeats` heartbeats.
     pub(super) fn renew(&mut self, heartbeats: usize) {
-        // A node that has lost most of its peers has a smaller limit, and must not owe more than that.
-        let repay = |used: usize| used.min(AT_ONCE * ASKED * heartbeats).saturating_sub(ASKED * heartbeats);
-        (self.asked, self.relayed) = (repay(self.asked), repay(self.relayed));
+        // A node that has lost most of its peers has a smaller limit, and its debt must not exceed that.
+        let refill = PROBES_PER_PEER * heartbeats;
+        let repay = |used: usize| used.min(BURST_INTERVALS * refill).saturating_sub(refill);
+        (self.sent, self.relayed) = (repay(self.sent), repay(self.relayed));
         self.suspicions = self.suspicions.saturating_sub(1);
         self.served = 0;
     }
 
-    /// Whether another question may be asked now, by a node that sends so many heartbeats in an interval. Counts it if so.
+    /// Uses up one probe, if one is left. `heartbeats` is the number that this node sends per interval.
     pub(super) fn may_ask(&mut self, whom: Whom, heartbeats: usize) -> bool {
         let reserved = usize::from(whom == Whom::Relay);
-        add_one(&mut self.asked, (AT_ONCE - reserved) * ASKED * heartbeats)
+        add_one(&mut self.sent, (BURST_INTERVALS - reserved) * PROBES_PER_PEER * heartbeats)
     }
 
-    /// Whether a question of another node may be passed on now. Counts it if so.
+    /// Uses up one relayed probe, if one is left.
     pub(super) fn may_relay(&mut self, heartbeats: usize) -> bool {
-        add_one(&mut self.relayed, AT_ONCE * ASKED * heartbeats)
+        add_one(&mut self.relayed, BURST_INTERVALS * PROBES_PER_PEER * heartbeats)
     }
 
-    /// Whether another member that is no peer may be sent views. Counts it if so.
+    /// Uses up one answer to a catch-up request, if one is left.
     pub(super) fn may_serve(&mut self) -> bool {
-        add_one(&mut self.served, SERVED)
+        add_one(&mut self.served, CATCH_UPS_MAX)
     }
 
-    /// Whether another accusation may be passed on at once. Counts it if so.
-    pub(super) fn may_warn(&mut self) -> bool {
-        add_one(&mut self.suspicions, WARNINGS)
+    /// Uses up one suspicion broadcast, if one is left.
+    pub(super) fn may_broadcast(&mut self) -> bool {
+        add_one(&mut self.suspicions, BROADCAST_BURST)
     }
 }
 
-/// Counts one more, if there have been fewer than `most`.
+/// Increments `count` if it is below `most`, and returns whether it was.
 fn add_one(count: &mut usize, most: usize) -> bool {
     let fits = *count < most;
     *count += usize::from(fits);
@@ -73,13 +72,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn many_questions_at_once_are_paid_back() {
+    fn the_budget_refills_after_a_burst() {
         let (mut budget, heartbeats) = (ProbeBudget::default(), 6);
         let ask_all = |budget: &mut ProbeBudget, whom| {
             std::iter::repeat_with(|| budget.may_ask(whom, heartbeats)).take_while(|may| *may).count()
         };
         assert_eq!(ask_all(&mut budget, Whom::Relay), 7 * 2 * 6);
-        assert_eq!(ask_all(&mut budget, Whom::Silent), 2 * 6, "these are left for the silent ones");
+        assert_eq!(ask_all(&mut budget, Whom::Silent), 2 * 6, "reserved for direct probes");
         budget.renew(heartbeats);
         assert_eq!(ask_all(&mut budget, Whom::Silent), 2 * 6);
         (0..8).for_each(|_| budget.renew(heartbeats));

@@ -1,14 +1,13 @@
-//! How late others have been lately.
+//! The worst recent lateness of any neighbour.
 //!
-//! When all links of a node suddenly take longer, its neighbours' heartbeats come late one after the other. What has just
-//! happened to one of them may be happening to the next, so nobody is suspected for being as late as that.
+//! When all links of a node slow down, its neighbours become late one by one. So none is suspected for being as late as another.
 
 use std::time::Duration;
 
-/// For how many intervals a neighbour's lateness is held in favour of others.
-const KEPT: u32 = 40;
-/// More than this is an outage, of which others know nothing.
-const WORST: Duration = Duration::from_millis(500);
+/// How long one neighbour's lateness excuses the others.
+const KEPT_INTERVALS: u32 = 40;
+/// Greater lateness is an outage of that peer, and says nothing about the others.
+const LATENESS_MAX: Duration = Duration::from_millis(500);
 
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct RecentLateness {
@@ -17,10 +16,10 @@ pub(super) struct RecentLateness {
 }
 
 impl RecentLateness {
-    /// Notes that a live neighbour showed no sign of life for so long after one was due.
+    /// Records the lateness of a live neighbour's heartbeat or reply.
     pub(super) fn note(&mut self, now: Duration, late: Duration, interval: Duration) {
         if late > Duration::ZERO && (now >= self.until || late >= self.worst) {
-            *self = Self { worst: late.min(WORST), until: now + KEPT * interval };
+            *self = Self { worst: late.min(LATENESS_MAX), until: now + KEPT_INTERVALS * interval };
         }
     }
 
@@ -38,15 +37,15 @@ mod tests {
 
     #[test]
     fn the_worst_of_the_last_intervals_counts() {
-        let mut lately = RecentLateness::default();
-        assert_eq!(lately.allows(INTERVAL), Duration::ZERO);
-        lately.note(10 * INTERVAL, 4 * INTERVAL, INTERVAL);
-        lately.note(11 * INTERVAL, INTERVAL, INTERVAL);
-        assert_eq!(lately.allows(49 * INTERVAL), 5 * INTERVAL);
-        assert_eq!(lately.allows(50 * INTERVAL), Duration::ZERO);
-        lately.note(51 * INTERVAL, INTERVAL, INTERVAL);
-        assert_eq!(lately.allows(52 * INTERVAL), INTERVAL * 5 / 4);
-        lately.note(53 * INTERVAL, 900 * INTERVAL, INTERVAL);
-        assert_eq!(lately.allows(54 * INTERVAL), WORST * 5 / 4);
+        let mut recent = RecentLateness::default();
+        assert_eq!(recent.allows(INTERVAL), Duration::ZERO);
+        recent.note(10 * INTERVAL, 4 * INTERVAL, INTERVAL);
+        recent.note(11 * INTERVAL, INTERVAL, INTERVAL);
+        assert_eq!(recent.allows(49 * INTERVAL), 5 * INTERVAL);
+        assert_eq!(recent.allows(50 * INTERVAL), Duration::ZERO);
+        recent.note(51 * INTERVAL, INTERVAL, INTERVAL);
+        assert_eq!(recent.allows(52 * INTERVAL), INTERVAL * 5 / 4);
+        recent.note(53 * INTERVAL, 900 * INTERVAL, INTERVAL);
+        assert_eq!(recent.allows(54 * INTERVAL), LATENESS_MAX * 5 / 4);
     }
 }

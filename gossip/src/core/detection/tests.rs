@@ -2,8 +2,7 @@ use super::*;
 use crate::config::Config;
 use crate::core::context::tests::{addr, context, identity, record};
 use crate::core::types::identity::Version;
-use crate::core::types::opinion::Doubt;
-use crate::core::types::opinion::Level;
+use crate::core::types::opinion::{Doubt, Level};
 use crate::core::types::standing::Standing;
 use crate::wire::{self, Count, Head, Heartbeat, HeartbeatInterval, Micros};
 
@@ -40,7 +39,7 @@ impl Observer {
         };
         let at = self.detection.peers.position(identity(number).instance_id()).expect("a peer");
         self.cx.arrived = self.cx.now.boot;
-        let fresh = self.detection.hear(&mut self.cx, at, &beat, None);
+        let fresh = self.detection.record(&mut self.cx, at, &beat, None);
         if fresh {
             self.detection.on_fresh_heartbeat(&mut self.cx, at);
         }
@@ -64,75 +63,74 @@ impl Observer {
         self.detection.tick(&mut self.cx);
     }
 
-    /// The questions that were asked since the last call: their number, and the node asked.
-    fn questions(&mut self) -> Vec<(Tag, SocketAddr)> {
+    /// The nonce and destination of each probe sent since the last call.
+    fn probes(&mut self) -> Vec<(Tag, SocketAddr)> {
         let sent = std::iter::from_fn(|| self.cx.outbox.pop());
-        let question = |outgoing| {
+        let probe = |outgoing| {
             let Outgoing::Written(to, bytes) = outgoing else { return None };
             match wire::decode(&self.cx.config, &bytes, &mut Vec::new()).expect("a datagram").head {
                 Head::Ping { nonce, .. } | Head::Probe { nonce, .. } => Some((nonce, to)),
                 _ => None,
             }
         };
-        sent.filter_map(question).collect()
+        sent.filter_map(probe).collect()
     }
 
-    /// Node 5 says nothing more of itself, and answers each question at once if `answers` is set.
+    /// Node 5 sends no heartbeats, and replies to each probe at once if `answers` is set.
     fn pass_with_a_silent_one(&mut self, intervals: std::ops::Range<u64>, answers: bool) {
         for seq in intervals {
             self.pass(seq, 2..=4);
-            if let Some(&(nonce, _)) = self.questions().last().filter(|_| answers) {
+            if let Some(&(nonce, _)) = self.probes().last().filter(|_| answers) {
                 self.cx.arrived = self.cx.now.boot;
                 self.detection.on_answer(&mut self.cx, nonce, identity(5).instance_id());
             }
         }
     }
 
-    fn said(&mut self) -> Vec<(Key, Opinion)> {
-        let said = std::iter::from_fn(|| self.detection.poll());
-        said.map(|said| match said {
+    fn changes(&mut self) -> Vec<(Key, Opinion)> {
+        let opinion = |change| match change {
             OpinionChange::Opinion { key, opinion, .. } => (key, opinion),
             OpinionChange::Unobserved { key } => panic!("{key:?} is observed"),
-        })
-        .collect()
+        };
+        std::iter::from_fn(|| self.detection.poll()).map(opinion).collect()
     }
 }
 
 #[test]
-fn who_falls_silent_is_suspected_and_trusted_again_when_he_returns() {
+fn a_silent_peer_is_suspected_and_trusted_again_when_it_returns() {
     let mut observer = Observer::of(2..=5);
     (1..100).for_each(|seq| observer.pass(seq, 2..=5));
     let key = |number| identity(number).id.key();
-    assert_eq!(observer.said(), [2, 3, 4, 5].map(|number| (key(number), Opinion::Trust)));
+    assert_eq!(observer.changes(), [2, 3, 4, 5].map(|number| (key(number), Opinion::Trust)));
 
     (100..105).for_each(|seq| observer.pass(seq, 2..=4));
-    assert_eq!(observer.said(), [(key(5), Opinion::Suspect)]);
-    let opinions = observer.detection.opinions(&observer.cx, None).expect("there is something to say");
+    assert_eq!(observer.changes(), [(key(5), Opinion::Suspect)]);
+    let opinions = observer.detection.opinions(&observer.cx, None).expect("the opinions have changed");
     assert!(opinions.of(key(5)).is_some_and(|doubt| doubt.is_suspicion()));
-    assert_eq!(observer.detection.opinions(&observer.cx, Some(&opinions)), None, "it is said once");
+    assert_eq!(observer.detection.opinions(&observer.cx, Some(&opinions)), None, "they are published once");
 
     observer.pass(105, 2..=5);
-    assert_eq!(observer.said(), [(key(5), Opinion::Trust)]);
+    assert_eq!(observer.changes(), [(key(5), Opinion::Trust)]);
 }
 
 #[test]
-fn who_is_late_is_asked_and_not_suspected_while_it_answers() {
+fn a_late_peer_is_probed_and_not_suspected_while_it_replies() {
     let mut observer = Observer::of(2..=5);
     (1..100).for_each(|seq| observer.pass(seq, 2..=5));
-    observer.said();
-    assert_eq!(observer.questions(), [], "punctual neighbours are not asked");
+    observer.changes();
+    assert_eq!(observer.probes(), [], "punctual neighbours are not probed");
     observer.pass_with_a_silent_one(100..160, true);
-    // Its heartbeats do not arrive, which is worth telling.
-    assert_eq!(observer.said(), [(identity(5).id.key(), Opinion::Unsure)]);
+    // Its heartbeats do not arrive, which is reported.
+    assert_eq!(observer.changes(), [(identity(5).id.key(), Opinion::Unsure)]);
     observer.pass_with_a_silent_one(160..200, false);
-    assert_eq!(observer.said(), [(identity(5).id.key(), Opinion::Suspect)]);
+    assert_eq!(observer.changes(), [(identity(5).id.key(), Opinion::Suspect)]);
 }
 
 #[test]
-fn whom_somebody_else_suspects_is_asked_before_it_is_late() {
+fn a_peer_that_another_observer_suspects_is_probed_before_it_is_late() {
     let mut observer = Observer::of(2..=5);
     (1..100).for_each(|seq| observer.pass(seq, 2..=5));
-    observer.said();
+    observer.changes();
     let (accused, incarnation) = (identity(5).id.key(), identity(5).incarnation);
     let doubt = Doubt { target: accused, incarnation, opinion: Opinion::Suspect, level: Level::of(5.0) };
     let opinions = Opinions {
@@ -143,49 +141,49 @@ fn whom_somebody_else_suspects_is_asked_before_it_is_late() {
     };
     observer.detection.handle_suspicions(&mut observer.cx, &opinions);
     observer.detection.on_timeout(&mut observer.cx);
-    assert!(observer.questions().iter().any(|&(_, to)| to == addr(5)));
-    assert_eq!(observer.said(), [], "an accusation is no proof");
+    assert!(observer.probes().iter().any(|&(_, to)| to == addr(5)));
+    assert_eq!(observer.changes(), [], "another observer's suspicion is no proof");
     observer.pass_with_a_silent_one(100..105, false);
-    assert_eq!(observer.said(), [(accused, Opinion::Suspect)]);
+    assert_eq!(observer.changes(), [(accused, Opinion::Suspect)]);
 }
 
 #[test]
-fn however_many_are_silent_there_are_few_questions() {
+fn probes_are_limited_however_many_peers_are_silent() {
     let mut observer = Observer::of(2..=21);
     (1..100).for_each(|seq| observer.pass(seq, 2..=21));
-    observer.questions();
+    observer.probes();
     let mut all = 0;
     for seq in 100..130 {
         observer.pass(seq, 2..=4);
-        let asked = observer.questions().len();
+        let asked = observer.probes().len();
         all += asked;
     }
-    // At once, as many as would be in eight intervals.
-    assert!(all <= 2 * 20 * (30 + 8), "{all} questions in 30 intervals, with 20 heartbeats in each");
+    // The burst allows eight intervals' worth.
+    assert!(all <= 2 * 20 * (30 + 8), "{all} probes in 30 intervals, with 20 heartbeats in each");
 }
 
 #[test]
-fn when_all_are_silent_at_once_nobody_is_suspected() {
+fn no_peer_is_suspected_when_all_are_silent_at_once() {
     let mut observer = Observer::of(2..=5);
     (1..100).for_each(|seq| observer.pass(seq, 2..=5));
-    observer.said();
+    observer.changes();
     #[expect(clippy::reversed_empty_ranges, reason = "nobody")]
     (100..110).for_each(|seq| observer.pass(seq, 1..=0));
-    let said = observer.said();
-    assert!(said.len() == 4 && said.iter().all(|(_, opinion)| *opinion == Opinion::Unsure), "{said:?}");
+    let all = observer.changes();
+    assert!(all.len() == 4 && all.iter().all(|(_, opinion)| *opinion == Opinion::Unsure), "{all:?}");
 }
 
 #[test]
-fn a_pause_of_this_process_is_nobodys_silence() {
+fn a_local_pause_does_not_count_as_silence() {
     let mut observer = Observer::of(2..=5);
     (1..100).for_each(|seq| observer.pass(seq, 2..=5));
-    observer.said();
+    observer.changes();
     let pause = 20 * INTERVAL;
     observer.cx.now.boot += pause;
     observer.detection.handle_local_pause(&mut observer.cx, pause);
     observer.detection.on_timeout(&mut observer.cx);
     (120..130).for_each(|seq| observer.pass(seq, 2..=5));
-    assert_eq!(observer.said(), []);
+    assert_eq!(observer.changes(), []);
     assert_eq!(observer.cx.counters.pauses, 1);
 }
 
@@ -216,13 +214,13 @@ fn a_heartbeat_that_is_a_little_late_does_not_delay_the_return_of_trust() {
     let mut observer = Observer::of(2..=5);
     (1..300).for_each(|seq| observer.pass(seq, 2..=5));
     let at = observer.detection.peers.position(identity(5).instance_id()).expect("a peer");
-    for (late, shown) in [(INTERVAL / 5, 7), (INTERVAL * 3 / 5, 0)] {
+    for (late, recovery_beats) in [(INTERVAL / 5, 7), (INTERVAL * 3 / 5, 0)] {
         let (mut cx, mut detection) = (observer.cx.clone(), observer.detection.clone());
         let peer = detection.peers.at(at);
-        (peer.opinion, peer.shown) = (Opinion::Suspect, 7);
+        (peer.opinion, peer.recovery_beats) = (Opinion::Suspect, 7);
         cx.now.boot += INTERVAL + late;
         detection.find_late_peers(&mut cx);
         detection.on_timeout(&mut cx);
-        assert_eq!(detection.peers.at(at).shown, shown, "{late:?}");
+        assert_eq!(detection.peers.at(at).recovery_beats, recovery_beats, "{late:?}");
     }
 }

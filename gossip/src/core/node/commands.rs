@@ -1,4 +1,4 @@
-//! What users ask for: commands, and queries, which can be made at any time and change nothing.
+//! The commands that an application gives to a node.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -19,7 +19,7 @@ use crate::core::membership::roster::Roster;
 use crate::core::membership::slot::Slot;
 use crate::core::quorum::{Names, Quorum, Standing};
 use crate::core::status::cluster_version::{self, ViewLevel};
-use crate::core::status::voter_health::Look;
+use crate::core::status::voter_health::HealthSources;
 use crate::core::types::identity::{Identity, Key, NodeId};
 use crate::core::types::opinion::{Opinion, Suspicion};
 use crate::core::types::record::{Pause, Record, Status};
@@ -29,11 +29,11 @@ use crate::wire::{Head, Item, Minor};
 
 /// Commands.
 impl Node {
-    /// Sets one metadata entry of this node. Returns true if that changed anything.
+    /// Sets one metadata entry of this node. Returns whether the metadata changed.
     ///
     /// # Errors
     ///
-    /// [`SetError`] if the entry breaks a limit, or if the node is leaving or has stopped. Nothing is changed then.
+    /// [`SetError`] if the entry exceeds a limit, or the node is leaving or has stopped. The metadata is then unchanged.
     pub fn set_metadata(&mut self, now: Now, key: &str, value: &str) -> Result<bool, SetError> {
         self.advance(now);
         self.check_running()?;
@@ -61,18 +61,23 @@ impl Node {
         Ok(changed)
     }
 
-    /// Sends a small message to all members, which may be lost ([`Event::Told`](crate::Event::Told)).
+    /// Broadcasts a small message to all members, best effort. They receive it as [`Event::Told`](crate::Event::Told).
     ///
     /// # Errors
     ///
-    /// [`TellError`] if the message breaks a limit, or the node is leaving or has stopped. Nothing is sent then.
-    pub fn tell_all(&mut self, now: Now, topic: &str, body: &[u8]) -> Result<(), TellError> {
+    /// [`TellError`] if the message exceeds a limit, or the node is leaving or has stopped. Nothing is sent then.
+    pub fn broadcast(&mut self, now: Now, topic: &str, body: &[u8]) -> Result<(), TellError> {
         self.advance(now);
         self.check_running()?;
         self.broadcasts.begin(self.cx.now.boot, self.cx.instance, topic, body)
     }
 
-    /// Tells the other nodes that this node now has another address.
+    /// The older name of [`broadcast`](Self::broadcast), with the same errors.
+    pub fn tell_all(&mut self, now: Now, topic: &str, body: &[u8]) -> Result<(), TellError> {
+        self.broadcast(now, topic, body)
+    }
+
+    /// Changes the address that this node advertises.
     ///
     /// # Errors
     ///
@@ -92,27 +97,24 @@ impl Node {
         self.seeds.replace(seeds);
     }
 
-    /// Whether somebody is missing, so that it is worth looking up the names of the seeds again. It is said once in each round of
-    /// calls.
+    /// Whether the driver should resolve the seeds' names again, because a node is missing. True once per round of join requests.
     pub fn takes_seeds(&mut self) -> bool {
         std::mem::take(&mut self.seeds.outdated)
     }
 
-    /// Notes that this node has learnt its address from others, in a former life of the same process, and is to learn it anew if it
-    /// changes. For a node that has just been made.
+    /// Tells a new node that this process's previous incarnation learnt its address from other nodes, so it must follow changes.
     pub fn follow_place(&mut self) {
         self.own_address.learnt = true;
     }
 
-    /// Whether this node has learnt its address from others.
+    /// Whether this node has learnt its address from other nodes.
     pub fn follows_place(&self) -> bool {
         self.own_address.learnt
     }
 
-    /// Takes in members from a list that was saved in an earlier life, or comes with the deployment.
+    /// Adds members from a list that an earlier incarnation saved, or that comes with the deployment.
     ///
-    /// The records are hearsay: newer records from their owners replace them, and none of the members counts as heard.
-    /// Nodes that are on record as dead on this node's disk are left out.
+    /// The members' own newer records replace these, and none counts as heard. Nodes with a tombstone in the stored view are skipped.
     pub fn introduce(&mut self, now: Now, records: impl IntoIterator<Item = Arc<Record>>) {
         self.advance(now);
         let view = self.quorum.view().map(|view| &**view);
@@ -130,11 +132,11 @@ impl Node {
         self.cx.revision += 1;
     }
 
-    /// Like [`introduce`](Self::introduce), for a whole roster, which many nodes can share. On a node that knows no
-    /// other node yet, the roster takes no more memory than a few pointers until one of its entries changes.
+    /// Like [`introduce`](Self::introduce), for a roster that many nodes can share. If this node knows no other yet, the roster costs
+    /// only a few pointers until an entry changes.
     pub fn introduce_all(&mut self, now: Now, roster: &Roster) {
         self.advance(now);
-        // The view on the disk may say that some of the members are dead.
+        // The stored view may have tombstones for some of the members.
         if self.quorum.view().is_some() || !self.membership.take_over(&self.cx, roster) {
             return self.introduce(now, roster.records());
         }
@@ -145,10 +147,8 @@ impl Node {
         self.cx.revision += 1;
     }
 
-    /// Announces that this node will be silent on purpose, for up to `max`. Its observers do not suspect it meanwhile.
-    ///
-    /// The announced pause ends when [`resume`](Self::resume) is called, when the node notices that it has been paused,
-    /// or when `max` has passed.
+    /// Announces that this node will be silent for up to `max`, so that its observers do not suspect it. The pause ends at
+    /// [`resume`](Self::resume), when the node detects that it has been paused, or after `max`.
     ///
     /// # Errors
     ///
@@ -159,7 +159,7 @@ impl Node {
         let max = Pause::clamped(max);
         self.membership.rewrite(&mut self.cx, |record| record.status = Status::Pausing { max });
         self.cx.timers.set(Timer::Resume, self.cx.now.boot + max.get());
-        // This does not wait for the next heartbeat: by then, this process may already be stopped.
+        // The process may already be stopped when the next heartbeat is due.
         let record = [Item::Record(self.membership.own().clone())];
         for peer in self.detection.peers.iter() {
             self.cx.send(peer.addr, peer.instance.tag(), &Head::Delta, &record);
@@ -179,11 +179,10 @@ impl Node {
         Ok(())
     }
 
-    /// Leaves the cluster for good: tells the other nodes, waits for acknowledgements
-    /// ([`Event::LeaveDone`](crate::Event::LeaveDone)), and stops.
+    /// Leaves gracefully: notifies the other nodes, [waits for acknowledgements](crate::Event::LeaveDone) and stops.
     ///
-    /// First the node gives back its leases. Then, where there are voters, its departure is decided. A voter's departure is
-    /// not decided: it stays a voter until it is replaced, so that a restart does not cost the cluster a voter.
+    /// The node first releases its leases, and the voters, if any, record that it has left. They do not record this for a voter: it
+    /// stays a voter until it is replaced, so that a restart does not cost the cluster a vote.
     ///
     /// # Errors
     ///
@@ -191,8 +190,8 @@ impl Node {
     pub fn leave(&mut self, now: Now) -> Result<(), CommandError> {
         self.advance(now);
         self.check_running()?;
-        let follows = self.quorum.view().is_some() && !self.is_voter();
-        self.quorum.leave(follows);
+        let records_leave = self.quorum.view().is_some() && !self.is_voter();
+        self.quorum.leave(records_leave);
         self.drain_quorum();
         if self.quorum.owes_nothing() {
             self.start_leave();
@@ -207,12 +206,10 @@ impl Node {
     }
 }
 
-/// What is asked of the voters.
+/// Requests to the voters.
 impl Node {
-    /// Asks for a lease until it is granted ([`Event::Lease`](crate::Event::Lease)), or until
-    /// [`release`](Self::release) is called.
-    ///
-    /// Returns false if the node already holds the lease or asks for it, or if it has too many leases.
+    /// Requests a lease until it is granted ([`Event::Lease`](crate::Event::Lease)) or [`release`](Self::release) is called. Returns
+    /// false if the node already holds or requests the lease, or has too many leases.
     ///
     /// # Errors
     ///
@@ -226,9 +223,7 @@ impl Node {
         Ok(new)
     }
 
-    /// Gives a lease back, or stops asking for it. The handle is dead when this returns.
-    ///
-    /// Returns false if there was nothing to give back.
+    /// Releases a lease or cancels the request, and returns false if there was neither. The handle is invalid when this returns.
     ///
     /// # Errors
     ///
@@ -241,9 +236,7 @@ impl Node {
         Ok(held)
     }
 
-    /// Asks for these nodes to become the voters. Each of them must have stable storage and be reachable.
-    ///
-    /// The change is complete when a view says so ([`Event::View`](crate::Event::View)).
+    /// Requests these voters, which must be reachable and have stable storage. A [view](crate::Event::View) reports the change.
     ///
     /// # Errors
     ///
@@ -265,10 +258,7 @@ impl Node {
         Ok(())
     }
 
-    /// Asks for leases to last this long on all nodes from now on
-    /// ([`ConfigBuilder::lease`](crate::ConfigBuilder::lease)).
-    ///
-    /// The change is complete when a view says so ([`Event::View`](crate::Event::View)).
+    /// Requests a new [lease length](crate::ConfigBuilder::lease) for all nodes. A [view](crate::Event::View) reports the change.
     ///
     /// # Errors
     ///
@@ -281,15 +271,13 @@ impl Node {
         Ok(())
     }
 
-    /// Asks for the level of views to be raised now ([`View::level`](crate::View::level)), without waiting for
-    /// [`raise_after`](crate::ConfigBuilder::raise_after), nor for members that do not vote. This ends the way back to releases that
-    /// cannot follow.
-    ///
-    /// It is done when a view says so ([`Event::View`](crate::Event::View)). If there is nothing to raise, nothing happens.
+    /// Requests this release's [cluster version](crate::View::level), if the cluster lacks it, without waiting for non-voters or for
+    /// [`raise_after`](crate::ConfigBuilder::raise_after). This rules out a downgrade to releases that do not support it. A
+    /// [view](crate::Event::View) reports the change.
     ///
     /// # Errors
     ///
-    /// [`CommandError::Behind`] if a voter cannot follow, or is away: [`level`](Self::level) names it. [`CommandError`] if the node has
+    /// [`CommandError::Behind`] if a voter is outdated or absent (see [`level`](Self::level)). [`CommandError`] if the node has
     /// stopped.
     pub fn raise_level(&mut self, now: Now) -> Result<(), CommandError> {
         self.advance(now);
@@ -298,7 +286,7 @@ impl Node {
         if view.level() >= Minor::LEVEL {
             return Ok(());
         }
-        if !cluster_version::voters_read(&view, &self.membership, Minor::LEVEL) {
+        if !cluster_version::voters_support(&view, &self.membership, Minor::LEVEL) {
             return Err(CommandError::Behind);
         }
         self.quorum.raise_level(Minor::LEVEL);
@@ -306,26 +294,24 @@ impl Node {
         Ok(())
     }
 
-    /// Whether this node is leaving, has left or has stopped. It takes no commands then.
+    /// Whether this node is leaving, has left or has stopped. It then rejects commands.
     pub fn is_leaving(&self) -> bool {
         self.check_running().is_err()
     }
 
-    /// How well the voters are, as far as this node can tell. `None` before there are any.
+    /// The health of the voters as this node sees it. `None` before bootstrap.
     pub fn votes(&self) -> Option<Votes> {
         let Self { cx, membership, detection, quorum, verdicts, .. } = self;
-        let look = Look { membership, detection, quorum, in_touch: verdicts.in_touch };
-        Some(look.votes(cx, quorum.view()?))
+        let sources = HealthSources { membership, detection, quorum, in_touch: verdicts.in_touch };
+        Some(sources.votes(cx, quorum.view()?))
     }
 
-    /// The level of the views, and who is in the way of a higher one. `None` before there are any.
-    ///
-    /// In a large cluster, this goes through all members.
+    /// The cluster version and the nodes that prevent raising it. `None` before bootstrap. Takes time linear in the number of members.
     pub fn level(&self) -> Option<ViewLevel> {
         Some(ViewLevel::of(self.quorum.view()?, &self.membership))
     }
 
-    /// This node's part in the quorum, to read its state.
+    /// Read access to this node's quorum state.
     pub fn quorum(&self) -> &Quorum {
         &self.quorum
     }
@@ -360,8 +346,7 @@ impl Node {
         self.membership.members.iter_listed().map(move |(key, slot)| self.member_of(key, slot, &accusers))
     }
 
-    /// Like [`members`](Self::members), without those that are [unreachable](crate::Event::Unreachable). The cost does not depend on how
-    /// many of these there are.
+    /// Like [`members`](Self::members), without the [unreachable](crate::Event::Unreachable) ones, which add nothing to the cost.
     pub fn reachable_members(&self) -> impl Iterator<Item = Member> {
         let accusers = self.credible_accusers();
         self.membership.members.iter().map(move |(key, slot)| self.member_of(key, slot, &accusers))
@@ -380,7 +365,7 @@ impl Node {
         let peer = self.detection.neighbour(key).filter(|peer| peer.heard.is_some() || !peer.presumed);
         let opinion = match peer {
             _ if self.membership.members.unreachable().mark(key).is_some() => Some(Opinion::Suspect),
-            // The absence of an accusation says nothing to a node that gossip does not reach.
+            // If no gossip reaches this node, the absence of suspicions means nothing.
             None if key != self.cx.key && self.detection.is_cut_off() => Some(Opinion::Unsure),
             peer => peer.map(|p| p.opinion),
         };
@@ -393,14 +378,12 @@ impl Node {
         }
     }
 
-    /// How many observers accuse each member, counting only those that are not doubted themselves.
+    /// The number of credible observers that suspect each member.
     fn credible_accusers(&self) -> BTreeMap<Key, usize> {
         self.membership.members.accusers(|observer| self.is_credible(observer))
     }
 
-    /// What every observer of a node thinks of it, sorted by observer. Empty if the node is not a member.
-    ///
-    /// In a large cluster, this goes through all members.
+    /// Every observer's opinion of a node, sorted by observer. Empty if it is not a member. The cost grows with the cluster.
     pub fn suspicion(&self, id: &NodeId, now: Duration) -> Vec<Suspicion> {
         let target = id.key();
         let mut observers = match self.membership.members.of(target) {
@@ -411,14 +394,13 @@ impl Node {
         observers.extend(self.membership.members.doubts_about(target).map(|(observer, _)| observer));
         observers.sort_unstable();
         observers.dedup();
-        let mut said: Vec<Suspicion> =
-            observers.into_iter().filter_map(|observer| self.said(observer, target, now)).collect();
-        said.sort_by(|a, b| a.observer.cmp(&b.observer));
-        said
+        let mut suspicions: Vec<Suspicion> =
+            observers.into_iter().filter_map(|observer| self.opinion_of(observer, target, now)).collect();
+        suspicions.sort_by(|a, b| a.observer.cmp(&b.observer));
+        suspicions
     }
 
-    /// What an observer thinks of each node that it observes, with the names of these nodes. Empty if the observer is not
-    /// a member.
+    /// An observer's opinion of each node that it observes, with that node's name. Empty if the observer is not a member.
     pub fn opinions(&self, observer: &NodeId, now: Duration) -> Vec<(NodeId, Suspicion)> {
         let observer = observer.key();
         let Some(slot) = self.membership.members.of(observer) else { return Vec::new() };
@@ -431,7 +413,7 @@ impl Node {
         targets.dedup();
         let named =
             |target| Some((self.membership.members.listed(target)?.record.identity.id.clone(), target));
-        let held = |(name, target)| Some((name, self.said(observer, target, now)?));
+        let held = |(name, target)| Some((name, self.opinion_of(observer, target, now)?));
         targets.into_iter().filter_map(named).filter_map(held).collect()
     }
 
@@ -454,13 +436,13 @@ impl Node {
         observers
     }
 
-    fn said(&self, observer: Key, target: Key, now: Duration) -> Option<Suspicion> {
+    fn opinion_of(&self, observer: Key, target: Key, now: Duration) -> Option<Suspicion> {
         let slot = self.membership.members.of(observer)?;
         let observer_id = slot.record.identity.id.clone();
         if observer == self.cx.key {
             let (opinion, phi) = match self.detection.neighbour(target) {
                 Some(peer) => (peer.opinion, peer.detector.phi(now)),
-                // No detector follows an unreachable member.
+                // An unreachable member has no detector.
                 None => self
                     .membership
                     .members
@@ -478,22 +460,21 @@ impl Node {
         })
     }
 
-    /// Whether the driver may leave [heartbeats](crate::wire::looks_like_heartbeat) unread from `now`, on the `boot` clock, until the
-    /// next [timeout](Self::poll_timeout), provided that it will know then when they arrived, and that any other datagram wakes it. It
-    /// may if
+    /// Whether the driver may leave [heartbeats](crate::wire::looks_like_heartbeat) unread from `now` (on the `boot` clock) until the
+    /// next [timeout](Self::poll_timeout). The driver must still learn their arrival times, and wake up for any other datagram.
     ///
-    /// - there have been only heartbeats for five intervals or half a second, so that nobody waits for an answer; and
-    /// - the vouchers that this node relies on are far from running out.
+    /// True if this node's vouchers are far from expiry, and it has exchanged only heartbeats for five intervals or half a second, so
+    /// that no node is waiting for a reply.
     pub fn heartbeats_can_wait(&self, now: Duration) -> bool {
         let interval = self.cx.config.interval;
-        let talks = now < self.conversed + 10 * between_looks(interval);
+        let is_busy = now < self.last_exchange + 10 * between_looks(interval);
         let needs_vouchers = self.quorum.warns_of_expiry_by(now + 3 * interval);
-        !talks && !needs_vouchers
+        !is_busy && !needs_vouchers
     }
 
-    /// Whether a driver that cannot tell heartbeats from other datagrams may leave all of them unread for [`between_looks`] at `now`,
-    /// provided that it will know later when they arrived. It may if [heartbeats can wait](Self::heartbeats_can_wait), and so many arrive
-    /// that looking for them regularly is less work than being woken by each.
+    /// Whether a driver that cannot recognise heartbeats, but learns arrival times, may leave all datagrams unread for
+    /// [`between_looks`]. True if [heartbeats can wait](Self::heartbeats_can_wait), and so many arrive that polling is cheaper than
+    /// waking up for each.
     pub fn can_wait(&self, now: Duration) -> bool {
         let interval = self.cx.config.interval;
         let looks = interval.as_secs_f64() / between_looks(interval).as_secs_f64();
@@ -505,7 +486,7 @@ impl Node {
         self.cx.revision
     }
 
-    /// What this node has counted.
+    /// This node's counters.
     pub fn counters(&self) -> Counters {
         let mut counters = self.cx.counters;
         counters.sends_dropped += self.cx.outbox.dropped;
@@ -513,13 +494,13 @@ impl Node {
         counters
     }
 
-    /// For what happens to datagrams between this node and its network.
+    /// Lets the driver count what happens to datagrams outside the core.
     #[cfg(feature = "tokio")]
     pub(crate) fn counters_mut(&mut self) -> &mut Counters {
         &mut self.cx.counters
     }
 
-    /// Goes on counting from what an earlier life of the same process has counted. For a node that has just been made.
+    /// Makes a new node continue the counters of this process's previous incarnation.
     pub fn count_on(&mut self, earlier: Counters) {
         self.cx.counters = earlier;
     }
@@ -529,22 +510,22 @@ impl Node {
         self.verdicts.verdict(&self.membership, self.quorum.view().map(|view| &**view), id)
     }
 
-    /// Whether this life knows the cluster: it has caught up with another node, or has no seeds and is the first.
+    /// Whether this node has caught up with another node's member list, or has no seeds and so is the first.
     pub fn is_ready(&self) -> bool {
         self.seeds.ready
     }
 
-    /// Whether the node has left or has been superseded. It is silent from then on.
+    /// Whether the node has left or has been superseded. It then sends nothing more.
     pub fn is_stopped(&self) -> bool {
         self.end().is_some()
     }
 
-    /// How this node has stopped for good. None while it takes part or is still leaving.
+    /// How this node has stopped. `None` while it is running or still leaving.
     pub fn end(&self) -> Option<End> {
         self.lifecycle.end()
     }
 
-    /// The cluster's time, as far as this node knows it. The answer can be read for a while without asking the node again.
+    /// This node's estimate of the cluster time. The result stays usable for a while without another call.
     pub fn clock(&self) -> Clock {
         let view = self.quorum.view().map(|view| &**view);
         self.clocks.clock(&self.cx, (&self.membership, &self.detection), view)
@@ -556,14 +537,13 @@ impl Node {
         self.clocks.neighbours(&self.cx, (&self.membership, &self.detection), view, now)
     }
 
-    /// Whether the wall clock of this host is known to be wrong: [`Event::ClockOff`](crate::Event::ClockOff) has said so, and
-    /// [`Event::ClockGood`](crate::Event::ClockGood) has not come yet. Never while the clocks of the voters disagree.
+    /// Whether this host's wall clock is known to be wrong: true from [`Event::ClockOff`](crate::Event::ClockOff) until
+    /// [`Event::ClockGood`](crate::Event::ClockGood), and never while the voters' clocks disagree.
     pub fn is_clock_off(&self) -> bool {
         self.clocks.is_off()
     }
 
-    /// Whether others hear this node: a majority of the voters vouches for it or, where nobody is meant to, none of them has had a
-    /// reason to doubt it for some time.
+    /// Whether other nodes hear this one: it is in quorum or, if it needs no vouchers, the voters have not doubted it for some time.
     pub fn is_well(&self) -> bool {
         match self.quorum.standing() {
             Standing::InQuorum => true,
@@ -572,15 +552,15 @@ impl Node {
         }
     }
 
-    /// Whether and why this life is over, so that another one has to begin. None if the node is leaving or has stopped:
-    /// others then refuse it as a matter of course.
+    /// Whether and why this incarnation has ended, so that the node must rejoin under a new one. `None` if the node is leaving or has
+    /// stopped, because refusals are then expected.
     pub fn over(&self) -> Option<Over> {
         let view = self.quorum.view().map(|view| &**view);
         self.lifecycle.over(&self.cx.identity, view, self.quorum.standing())
     }
 
-    /// Whether others have seen a later state of this node's disk than the one it runs from. This is independent of
-    /// whatever else has become of this life: not even a later process may use the disk under its old storage id.
+    /// Whether this node's storage was rolled back: other nodes have seen a later state of it. If so, however this incarnation ends,
+    /// no later process may use the storage under its old storage id.
     pub fn is_rewound(&self) -> bool {
         self.lifecycle.is_rewound()
     }

@@ -1,4 +1,4 @@
-//! Where each datagram goes, and what the records and opinions in it mean for the rooms.
+//! Dispatches received datagrams, and merges the records and opinions in them.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -14,21 +14,21 @@ use crate::wire::{Frame, Head, Item, Minor, More, Tag};
 
 impl Node {
     pub(super) fn on_frame(&mut self, from: SocketAddr, frame: &Frame, items: &[Item], len: usize) {
-        if !self.is_meant(frame) {
+        if !self.is_addressed_here(frame) {
             self.cx.counters.senseless += 1;
             return;
         }
         if !matches!(frame.head, Head::Heartbeat(_)) {
-            self.conversed = self.cx.now.boot;
+            self.last_exchange = self.cx.now.boot;
         }
         if self.membership.members.unreachable().len() > 0
             && let Some(key) = self.membership.members.by_instance(frame.from)
         {
-            // The datagram may be an old copy, so the sender has to answer a probe before it counts as reachable.
+            // The datagram may be a replay, so the sender must answer a probe before it counts as reachable.
             self.check_rumour(key, frame.from);
         }
         let (cx, members) = (&mut self.cx, self.membership.members.table_for(frame.reads));
-        // Tables are compared with peers only.
+        // Anti-entropy runs only between peers.
         let peer = || self.detection.address(frame.from);
         match &frame.head {
             Head::Heartbeat(heartbeat) => self.on_heartbeat(from, frame, heartbeat, items),
@@ -37,7 +37,6 @@ impl Node {
             Head::Refused(reason) => self.on_refused(from, frame, *reason),
             Head::Who => self.on_who(from, frame),
             Head::Probe { nonce, target } => self.on_probe(frame, *nonce, *target),
-            // As the target of a question: answers.
             Head::Ping { nonce, origin } => {
                 cx.send(from, frame.from.tag(), &Head::Pong { nonce: *nonce, origin: *origin }, &[]);
             }
@@ -62,22 +61,18 @@ impl Node {
         }
     }
 
-    /// Whether a datagram may mean something to this life. What was said to a former life, or to another node, may be an old
-    /// copy that somebody has kept.
-    fn is_meant(&self, frame: &Frame) -> bool {
+    /// Whether a datagram is for this incarnation. One for an earlier incarnation or another node may be a replay.
+    fn is_addressed_here(&self, frame: &Frame) -> bool {
         match frame.head {
-            // Their senders may not know this life yet, and are told. A question is answered without believing anything, and a
-            // farewell is true for ever.
+            // These senders may not know this incarnation yet, and are told. A ping changes no state, and a leave is final.
             Head::Heartbeat(_) | Head::Hello { .. } | Head::Ping { .. } | Head::Leave => true,
             _ => frame.to == Tag::default() || frame.to == self.cx.instance.tag(),
         }
     }
 }
 
-/// Records and opinions, wherever they come from.
 impl Node {
-    /// Takes what a comparison has shown to be missing here. Others know it already, so it is not passed on as news. An
-    /// observer's own opinions are, if they are new here.
+    /// Merges what anti-entropy found missing. Other nodes have it already, so only the sender's own new opinions are disseminated.
     fn on_delta(&mut self, from: SocketAddr, frame: &Frame, items: &[Item]) {
         if let [Item::More(More::Reachability(_)), Item::Record(_), ..] = items {
             if self.membership.members.by_instance(frame.from).is_some() {
@@ -93,7 +88,7 @@ impl Node {
             let own = matches!(item, Item::Opinions(opinions) if opinions.observer == key);
             self.on_items(from, std::slice::from_ref(item), own);
             if let Item::Opinions(opinions) = item {
-                self.detection.has_told(key, opinions);
+                self.detection.note_sent_by(key, opinions);
             }
         }
         if frame.reads >= Minor::REACHABILITY {
@@ -101,19 +96,21 @@ impl Node {
         }
     }
 
-    /// Takes records and opinions from any node. If `tell` is true, what is new here is passed on as news.
-    pub(super) fn on_items(&mut self, from: SocketAddr, items: &[Item], tell: bool) {
+    /// Merges records and opinions from any node. If `disseminate` is true, the new ones are queued for dissemination.
+    pub(super) fn on_items(&mut self, from: SocketAddr, items: &[Item], disseminate: bool) {
         for item in items {
             match item {
                 Item::Record(record) => {
-                    let learnt = self.learn_record(record, tell);
+                    let learnt = self.learn_record(record, disseminate);
                     if matches!(learnt, Merged::Older | Merged::Over { .. }) {
                         self.membership.answer_stale(&mut self.cx, from, record);
                     }
                 }
-                Item::Opinions(opinions) if opinions.observer == self.cx.key => self.learn_own(opinions),
+                Item::Opinions(opinions) if opinions.observer == self.cx.key => {
+                    self.on_own_opinions(opinions)
+                }
                 Item::Opinions(opinions) => {
-                    if self.membership.learn_opinions(&mut self.cx, opinions, tell) {
+                    if self.membership.learn_opinions(&mut self.cx, opinions, disseminate) {
                         self.detection.broadcast_suspicion(&mut self.cx, opinions);
                         self.detection.handle_suspicions(&mut self.cx, opinions);
                     }
@@ -123,7 +120,7 @@ impl Node {
         }
     }
 
-    pub(super) fn learn_record(&mut self, record: &Arc<Record>, tell: bool) -> Merged {
+    pub(super) fn learn_record(&mut self, record: &Arc<Record>, disseminate: bool) -> Merged {
         let key = record.identity.id.key();
         if key == self.cx.key {
             return self.learn_own_record(record);
@@ -135,8 +132,7 @@ impl Node {
         if record.status != Status::Left
             && let Some(highest) = self.membership.rollbacks.rewound(&record.identity)
         {
-            // The sender of this record did not know that the disk has gone back in time. The process may never
-            // introduce itself here, so it is told now.
+            // The sender did not know that the record's storage was rolled back. That process may never join here, so refuse it now.
             let refused = Head::Refused(Refusal::Rewound { highest });
             self.cx.send(record.addr, record.identity.instance_id().tag(), &refused, &[]);
             return Merged::Over { highest };
@@ -168,11 +164,11 @@ impl Node {
             }
             _ => return learnt,
         }
-        self.membership.disseminate(&mut self.cx, record, tell);
+        self.membership.disseminate(&mut self.cx, record, disseminate);
         learnt
     }
 
-    /// Handles what others say about this very node: an echo, a rival, or a successor.
+    /// Handles a record with this node's name: an echo, a name conflict or a later incarnation.
     fn learn_own_record(&mut self, record: &Record) -> Merged {
         let (own, other) = (&self.cx.identity, &record.identity);
         if own.id != other.id {
@@ -193,17 +189,16 @@ impl Node {
             self.lifecycle.report_conflict(&mut self.cx, other, known);
             return Merged::Conflict { known };
         }
-        // A leaving node's newest record is its farewell, which is not in its own table.
+        // A leaving node's newest record is its leave record, which is not in its own member list.
         if record.version > self.record().version && !self.lifecycle.is_announcing_leave() {
-            // Some node has a higher version than this one has given. The owner's record must become the newest again.
+            // Another node has a higher version than this node has issued. The owner's record must become the newest again.
             self.membership.rewrite(&mut self.cx, |own| own.version = record.version);
         }
         Merged::Known
     }
 
-    /// Handles what others say about this node's own opinions. As with records, only the owner may have the newest
-    /// version.
-    fn learn_own(&mut self, opinions: &Opinions) {
+    /// Handles a copy of this node's own opinions. As with records, the owner must have the newest version.
+    fn on_own_opinions(&mut self, opinions: &Opinions) {
         let own = self.membership.own_opinions().map(|own| own.version);
         if opinions.incarnation == self.cx.identity.incarnation && own < Some(opinions.version) {
             self.detection.exceed(opinions.version);

@@ -1,4 +1,4 @@
-//! How nodes meet and part: calls, welcomes, refusals and farewells.
+//! Joining and leaving: join requests, welcomes, refusals and leave messages.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -16,7 +16,7 @@ use crate::core::types::record::{Record, Status};
 use crate::core::view::{Epoch, GenesisId};
 use crate::wire::{self, Caller, DATAGRAM_MAX, Frame, Head, History, Item, Minor, Reject, Tag};
 
-/// A foreign datagram is answered only if it is longer than this, and so longer than the answer, which has 25 bytes.
+/// A datagram of another cluster is answered only if it is longer than this, and so longer than the 25-byte answer.
 const ANSWERED_MIN: usize = 40;
 
 impl Node {
@@ -28,30 +28,29 @@ impl Node {
         items: &[Item],
         len: usize,
     ) {
-        let Some(record) = self.introduced(frame, items) else { return };
-        let (sender, follows) = ((frame.from, frame.reads), history(items));
-        // Whoever can say which history it follows is not believed before it has, to this very life. Until then, this may be an old
-        // copy of a call, and its sender long dead.
-        let unknown = frame.reads >= Minor::MORE && (follows.is_none() || frame.to != self.cx.instance.tag());
+        let Some(record) = self.sender_record(frame, items) else { return };
+        let (sender, cluster) = ((frame.from, frame.reads), history(items));
+        // A sender that can state its cluster id must do so to this incarnation. Otherwise the request may be a dead node's replay.
+        let unknown = frame.reads >= Minor::MORE && (cluster.is_none() || frame.to != self.cx.instance.tag());
         if !unknown && !self.is_for_this_node(from, record, items) {
             return;
         }
-        let namesake = self.namesake_liveness(from, record);
-        if namesake == Liveness::Unknown {
-            // The sender tries again, and learns from this that its seed is not silent.
+        let liveness = self.name_liveness(from, record);
+        if liveness == Liveness::Unknown {
+            // The sender retries, and learns from this reply that its seed is running.
             self.cx.send(from, frame.from.tag(), &Head::Who, &[]);
             return;
         }
-        let mut refusal = self.objection(record, namesake, !unknown);
+        let mut refusal = self.refusal_for(record, liveness, !unknown);
         if refusal.is_none() && !unknown {
-            if self.is_foreign(from, frame, record, follows) {
+            if self.is_foreign(from, frame, record, cluster) {
                 return;
             }
-            refusal = self.take_in(record);
+            refusal = self.admit(record);
         }
         if let Some(refusal) = refusal {
             self.cx.send(from, frame.from.tag(), &Head::Refused(refusal), &[]);
-            // An old node says it once. Others answer the first refusal.
+            // An older release sends its request once. Newer ones reply to the first refusal.
             let asks = if frame.reads >= Minor::MORE { !unknown } else { reply };
             if asks && refusal == Refusal::NameConflict {
                 self.membership.send_successor(&mut self.cx, from, frame.from, &record.identity);
@@ -62,8 +61,8 @@ impl Node {
             return;
         }
         if !unknown {
-            self.follow_lost(from, frame.from);
-            self.take_guest(record);
+            self.update_lost_addr(from, frame.from);
+            self.add_guest(record);
             if self.seeds.has(from) {
                 self.membership.seeds_awaited_until = Duration::ZERO;
             }
@@ -74,8 +73,7 @@ impl Node {
         }
     }
 
-    /// Whether an introduction is meant for this node, and not for an earlier owner of its address, which may have been a member of another
-    /// cluster with the same name.
+    /// Whether a join request is for this node, and not for an earlier owner of its address in another cluster of the same name.
     fn is_for_this_node(&self, from: SocketAddr, sender: &Record, items: &[Item]) -> bool {
         if self.seeds.has(from) || self.membership.members.listed(sender.identity.id.key()).is_some() {
             return true;
@@ -86,16 +84,15 @@ impl Node {
         addressee.is_none_or(|key| key == self.cx.key) && !(joined && self.membership.awaits_seeds(&self.cx))
     }
 
-    /// Whether another process runs under the name that `claim` bears. Trust alone does not show that: a process that is killed and
-    /// restarted at once is back before its observers miss it.
-    fn namesake_liveness(&mut self, from: SocketAddr, claim: &Record) -> Liveness {
+    /// Whether another process runs under the name in `claim`. Trust is no proof: a process can restart before its observers miss it.
+    fn name_liveness(&mut self, from: SocketAddr, claim: &Record) -> Liveness {
         let Some(known) = self.membership.namesake(claim) else { return Liveness::Ended };
         let (key, instance) = (known.identity.id.key(), known.identity.instance_id());
         let peer = self.detection.neighbour(key).filter(|peer| peer.heard.is_some());
         let addr = peer.map_or(known.addr, |peer| peer.addr);
         let trusted = match () {
             () if key == self.cx.key => return Liveness::Alive,
-            // A running process keeps its address bound, so a sender at that address has come after it.
+            // A running process keeps its address bound, so a sender at that address has replaced it.
             () if known.addr == from || self.membership.members.of(key).is_none() => Some(false),
             () if self.membership.is_full_mesh() => Some(self.is_trusted(key)),
             () => peer.map(|_| !self.detection.doubts(key)),
@@ -103,23 +100,22 @@ impl Node {
         if trusted == Some(false) {
             return Liveness::Ended;
         }
-        match self.detection.probe_namesake(&mut self.cx, instance, addr) {
-            // Its heartbeats have gone on arriving for as long as it was probed.
+        match self.detection.probe_claimed_name(&mut self.cx, instance, addr) {
+            // Its heartbeats kept arriving while it was probed.
             Liveness::Ended if trusted.is_some() => Liveness::Alive,
             probed => probed,
         }
     }
 
-    /// Whether the sender follows another history, so that it belongs to another cluster, whatever that is called. Both
-    /// sides report that. Without it, one node that knows both clusters would merge them for good.
+    /// Whether the sender has another cluster id, which both sides report. Otherwise a node that knows two clusters would merge them.
     fn is_foreign(
         &mut self,
         from: SocketAddr,
         frame: &Frame,
         sender: &Record,
-        follows: Option<History>,
+        cluster: Option<History>,
     ) -> bool {
-        let Some(theirs) = follows.and_then(|history| history.genesis) else { return false };
+        let Some(theirs) = cluster.and_then(|history| history.genesis) else { return false };
         let genesis = if self.cx.config.abandoned == Some(theirs) {
             self.membership.history.unwrap_or(GenesisId(0))
         } else {
@@ -135,15 +131,15 @@ impl Node {
         genesis != theirs
     }
 
-    /// Reports a node of another cluster, once in its life.
+    /// Reports a node of another cluster, once per incarnation.
     fn report_foreign(&mut self, by: SocketAddr, instance: InstanceId, genesis: GenesisId) {
         if self.lifecycle.foreign_nodes.is_new(instance) {
             self.cx.events.push(Event::Refused { by, reason: Refusal::OtherCluster { genesis } });
         }
     }
 
-    /// Answers a datagram of a cluster with another name, within limits, by the shortest one that there is. Neither side can read
-    /// the other, but a node that has called a seed learns why it hears nothing else. That answer itself is never answered.
+    /// Answers a datagram with another cluster name with the shortest message, rate-limited. Neither side can decode the other, but a
+    /// joining node learns why its seed says nothing else. The answer itself is never answered.
     pub(super) fn on_foreign(&mut self, from: SocketAddr, bytes: &[u8], reason: Reject) {
         let foreign_seeds = match reason {
             Reject::Cluster => Event::SeedOfOtherCluster { addr: from },
@@ -162,16 +158,16 @@ impl Node {
         }
     }
 
-    /// Why a node that introduces itself is not taken in, as far as that can be said without taking its record. Unless the
-    /// introduction is `fresh`, nothing is remembered of it or reported: the refused node says it again, to this very life.
-    fn objection(&mut self, record: &Record, namesake: Liveness, fresh: bool) -> Option<Refusal> {
+    /// The reason to refuse a join request, as far as it is known without merging the record. Only a `fresh` request is remembered or
+    /// reported: the refused node repeats any other to this incarnation.
+    fn refusal_for(&mut self, record: &Record, liveness: Liveness, fresh: bool) -> Option<Refusal> {
         let view = self.quorum.view().map(|view| &**view);
         if let Some(highest) = self.membership.rewound(view, &record.identity, fresh) {
             return Some(Refusal::Rewound { highest });
         }
         if let Some(known) = self.membership.namesake(record) {
             let Identity { incarnation, boot, .. } = &known.identity;
-            if namesake == Liveness::Alive {
+            if liveness == Liveness::Alive {
                 if fresh {
                     self.lifecycle.report_conflict(&mut self.cx, &record.identity, *boot);
                 }
@@ -189,8 +185,8 @@ impl Node {
         gone.map(|highest| Refusal::Incarnation { highest })
     }
 
-    /// Takes in the record of a node that introduces itself, or says why not.
-    fn take_in(&mut self, record: &Arc<Record>) -> Option<Refusal> {
+    /// Merges the record of a joining node, or returns the reason to refuse it.
+    fn admit(&mut self, record: &Arc<Record>) -> Option<Refusal> {
         self.membership.members.lift_tombstone(record.identity.id.key());
         match self.learn_record(record, true) {
             Merged::Over { highest } => Some(Refusal::Incarnation { highest }),
@@ -200,8 +196,8 @@ impl Node {
         }
     }
 
-    /// The sender's own record, which comes first in an introduction. None if anything else does.
-    fn introduced<'a>(&mut self, frame: &Frame, items: &'a [Item]) -> Option<&'a Arc<Record>> {
+    /// The sender's own record, which must be the first item of a join request or welcome.
+    fn sender_record<'a>(&mut self, frame: &Frame, items: &'a [Item]) -> Option<&'a Arc<Record>> {
         let record = match items.first() {
             Some(Item::Record(record)) => Some(record),
             _ => None,
@@ -213,15 +209,12 @@ impl Node {
         own
     }
 
-    /// Makes a node that takes this node for a neighbour a guest: its heartbeats are answered, even if this node does
-    /// not take it for a neighbour.
-    ///
-    /// A life that is over does not become a guest. Its welcome may have been on its way for long.
-    pub(super) fn take_guest(&mut self, record: &Record) {
+    /// Adds a node as a guest, so that its heartbeats are answered. Ignores an ended incarnation, whose welcome may arrive late.
+    pub(super) fn add_guest(&mut self, record: &Record) {
         let key = record.identity.id.key();
-        let lives =
+        let is_current =
             self.membership.members.listed(key).is_some_and(|slot| slot.record.identity == record.identity);
-        if lives && self.detection.peers.by_key(key).is_none() {
+        if is_current && self.detection.peers.by_key(key).is_none() {
             self.detection.add_peer(&self.cx, record, false);
         }
     }
@@ -233,25 +226,24 @@ impl Node {
         observed: SocketAddr,
         items: &[Item],
     ) {
-        let Some(record) = self.introduced(frame, items) else { return };
-        let (key, follows) = (record.identity.id.key(), history(items));
+        let Some(record) = self.sender_record(frame, items) else { return };
+        let (key, cluster) = (record.identity.id.key(), history(items));
         let is_stranger = self.membership.members.listed(key).is_none();
         let expected = self.seeds.expected_at(from);
         if (is_stranger && expected.is_some_and(|expected| expected != key))
-            || self.is_foreign(from, frame, record, follows)
+            || self.is_foreign(from, frame, record, cluster)
         {
             return;
         }
         self.handle_observed_addr(from, frame, observed);
-        self.follow_lost(from, frame.from);
-        if let Some(History { genesis, unknown: true }) = follows {
+        self.update_lost_addr(from, frame.from);
+        if let Some(History { genesis, unknown: true }) = cluster {
             self.membership.answer(&mut self.cx, from, (frame.from, frame.reads));
             let undecided = caller(items).is_some_and(|caller| !caller.joined) && is_stranger;
             if (genesis.is_none() && self.membership.history.is_some())
                 || (undecided && !self.membership.awaits_seeds(&self.cx))
             {
-                // The sender may belong to another cluster by the time that this answer arrives. If it joins this one, it will send
-                // heartbeats, and be asked who it is.
+                // The sender may join another cluster meanwhile. If it joins this one, its heartbeats cause an identity request.
                 return;
             }
         }
@@ -260,24 +252,23 @@ impl Node {
         self.membership.members.lift_tombstone(key);
         self.on_items(from, items, false);
         if !self.is_stopped() {
-            self.take_guest(record);
+            self.add_guest(record);
         }
     }
 
-    /// Takes over the address at which others see this node, if its own has changed, and tells the sender at once: nobody else may
-    /// know it yet.
+    /// Adopts a changed observed address, and tells the sender at once, because no other node may know it yet.
     fn handle_observed_addr(&mut self, from: SocketAddr, frame: &Frame, observed: SocketAddr) {
-        let (own, hearing) = (self.record().addr, self.detection.trusted().count());
+        let (own, trusted) = (self.record().addr, self.detection.trusted().count());
         let time = (self.cx.now.boot, self.cx.config.interval);
-        if let Some(addr) = self.own_address.hear((frame.from, observed), own, hearing, time) {
+        if let Some(addr) = self.own_address.hear((frame.from, observed), own, trusted, time) {
             self.membership.rewrite(&mut self.cx, |record| record.addr = addr);
             self.membership.answer(&mut self.cx, from, (frame.from, frame.reads));
         }
     }
 
-    /// Follows a peer that is not heard to where it has just called from. Whoever is heard is followed by heartbeats, which have
-    /// an order. A call may be an old copy, but then there is nothing to lose.
-    fn follow_lost(&mut self, from: SocketAddr, instance: InstanceId) {
+    /// Moves an untrusted peer to the source address of its join request. That may be a replay, but no working address is lost. A
+    /// trusted peer is moved only by heartbeats, which are ordered.
+    fn update_lost_addr(&mut self, from: SocketAddr, instance: InstanceId) {
         self.membership
             .members
             .by_instance(instance)
@@ -294,18 +285,17 @@ impl Node {
         }
     }
 
-    /// Tells a peer where this node sees it, if its record says otherwise: at first each time, then less and less often. Behind
-    /// some networks the two always differ.
+    /// Tells a peer its observed address if its record differs, with exponential backoff: on some networks the two always differ.
     pub(super) fn send_observed_addr(&mut self, at: usize) {
         let peer = self.detection.peers.at(at);
         let (addr, reader, key) = (peer.addr, (peer.instance, peer.reads), peer.key);
         let known = self.membership.members.of(key).map(|slot| slot.record.addr.ip());
         if known.is_none_or(|ip| ip == addr.ip()) {
-            peer.displaced = 0;
+            peer.addr_mismatches = 0;
             return;
         }
-        peer.displaced = peer.displaced.saturating_add(1);
-        if peer.displaced.is_power_of_two() {
+        peer.addr_mismatches = peer.addr_mismatches.saturating_add(1);
+        if peer.addr_mismatches.is_power_of_two() {
             self.membership.send_observed_addr(&mut self.cx, addr, reader);
         }
     }
@@ -320,8 +310,7 @@ impl Node {
         {
             self.cx.counters.senseless += 1;
             if self.quorum.outlives_floor(highest) {
-                // The refusing member does not know this node, and perhaps every node that could introduce it is
-                // refused as well. Without this answer, both sides would stay apart for ever.
+                // The refuser does not know this node and may refuse all that do. Without this reply, the partition might never heal.
                 let reader = (frame.from, frame.reads);
                 self.membership.welcome(&mut self.cx, by, reader, DATAGRAM_MAX, false);
             }
@@ -332,18 +321,18 @@ impl Node {
         }
         let once = reason == Refusal::NameConflict && frame.reads >= Minor::MORE;
         if once && self.lifecycle.refusers.is_new(frame.from) {
-            // The call may have been an old copy. What is said to that very life is not, and it reports that.
+            // The request may have been a replay. Repeat it to the refuser's incarnation, which then reports the conflict.
             self.membership.answer(&mut self.cx, by, (frame.from, frame.reads));
         }
         self.handle_refusal(by, reason);
     }
 
-    /// No node talks to a dead one, so the view that records this node's end may never arrive. The objection is enough.
+    /// Acts on a refusal. No node talks to an evicted one, so the view with this node's eviction may never arrive.
     pub(super) fn handle_refusal(&mut self, by: SocketAddr, reason: Refusal) {
         self.step_down(reason);
         self.drain_quorum();
         if self.is_leaving() && reason.highest() >= Some(self.cx.identity.incarnation) {
-            // The departure is on record, and those who refuse this node have buried it.
+            // The leave is recorded, and the refusing nodes have removed this node.
             if self.lifecycle.is_departing() {
                 self.start_leave();
             }
@@ -353,20 +342,19 @@ impl Node {
         self.cx.events.push(Event::Refused { by, reason });
     }
 
-    /// Answers a node that got a heartbeat from this one and does not know the sender.
+    /// Answers a node that received a heartbeat from this one and does not know it.
     pub(super) fn on_who(&mut self, from: SocketAddr, frame: &Frame) {
         if frame.to != self.cx.instance.tag() {
             return;
         }
         self.seeds.refused |= self.seeds.has(from);
-        let there = || self.detection.peers.iter().filter(|peer| peer.addr == from);
-        if let Some(peer) = there().find(|peer| peer.instance == frame.from).or_else(|| there().next()) {
+        let at_addr = || self.detection.peers.iter().filter(|peer| peer.addr == from);
+        if let Some(peer) = at_addr().find(|peer| peer.instance == frame.from).or_else(|| at_addr().next()) {
             let addressee = Some(peer.key).filter(|_| !self.seeds.has(from));
             self.membership.answer_for(&mut self.cx, from, (frame.from, frame.reads), addressee);
         }
     }
 
-    /// Handles another node's farewell.
     pub(super) fn on_leave(&mut self, from: SocketAddr, frame: &Frame, items: &[Item]) {
         let record = match items {
             [Item::Record(record)] if record.status == Status::Left => Some(record),

@@ -1,4 +1,4 @@
-//! A member, as queries describe it.
+//! A member, as queries return it.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,9 +15,8 @@ pub struct Member {
     /// This node's opinion of the member, if this node observes it. A member that it does not observe is [`Opinion::Suspect`] while it is
     /// [unreachable](crate::Event::Unreachable), and [`Opinion::Unsure`] while this node hears no other node.
     pub opinion: Option<Opinion>,
-    /// How many observers publish that they suspect the member. An observer does not count if it is doubted itself, by
-    /// this node or by two others: what a dead node said last remains until it returns, and it has never heard members
-    /// that started since.
+    /// How many observers publish that they suspect the member. An observer that this node or two others doubt does not count: a
+    /// crashed node's last opinions remain until it returns, and it has never heard members that started since.
     pub accusers: usize,
     /// The link to the member, if this node observes it and has heard it.
     pub link: Option<Link>,
@@ -26,16 +25,16 @@ pub struct Member {
 }
 
 impl Member {
-    /// Whether to send this member work: it runs, nothing is decided against it, and neither this node nor two others suspect it. A
-    /// member that is [unreachable](crate::Event::Unreachable) gets none, nor does a neighbour that this node has never heard.
+    /// Whether to send this member work: it is running, has no verdict against it, and neither this node nor two others suspect it.
+    /// False for an [unreachable](crate::Event::Unreachable) member, and for a neighbour that this node has never heard.
     ///
-    /// Unlike [`Verdict::Alive`], this does not depend on the voters, so work goes on while a majority of them is away. It is this
-    /// node's view of the moment: the member may have died since, so be ready to ask another one.
+    /// Unlike [`Verdict::Alive`], this does not depend on the voters, so work continues without a majority. The member may have
+    /// crashed a moment ago, so be ready to retry with another.
     ///
     /// ```
     /// use gossip::{Member, Node, Stopped};
     ///
-    /// /// Whom to ask for resized pictures.
+    /// /// The members that resize images.
     /// async fn resizers(node: &Node) -> Result<Vec<Member>, Stopped> {
     ///     let mut workers = node.workers().await?;
     ///     workers.retain(|member| member.record.metadata.value("role") == Some("resize"));
@@ -50,14 +49,13 @@ impl Member {
     }
 }
 
-/// What heartbeats to and from a neighbour show about the link between.
+/// The quality of the link to a neighbour, measured with heartbeats.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Link {
-    /// The smoothed round-trip time, without the time for which acknowledgements were held back.
+    /// The smoothed round-trip time, without the time for which the neighbour held its acknowledgements.
     pub rtt: Option<Duration>,
-    /// How many intervals ago the neighbour sent the newest heartbeat that, as far as it knows, this node has
-    /// acknowledged. 65,535 stands for that many or more, and for none at all. A large number means that the neighbour
-    /// is heard but does not hear this node.
+    /// The age, in intervals, of the neighbour's newest heartbeat for which it has received this node's acknowledgement. 65,535 means
+    /// that or more, or none. A large value means that this node hears the neighbour, but not the reverse.
     pub ack_lag: u16,
 }
 
@@ -81,7 +79,7 @@ mod tests {
     }
 
     #[test]
-    fn work_goes_to_whoever_runs_and_is_not_suspected_whatever_the_voters_do() {
+    fn a_running_unsuspected_member_takes_work_even_without_a_majority() {
         let epoch = Epoch::GENESIS;
         assert!(member(|_| {}));
         assert!(member(|m| m.verdict = Verdict::Undecided));

@@ -1,8 +1,4 @@
-//! The state machine of one node: owns the rooms, and is the only one that routes between them.
-//!
-//! A room changes only itself, and reads others through arguments. What follows elsewhere from a change is decided here
-//! and in the files beside: what each datagram means ([`datagrams`], [`heartbeats`], [`introductions`]), what the voters say
-//! ([`quorum`]), and what the user asks for ([`commands`]).
+//! [`Node`]: its state, its inputs and its periodic work. It owns the core's components, and only it routes between them.
 
 pub(crate) mod commands;
 mod datagrams;
@@ -35,7 +31,7 @@ use crate::core::membership::broadcast::Broadcasts;
 use crate::core::node::observations::LocalObservations;
 use crate::core::status::cluster_version::VersionUpgrade;
 use crate::core::status::verdicts::Verdicts;
-use crate::core::status::voter_health::{Look, VoterHealth};
+use crate::core::status::voter_health::{HealthSources, VoterHealth};
 use crate::core::types::identity::{Identity, InstanceId, Key, Version};
 use crate::core::types::opinion::Opinion;
 use crate::core::types::record::{Metadata, Record, Status};
@@ -49,41 +45,35 @@ use crate::wire::{
 /// What a node needs to start.
 #[derive(Debug, Clone)]
 pub struct Setup {
-    /// The user's configuration.
+    /// The node's settings.
     pub config: Config,
-    /// The identity of the node. The incarnation must be above any that this name has had. The boot id must be random, and come from
-    /// [`Minor::announce`], which tells all members what this release reads. Otherwise the level of views is never raised.
+    /// The node's identity. The incarnation must exceed all earlier ones of this name. The boot id must be random and come from
+    /// [`Minor::announce`], which advertises this release's wire version; otherwise the cluster version is never raised.
     pub identity: Identity,
-    /// The address at which others reach this node. An unspecified IP address is replaced by the one that the first
-    /// node to answer sees.
+    /// The address at which other nodes reach this one. An unspecified IP address is replaced by the one that the first reply reports.
     pub addr: SocketAddr,
-    /// The addresses to call first. Without any, this node is the first of its cluster.
+    /// The addresses to send join requests to. Without any, this node is the first of its cluster.
     pub seeds: Vec<SocketAddr>,
     /// Metadata for all members to see.
     pub metadata: Metadata,
-    /// What this node's stable storage holds about views and promises. Empty for a new disk, or without one.
+    /// The view and hard state from stable storage. Empty if the storage is new or there is none.
     pub durable: Durable,
     /// The seed of all randomness. Equal seeds and inputs give equal outputs.
     pub rng_seed: u64,
 }
 
-/// One node, as a state machine without input or output.
+/// One node, as a state machine without I/O.
 ///
-/// **After every call that takes `now`, drain the node: call [`poll_transmit`](Self::poll_transmit) until there is
-/// nothing left, then [`poll_event`](Self::poll_event) until there is nothing left. Then ask
-/// [`poll_timeout`](Self::poll_timeout) when to call [`handle_timeout`](Self::handle_timeout).** After waking up, first
-/// hand in every datagram that has arrived, and only then call `handle_timeout`. Otherwise a peer could be judged
-/// silent although its heartbeat is already here.
+/// **After every call that takes `now`, drain [`poll_transmit`](Self::poll_transmit), then drain [`poll_event`](Self::poll_event),
+/// then ask [`poll_timeout`](Self::poll_timeout) when to call [`handle_timeout`](Self::handle_timeout).** After waking up, pass in all
+/// received datagrams before you call `handle_timeout`. Otherwise the node may suspect a peer whose heartbeat has already arrived.
 ///
-/// A node that has or may get a vote also has a state to keep: after each such call ask
-/// [`poll_write`](Self::poll_write) for it, and report with [`handle_written`](Self::handle_written) that it is on disk.
-/// Without that the node never votes, and no view comes into force.
+/// If the node is or may become a voter, also call [`poll_write`](Self::poll_write), store the result durably, and confirm that with
+/// [`handle_written`](Self::handle_written). Otherwise the node never votes, and no view takes effect.
 ///
-/// Output that is not drained is kept within limits: beyond 1,024 datagrams and the configured number of events, the
-/// oldest are dropped and counted.
+/// Undrained output is bounded: beyond 1,024 datagrams and the configured number of events, the oldest are dropped and counted.
 ///
-/// A clone behaves in the same way if it gets the same inputs. This lets simulators try what else might happen. At most
-/// one of the clones may ever talk to other nodes.
+/// A clone gives the same outputs for the same inputs, so a simulator can branch. At most one clone may ever talk to other nodes.
 ///
 /// ```
 /// use std::time::Duration;
@@ -97,7 +87,7 @@ pub struct Setup {
 ///             id: NodeId::new(name)?,
 ///             storage: StorageId::default(),
 ///             incarnation: Incarnation::FIRST,
-///             boot: BootId([name.len() as u8; 16]), // from the system's randomness, really
+///             boot: BootId([name.len() as u8; 16]), // use system randomness in real code
 ///         },
 ///         addr: addr.parse()?,
 ///         seeds: seeds.iter().map(|s| s.parse()).collect::<Result<_, _>>()?,
@@ -144,19 +134,18 @@ pub struct Node {
     own_address: OwnAddress,
     retries: Retries,
     clocks: Clocks,
-    /// When the last datagram other than a heartbeat came or went.
-    conversed: Duration,
+    /// When a datagram other than a heartbeat was last sent or received.
+    last_exchange: Duration,
     scratch: Vec<Item>,
 }
 
-/// Handling input.
 impl Node {
-    /// Creates a node whose life begins at `now`.
+    /// Creates a node whose incarnation starts at `now`.
     pub fn new(now: Now, setup: Setup) -> Self {
         let Setup { config, identity, addr, seeds, metadata, mut durable, rng_seed } = setup;
         let abandoned = durable.view.take_if(|view| Some(view.genesis) == config.abandoned);
         if abandoned.is_some() {
-            // What was promised in it still has to run out (V3).
+            // The vouchers given in the abandoned cluster must still expire (V3).
             durable = Durable { vouch_for_max: durable.vouch_for_max, ..Durable::default() };
         }
         let start = Start {
@@ -187,7 +176,7 @@ impl Node {
             own_address: OwnAddress::new(addr),
             retries: Retries::default(),
             clocks: Clocks::default(),
-            conversed: now.boot,
+            last_exchange: now.boot,
             scratch: Vec::new(),
             cx,
         };
@@ -205,8 +194,7 @@ impl Node {
 
     fn start(&mut self) {
         let now = self.cx.now.boot;
-        // The first tick comes at a random time within the first interval, so that nodes started together do not beat
-        // together.
+        // A random phase keeps nodes that start together from sending their heartbeats together.
         let phase = self.cx.config.interval.mul_f64(self.cx.rng.unit());
         self.cx.timers.set(Timer::Tick, now + phase);
         self.cx.timers.set(Timer::Call, now);
@@ -219,19 +207,17 @@ impl Node {
         }
     }
 
-    /// Handles a datagram that came from `from`. An invalid datagram changes nothing but a count.
+    /// Handles a received datagram. An invalid one only increments a counter.
     pub fn handle_datagram(&mut self, now: Now, from: SocketAddr, bytes: &[u8]) {
         self.handle_arrived(now, now.boot, from, bytes);
     }
 
-    /// Like [`handle_datagram`](Self::handle_datagram), for a datagram that was received at `now` and had `arrived` at
-    /// this host before that, on the `boot` clock.
+    /// Like [`handle_datagram`](Self::handle_datagram), for a datagram that `arrived` at this host (on the `boot` clock) before `now`.
     ///
-    /// The time of arrival only serves to judge how punctual the sender is, how far away, and what its clock shows. No
-    /// promise depends on it: it may come from a clock that was set meanwhile.
+    /// `arrived` affects only lateness, round-trip time and clock offset, never a voucher, so it may come from a stepped clock.
     pub fn handle_arrived(&mut self, now: Now, arrived: Duration, from: SocketAddr, bytes: &[u8]) {
         self.advance(now);
-        // Arrival times during a pause of this process do not matter: the pause is taken out of all silences.
+        // Arrival times within a local pause do not matter, because the pause is subtracted from all silences.
         let arrived = self.clocks.arrived(&self.cx, arrived);
         self.cx.arrived = arrived.min(self.cx.now.boot).max(self.detection.pauses.accounted());
         self.cx.counters.received += 1;
@@ -251,8 +237,7 @@ impl Node {
         self.scratch = items;
     }
 
-    /// Does what is due at `now`. Call this at the time that [`poll_timeout`](Self::poll_timeout) gives, or any time
-    /// later.
+    /// Runs the timers that are due. Call this at or after the time that [`poll_timeout`](Self::poll_timeout) returns.
     pub fn handle_timeout(&mut self, now: Now) {
         self.advance(now);
         let now = self.cx.now.boot;
@@ -264,7 +249,7 @@ impl Node {
                     self.detection.on_timeout(&mut self.cx);
                     self.publish_opinions();
                 }
-                Timer::Warn => self.detection.warn(&mut self.cx),
+                Timer::Warn => self.detection.flush_suspicions(&mut self.cx),
                 Timer::Call => {
                     let absent = !self.absent_voters().is_empty();
                     self.seeds.call(&mut self.cx, &self.membership, &self.detection, absent);
@@ -275,11 +260,11 @@ impl Node {
         }
     }
 
-    /// Takes a reading of the clocks, and notices whether this process has not run for a while.
+    /// Advances the clocks and detects a local pause.
     fn advance(&mut self, now: Now) {
         self.cx.advance(now);
         self.clocks.read(&mut self.cx, &mut self.detection);
-        // A lease that has run out by now ends before the new input is handled.
+        // An expired lease must end before the new input is handled.
         self.quorum.advance(self.cx.now);
         let due = self.cx.timers.next();
         let late = |due| self.detection.pauses.lateness(due, self.cx.now.boot, self.cx.config.interval);
@@ -292,9 +277,9 @@ impl Node {
         }
     }
 
-    /// Does what is due once an interval. The work depends on the number of neighbours, not of members.
+    /// Runs once per interval. The cost depends on the number of neighbours, not of members.
     fn on_tick(&mut self) {
-        // If this process was late, some heartbeats of the last interval have yet to go out.
+        // If this process was late, some heartbeats of the last interval are still unsent.
         while self.detection.schedule.is_behind(self.cx.config.interval) {
             self.send_heartbeats();
         }
@@ -307,29 +292,29 @@ impl Node {
         }
         self.send_heartbeats();
         if self.lifecycle.leave_timed_out(self.cx.now.boot) {
-            // Nobody has put the departure on record in time.
+            // The voters have not recorded the leave in time.
             self.start_leave();
         }
         self.detection.tick(&mut self.cx);
         self.review_reachability();
-        if self.detection.has_renewed_for_long() && !self.quorum.relies_on_vouchers() {
-            self.pace();
+        if self.detection.has_old_voucher_links() && !self.quorum.relies_on_vouchers() {
+            self.assign_rates();
         }
-        self.call_absent_voters();
+        self.join_absent_voters();
         self.update_clocks();
         self.membership.members.forget_left(self.cx.now.boot, self.cx.config.left_kept);
         if self.is_voter() && !self.membership.is_full_mesh() {
             self.detection.sweep_members(&mut self.cx, &self.membership.members);
         }
-        if !self.membership.is_full_mesh() && !self.is_voter() && self.detection.is_orphaned() {
+        if !self.membership.is_full_mesh() && !self.is_voter() && self.detection.lacks_neighbours() {
             self.quorum.poll_voters(self.detection.schedule.seq().wrapping_add(self.cx.instance.0));
         }
         self.quorum.vouch_for_self(self.cx.now.into());
         self.run_quorum();
         if let Some(view) = self.quorum.view().cloned() {
             let dirty = std::mem::take(&mut self.membership.members.dirty);
-            let rooms = (&self.membership, &self.detection);
-            self.verdicts.read(&mut self.cx, rooms, dirty, &view, self.quorum.standing());
+            let sources = (&self.membership, &self.detection);
+            self.verdicts.update(&mut self.cx, sources, dirty, &view, self.quorum.standing());
             self.verdicts.update_own_health(&self.cx, &self.membership, &view);
             self.update_voter_health(&view);
             self.update_cluster_version(&view);
@@ -342,7 +327,7 @@ impl Node {
         self.detection.send_heartbeats(&mut self.cx, urgent);
     }
 
-    /// Takes what a heartbeat says about clocks. This path must not allocate.
+    /// Takes a clock sample from a heartbeat. This path must not allocate.
     fn handle_peer_clock(&mut self, at: usize, beat: &Heartbeat, asked: Moment, items: &[Item]) {
         let time = items.iter().find_map(|item| match item {
             Item::More(More::Time(time)) => Some(time),
@@ -354,14 +339,13 @@ impl Node {
         self.clocks.hear(&mut self.cx, peer, beat, asked, time, name);
     }
 
-    /// Looks at the clocks once an interval.
     fn update_clocks(&mut self) {
         let surveys = self.detection.schedule.surveys(self.cx.instance, 0);
         let view = self.quorum.view().map(|view| &**view);
         self.clocks.look(&mut self.cx, (&self.membership, &self.detection), view, surveys);
     }
 
-    /// Tells who cannot follow the views, and has their level raised once everybody could follow for long enough.
+    /// Reports outdated neighbours, and proposes the next cluster version when it is due.
     fn update_cluster_version(&mut self, view: &View) {
         self.upgrade.report_outdated(&mut self.cx, view, &self.membership, &self.detection);
         let standing = self.quorum.standing();
@@ -371,10 +355,11 @@ impl Node {
         }
     }
 
-    /// Tells how the voters are, and which of those are missing that this node has asked for.
+    /// Reports the voters' health and any missing requested voters, and readmits voters that have lost their storage.
     fn update_voter_health(&mut self, view: &View) {
         let Self { cx, membership, detection, quorum, verdicts, health, .. } = self;
-        health.look(cx, view, &Look { membership, detection, quorum, in_touch: verdicts.in_touch });
+        let sources = HealthSources { membership, detection, quorum, in_touch: verdicts.in_touch };
+        health.update(cx, view, &sources);
         health.report_missing_voters(cx, (membership, detection), quorum.requested_voters(), view.level());
         if cx.config.readmits
             && quorum.requested_voters().is_none()
@@ -393,14 +378,13 @@ impl Node {
     pub fn poll_transmit(&mut self, buf: &mut [u8; DATAGRAM_MAX]) -> Option<Transmit> {
         let transmit = loop {
             match self.cx.outbox.pop()? {
-                // The peer may have been removed since.
                 Outgoing::Heartbeat(instance, seq) => {
                     if let Some(transmit) = self.write_heartbeat(instance, seq, buf) {
                         break transmit;
                     }
                 }
                 Outgoing::Written(to, bytes) => {
-                    self.conversed = self.cx.now.boot;
+                    self.last_exchange = self.cx.now.boot;
                     buf[..bytes.len()].copy_from_slice(&bytes);
                     break Transmit { to, len: bytes.len() };
                 }
@@ -421,7 +405,7 @@ impl Node {
         self.cx.events.pop()
     }
 
-    /// Writes a heartbeat for one peer. None if the peer has been removed since.
+    /// Encodes a heartbeat for one peer. `None` if the peer was removed after the heartbeat was queued.
     fn write_heartbeat(
         &mut self,
         instance: InstanceId,
@@ -432,13 +416,13 @@ impl Node {
         let at = self.detection.peers.position(instance)?;
         let interval = HeartbeatInterval::clamped(self.cx.config.interval);
         let mesh = self.membership.is_full_mesh();
-        let pace = self.detection.peers.at(at).rate.said();
+        let pace = self.detection.peers.at(at).rate.announced();
         let surveys = self.detection.schedule.surveys(instance, pace.map_or(0, Pace::skips));
         let reads = self.detection.peers.at(at).reads;
         let survey = surveys.then(|| Survey {
             digest: Tag(self.membership.members.table_for(reads).digest()),
             wall: self.clocks.shown(self.cx.now),
-            contact: if mesh { None } else { self.verdicts.contacts.tell(interval.get(), now) },
+            contact: if mesh { None } else { self.verdicts.contacts.report(interval.get(), now) },
         });
         let voucher = self.write_voucher(at);
         let peer = self.detection.peers.at(at);
@@ -469,7 +453,7 @@ impl Node {
             && !mesh
             && let Some(time) = self.clocks.tell(&self.cx)
         {
-            // News come first. If they leave no room, the next survey tells the time.
+            // Updates have priority. If the time does not fit, the next survey carries it.
             encoder.push(&Item::More(More::Time(time)));
         }
         if listens {
@@ -482,22 +466,22 @@ impl Node {
     }
 }
 
-/// What follows in other rooms.
+/// Effects of one component on another.
 impl Node {
-    /// The quorum, and what the rest of the node observes for it.
+    /// The quorum, and the local observations that it needs.
     fn quorum_and_observations(&mut self) -> (&mut Quorum, LocalObservations<'_>) {
         let has_majority = self.membership.members.unreachable().len() > 0 && self.has_majority();
         let Self { cx, membership, detection, quorum, .. } = self;
         (quorum, LocalObservations { cx, membership, detection, judges_unreachable: has_majority })
     }
 
-    /// Whether what an observer says may be up to date: neither this node nor two others doubt it.
+    /// Whether an observer's opinions may be current: neither this node nor two others doubt the observer.
     fn is_credible(&self, observer: Key) -> bool {
         let slot = self.membership.members.of(observer);
         slot.is_some_and(|slot| slot.doubters < 2) && !self.detection.doubts(observer)
     }
 
-    /// Whether most of those who observe a member trust it, in a full mesh, where each knows what all others think.
+    /// Whether at least half of a member's credible observers trust it. For a full mesh, where every node knows all opinions.
     fn is_trusted(&self, member: Key) -> bool {
         let observers = self.membership.observers_of(member).into_iter().filter(|&key| self.is_credible(key));
         let doubts = |&observer: &Key| match observer == self.cx.key {
@@ -508,7 +492,7 @@ impl Node {
         !trusting.is_empty() && trusting.len() >= doubting.len()
     }
 
-    /// Notes that this node knows the cluster.
+    /// Records that this node has caught up with the cluster.
     fn become_ready(&mut self) {
         if !self.seeds.ready {
             self.seeds.ready = true;
@@ -517,7 +501,7 @@ impl Node {
         }
     }
 
-    /// Changes who is observed, after members or voters have changed.
+    /// Recomputes the neighbours after the members or voters have changed.
     fn update_neighbours(&mut self) {
         let wanted = self.membership.neighbours(self.needed());
         self.detection.observe(&wanted, self.cx.now.boot);
@@ -531,25 +515,25 @@ impl Node {
         }
         let renews = self.membership.is_full_mesh() || self.is_voter();
         self.quorum.set_renewing(renews);
-        self.pace();
+        self.assign_rates();
         self.publish_opinions();
     }
 
-    /// Tells the watch with whom promises are exchanged: these links need every heartbeat.
-    fn pace(&mut self) {
+    /// Marks the links that carry vouchers, which need the full heartbeat rate.
+    fn assign_rates(&mut self) {
         let to_all = self.membership.is_full_mesh() && self.is_voter();
         let voters = if self.quorum.relies_on_vouchers() { self.electorate() } else { Vec::new() };
-        self.detection.pace(&self.cx, |key| to_all || voters.contains(&key));
+        self.detection.assign_rates(&self.cx, |key| to_all || voters.contains(&key));
         self.quorum.drop_unused_vouchers();
     }
 
-    /// Reports what this node has come to think of its neighbours.
+    /// Emits events for this node's changes of opinion.
     fn report_opinions(&mut self) {
-        while let Some(said) = self.detection.poll() {
+        while let Some(change) = self.detection.poll() {
             self.cx.counters.suspicions +=
-                u64::from(matches!(said, OpinionChange::Opinion { opinion: Opinion::Suspect, .. }));
+                u64::from(matches!(change, OpinionChange::Opinion { opinion: Opinion::Suspect, .. }));
             let name = |key| self.membership.members.record(key).map(|record| &record.identity);
-            let event = match said {
+            let event = match change {
                 OpinionChange::Opinion { key, incarnation, opinion, phi } => {
                     name(key).map(|target| Event::Opinion {
                         observer: self.cx.identity.id.clone(),
@@ -578,18 +562,17 @@ impl Node {
         }
     }
 
-    /// Ends an announced pause.
     fn end_pause(&mut self) {
         if matches!(self.record().status, Status::Pausing { .. }) {
             self.membership.rewrite(&mut self.cx, |record| record.status = Status::Running);
         }
     }
 
-    /// Begins to say farewell.
+    /// Starts announcing a graceful leave to the neighbours.
     fn start_leave(&mut self) {
-        let told =
+        let neighbours =
             self.detection.peers.iter().filter(|peer| peer.neighbour).map(|peer| peer.instance).collect();
-        self.lifecycle.start_leave(&self.cx, self.membership.own(), told);
+        self.lifecycle.start_leave(&self.cx, self.membership.own(), neighbours);
         self.membership.changed(&mut self.cx);
         self.announce_leave();
     }

@@ -1,4 +1,4 @@
-//! What this node observes itself, for the quorum's state machine.
+//! This node's local observations, as the quorum needs them.
 
 use std::time::Duration;
 
@@ -10,31 +10,31 @@ use crate::core::quorum::{Sighting, Subject, Witness};
 use crate::core::types::identity::{Identity, Key, NodeId, StorageId};
 use crate::core::types::opinion::Opinion;
 
-/// The parts of the node that observe.
+/// The components from which the observations come.
 pub(crate) struct LocalObservations<'a> {
     pub(crate) cx: &'a Context,
     pub(crate) membership: &'a Membership,
     pub(crate) detection: &'a Detection,
-    /// Whether unreachable members are suspects. Without a majority, asking about them would only cause traffic.
+    /// Whether unreachable members are suspects. Without a majority, polling about them would only cause traffic.
     pub(crate) judges_unreachable: bool,
 }
 
-/// The most unreachable members that are suspects at a time. The others follow when these have their verdicts.
+/// The most unreachable members that are suspects at a time. The others follow once these have verdicts.
 const UNREACHABLE_SUSPECTS_MAX: usize = 128;
 
 impl LocalObservations<'_> {
-    /// Since when a member has not answered the roll.
+    /// Since when a member has not replied to the probe sweep.
     fn absence(&self, key: Key) -> Option<Duration> {
         self.detection.absent_since(key, self.cx.now.boot, self.cx.config.interval)
     }
 
     /// The neighbour with this name, if it can be judged: it has been heard, or has announced a pause.
     fn observed(&self, id: &NodeId) -> Option<&Peer> {
-        let known = |peer: &&Peer| peer.heard.is_some() || peer.waits_for_pause(self.cx.now.boot);
+        let known = |peer: &&Peer| peer.heard.is_some() || peer.is_pausing(self.cx.now.boot);
         self.detection.neighbour(id.key()).filter(known)
     }
 
-    /// The neighbour with this voter's name, if it can be judged and runs from the voter's disk.
+    /// The neighbour with this voter's name, if it can be judged and has the voter's storage id.
     fn voter(&self, voter: &StorageId, name: &NodeId) -> Option<&Peer> {
         let runs = |peer: &Peer| {
             let identity = self.membership.members.record(peer.key).map(|record| &record.identity);
@@ -44,14 +44,14 @@ impl LocalObservations<'_> {
         self.observed(name).filter(|peer| runs(peer))
     }
 
-    /// Whether a peer that is heard has not heard this node for long, although it was sent enough heartbeats.
+    /// Whether a peer that is heard has long acknowledged nothing, although it was sent enough heartbeats.
     fn deaf(&self, peer: &Peer) -> bool {
         // The peer may acknowledge a heartbeat from before it was last added. Nothing was sent to it in between.
-        let acked = peer.acked.unwrap_or_default().max(peer.met_at_beat);
+        let acked = peer.acked.unwrap_or_default().max(peer.added_at_seq);
         let unheard = self.detection.schedule.seq().saturating_sub(acked);
         let sent_for = self.cx.config.interval.saturating_mul(u32::try_from(unheard).unwrap_or(u32::MAX));
-        let said = peer.detector.interval().saturating_mul(u32::from(peer.ack_lag));
-        peer.is_deaf(self.cx.now.boot, sent_for.min(said), self.cx.deaf_after)
+        let reported = peer.detector.interval().saturating_mul(u32::from(peer.ack_lag));
+        peer.is_deaf(self.cx.now.boot, sent_for.min(reported), self.cx.deaf_after)
     }
 }
 
@@ -62,7 +62,7 @@ impl Witness for LocalObservations<'_> {
             return None;
         }
         Some(Sighting {
-            opinion: peer.testimony(self.cx.now.boot),
+            opinion: peer.opinion_for_voters(self.cx.now.boot),
             heard: peer.silent_since(self.cx.now.boot),
             outlived: peer.incarnation > subject.incarnation,
             deaf: self.deaf(peer),
@@ -75,19 +75,17 @@ impl Witness for LocalObservations<'_> {
             let identity = &self.membership.members.record(key)?.identity;
             Some(Subject { id: identity.id.clone(), incarnation: identity.incarnation })
         };
-        // A silent neighbour that others reach is not suspected. Once its silence has lasted too long for the owner of
-        // a lease, the voters are asked about it all the same.
+        // A silent neighbour that relays reach is not suspected, but the voters are polled once it is silent too long for a holder.
         let silent = |p: &Peer| {
             let longest = if p.heard.is_some() { self.cx.deaf_after } else { self.cx.config.silence_max };
             self.cx.now.boot >= p.silent_since(self.cx.now.boot) + longest
         };
         let doubted = |p: &&Peer| {
-            let zombie = || p.is_long_isolated(self.cx.now.boot, self.cx.deaf_after);
-            p.neighbour && (p.opinion == Opinion::Suspect || silent(p) || zombie() || self.deaf(p))
+            let isolated = || p.is_long_isolated(self.cx.now.boot, self.cx.deaf_after);
+            p.neighbour && (p.opinion == Opinion::Suspect || silent(p) || isolated() || self.deaf(p))
         };
         let own = self.detection.peers.iter().filter(doubted).map(|p| p.key);
-        // A node that died together with all its observers has new ones, which never hear it. That is no evidence, but
-        // a reason to ask.
+        // If a node crashed with all its observers, its new ones never hear it. That is no evidence, but a reason to poll.
         let others = self.membership.members.doubted((self.cx.config.rings / 2).max(2));
         let observed = |key: &Key| self.detection.peers.iter().any(|p| p.neighbour && p.key == *key);
         let others = others.into_iter().filter(|key| !observed(key) && *key != self.cx.identity.id.key());
@@ -109,7 +107,7 @@ impl Witness for LocalObservations<'_> {
 
     fn heard_since(&self, voter: &StorageId, name: &NodeId) -> Option<Duration> {
         let heard = |peer: &&Peer| {
-            (peer.opinion == Opinion::Trust || peer.shown > 0) && !peer.is_away(self.cx.now.boot)
+            (peer.opinion == Opinion::Trust || peer.recovery_beats > 0) && !peer.is_away(self.cx.now.boot)
         };
         self.voter(voter, name).filter(heard).and_then(|peer| peer.returned)
     }
@@ -135,7 +133,7 @@ impl Witness for LocalObservations<'_> {
             return Vec::new();
         }
         let mut observers = self.membership.observers_of(key);
-        // Whom nobody reaches cannot answer.
+        // An unreachable observer cannot reply.
         let lost = |observer| self.detection.doubts(observer) || self.absence(observer).is_some();
         observers.retain(|&observer| observer != self.cx.key && observer != key && !lost(observer));
         observers

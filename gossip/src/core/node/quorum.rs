@@ -1,4 +1,4 @@
-//! The node's side of the quorum: carries its messages, gives it observations, and does what adopted views say.
+//! Drives the quorum: its timer, its writes, and the routing of its messages.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -20,106 +20,101 @@ use crate::core::types::time::Now;
 use crate::hash;
 use crate::wire::{Frame, Head, Heartbeat, Minor, Tag, Voucher};
 
-/// The shortest time between two turns of the quorum.
-const GRAIN: Duration = Duration::from_millis(1);
+/// The shortest time between two runs of the quorum's timer.
+const TIMER_GAP_MIN: Duration = Duration::from_millis(1);
 
 /// The number of intervals between two join requests to an absent voter. A sole initial voter listens for twice as long (I5).
 const ABSENT_VOTER_INTERVALS: u64 = 5;
 
-/// Turns and messages.
 impl Node {
-    /// Gives the quorum its turn: once an interval, when its own timer is due, and when an opinion has changed.
+    /// Runs the quorum: once per interval, when its timer is due, and when an opinion has changed.
     pub(super) fn run_quorum(&mut self) {
         let now = self.cx.now;
-        let (quorum, sight) = self.quorum_and_observations();
-        quorum.handle_timeout(now, &sight);
+        let (quorum, observations) = self.quorum_and_observations();
+        quorum.handle_timeout(now, &observations);
         self.drain_quorum();
     }
 
-    /// The state that has to be written to stable storage next, if any. Whatever depends on it is held back until
-    /// [`handle_written`](Self::handle_written) has been told the outcome.
+    /// The next state to store durably, if any. Output that depends on it waits for [`handle_written`](Self::handle_written).
     pub fn poll_write(&mut self) -> Option<&Durable> {
         self.quorum.poll_write()
     }
 
-    /// Takes the outcome of the write that [`poll_write`](Self::poll_write) began. `good` is false if it failed.
-    ///
-    /// After a failed write this node neither votes nor vouches any more, and reports that once.
+    /// Reports the result of the write from [`poll_write`](Self::poll_write). If `good` is false, the write has failed: the node
+    /// reports that once, and no longer votes or gives vouchers.
     pub fn handle_written(&mut self, now: Now, good: bool) {
         self.advance(now);
         let now = self.cx.now;
-        let (quorum, sight) = self.quorum_and_observations();
-        quorum.handle_written(now, &sight, good);
+        let (quorum, observations) = self.quorum_and_observations();
+        quorum.handle_written(now, &observations, good);
         self.drain_quorum();
     }
 
     pub(super) fn on_quorum(&mut self, from: SocketAddr, frame: &Frame, envelope: &Envelope) {
-        let certain = frame.to == self.cx.instance.tag();
-        // A message to a former life of this node means nothing to this one. One to no life in particular may be an old copy: the
-        // register and the record of views are proof against these, requests are not.
+        let addressed = frame.to == self.cx.instance.tag();
+        // Ignore messages for an earlier incarnation. An unaddressed one may be a replay, which is harmless except for a request.
         let request = matches!(envelope.message, Message::Request { .. });
-        let meant = certain || (frame.to == Tag::default() && !request);
+        let acceptable = addressed || (frame.to == Tag::default() && !request);
         let members = &self.membership.members;
         let known = members.by_instance(frame.from);
         let storage = known.and_then(|key| members.record(key)).map(|record| record.identity.storage);
-        // A voter still votes when its life is over and it is no longer a member. Any other stranger has to introduce
-        // itself first.
+        // An evicted voter keeps its vote. Any other unknown sender must join first.
         let voter = self.quorum.view().is_some_and(|view| view.electorate.vouches(&envelope.from));
         // A node of another cluster is never a member, but may report that this node duplicates that cluster (I5).
-        let foreign = certain
+        let foreign = addressed
             && matches!(envelope.message, Message::Misfounded { .. })
             && self.quorum.view().is_some()
             && self.cx.config.abandoned != Some(envelope.genesis);
-        let honest = storage.map_or(voter || foreign, |storage| storage == envelope.from);
-        if !meant || !honest || self.membership.rollbacks.refuses(frame.from) {
+        let authentic = storage.map_or(voter || foreign, |storage| storage == envelope.from);
+        if !acceptable || !authentic || self.membership.rollbacks.refuses(frame.from) {
             self.cx.counters.senseless += 1;
             return;
         }
-        // Whoever cannot follow views does not vote on them, and is sent only what it can tell from damage.
+        // A node that does not support the cluster version does not vote, and is sent nothing that it would take for corruption.
         let level = self.quorum.view().map_or(Minor::FIRST, |view| view.level());
-        let in_vain = match &envelope.message {
+        let unsupported = match &envelope.message {
             Message::Enlisted { .. } => frame.reads < level,
             Message::Fetch { .. } | Message::Register { .. } => !frame.reads.can_be_sent(level),
             _ => false,
         };
-        // Voters are asked by all who have lost their neighbours, and have deaths to decide meanwhile.
+        // Every node that has lost its neighbours fetches views from the voters, which have evictions to decide at the same time.
         let fetches = matches!(envelope.message, Message::Fetch { .. }) && !voter;
-        if in_vain || (fetches && !self.detection.may_serve(frame.from)) {
+        if unsupported || (fetches && !self.detection.may_serve(frame.from)) {
             return;
         }
         let sender = match (&envelope.message, known) {
-            // The quorum must know which member testifies: only the observers that it asked count.
+            // Only replies from the polled observers count, so the quorum must know the member.
             (Message::Testimony { .. }, Some(key)) => Recipient::Member(key),
             _ => Recipient::Sender(from, frame.from.tag()),
         };
-        if certain {
+        if addressed {
             self.membership.voter_addrs.note(self.quorum.view().map(|view| &**view), envelope.from, from);
         }
         if let Message::Decided { epoch, .. } = envelope.message
             && let Some(peer) = self.detection.peers.by_instance(frame.from)
         {
-            peer.told = peer.told.max(Some(epoch));
+            peer.offered = peer.offered.max(Some(epoch));
         }
-        self.hand_in(sender, envelope);
+        self.deliver_quorum(sender, envelope);
         self.drain_quorum();
     }
 
-    fn hand_in(&mut self, sender: Recipient, envelope: &Envelope) {
+    fn deliver_quorum(&mut self, sender: Recipient, envelope: &Envelope) {
         let now = self.cx.now;
-        let (quorum, sight) = self.quorum_and_observations();
-        quorum.handle_message(now, &sight, sender, envelope);
+        let (quorum, observations) = self.quorum_and_observations();
+        quorum.handle_message(now, &observations, sender, envelope);
     }
 
     /// Handles the quorum's outputs until none is left.
     pub(super) fn drain_quorum(&mut self) {
-        // This node may answer its own messages at once, which adds outputs. A few rounds settle everything.
+        // Messages to this node itself are handled at once and add outputs. That ends after a few rounds.
         while let Some(output) = self.quorum.poll_output() {
             match output {
                 Output::Send { to, message } => self.send_quorum(to, message),
                 Output::Adopted { view, before, decided_here } => {
                     self.on_adopted(&view, before.as_deref(), decided_here);
                 }
-                Output::Call { member, question } => self.call_member(member, question),
+                Output::Call { member, question: nonce } => self.ping_member(member, nonce),
                 Output::BelowFloor { floor: highest } => {
                     let (by, reason) = (self.record().addr, Refusal::BelowFloor { highest });
                     self.note_refusal(reason);
@@ -132,9 +127,9 @@ impl Node {
             }
         }
         match self.quorum.poll_timeout() {
-            // Never at once: what is due now has just been handled.
+            // Everything that is due now has just been handled.
             Some(at) if !self.is_stopped() => {
-                self.cx.timers.set(Timer::Quorum, at.max(self.cx.now.boot + GRAIN));
+                self.cx.timers.set(Timer::Quorum, at.max(self.cx.now.boot + TIMER_GAP_MIN));
             }
             _ => self.cx.timers.unset(Timer::Quorum),
         }
@@ -144,9 +139,9 @@ impl Node {
         let (level, envelope) = (message.level(), self.quorum.envelope(message));
         let own = self.cx.identity.storage;
         let (addr, tag) = match to {
-            Recipient::Voter(storage) if storage == own => return self.hand_in(to, &envelope),
+            Recipient::Voter(storage) if storage == own => return self.deliver_quorum(to, &envelope),
             Recipient::Member(key) if key == self.cx.key => {
-                return self.hand_in(Recipient::Voter(own), &envelope);
+                return self.deliver_quorum(Recipient::Voter(own), &envelope);
             }
             Recipient::Sender(addr, tag) => (addr, tag),
             Recipient::Member(key) => match self.membership.members.record(key) {
@@ -161,8 +156,7 @@ impl Node {
         self.cx.send(addr, tag, &Head::Quorum(Box::new(envelope)), &[]);
     }
 
-    /// The address of a voter: that of the member, or else the one where the voter was last heard. `None` also if it may take this level
-    /// of views for damage.
+    /// A voter's address as a member, or else its last known one. `None` also if it might take this cluster version for corruption.
     fn voter_addr(&self, storage: StorageId, level: Minor) -> Option<(SocketAddr, Tag)> {
         let electorate = &self.quorum.view()?.electorate;
         let of = |voters: &Voters| voters.get(&storage).map(NodeId::key);
@@ -180,27 +174,27 @@ impl Node {
         self.membership.voter_addrs.of(storage).map(|addr| (addr, Tag::default()))
     }
 
-    fn call_member(&mut self, key: Key, question: u32) {
+    fn ping_member(&mut self, key: Key, nonce: u32) {
         if let Some(record) = self.membership.members.record(key) {
-            let ping = Head::Ping { nonce: Tag(question), origin: self.cx.key };
+            let ping = Head::Ping { nonce: Tag(nonce), origin: self.cx.key };
             self.cx.send(record.addr, record.identity.instance_id().tag(), &ping, &[]);
         } else {
-            self.quorum.handle_uncallable(question);
+            self.quorum.handle_uncallable(nonce);
         }
     }
 
-    /// A member has answered this node's own call.
-    pub(super) fn on_own_pong(&mut self, instance: InstanceId, question: u32) {
+    /// Passes the reply to one of this node's own pings to the quorum.
+    pub(super) fn on_own_pong(&mut self, instance: InstanceId, nonce: u32) {
         let members = &self.membership.members;
         if let Some(record) = members.by_instance(instance).and_then(|key| members.record(key)) {
             let Identity { id, incarnation, .. } = &record.identity;
-            self.quorum.handle_pong(self.cx.now, question, id, *incarnation);
+            self.quorum.handle_pong(self.cx.now, nonce, id, *incarnation);
             self.drain_quorum();
         }
     }
 }
 
-/// What an adopted view means for members, neighbours and this node itself.
+/// The effects of an adopted view on members, neighbours and this node.
 impl Node {
     pub(super) fn on_adopted(&mut self, view: &Arc<View>, before: Option<&View>, decided_here: bool) {
         self.membership.history = Some(view.genesis);
@@ -211,15 +205,15 @@ impl Node {
             let ended = identity.id == *id && identity.incarnation <= gone.incarnation;
             (ended && *id != self.cx.identity.id).then_some((id.key(), gone.cause == Cause::Left))
         };
-        let news = view.gone.iter().filter(|(_, gone)| view.is_new_since(gone.epoch, before));
-        let buried: BTreeMap<Key, bool> = news.filter_map(over).collect();
-        for (key, left) in buried {
+        let recent = view.gone.iter().filter(|(_, gone)| view.is_new_since(gone.epoch, before));
+        let removed: BTreeMap<Key, bool> = recent.filter_map(over).collect();
+        for (key, left) in removed {
             self.remove_ended(key, left);
         }
         self.forget_outranked(view);
         self.membership.outlived.retain(|former| !view.is_gone(&former.id, former.incarnation));
         self.note_restored(view, before);
-        self.spread(view, decided_here);
+        self.disseminate_view(view, decided_here);
         let electorate = |view: &View| view.electorate.since;
         if before.map(electorate) != Some(electorate(view)) {
             self.update_neighbours();
@@ -232,8 +226,7 @@ impl Node {
         }
     }
 
-    /// Tells the user if leases of the decided length do not suit this node's heartbeat interval: they would run out
-    /// again and again.
+    /// Reports a decided lease length that does not suit this node's heartbeat interval, so that its leases would keep expiring.
     pub(super) fn check_lease_length(&mut self, view: &View) {
         let length = view.vouch_for.get();
         self.cx.deaf_after = self.cx.config.deaf_after.max(length);
@@ -252,7 +245,7 @@ impl Node {
         }
     }
 
-    /// Removes a member whose life is over. If it has left, reports that, just as when its farewell arrives first.
+    /// Removes a member whose incarnation has ended. If it has `left`, reports that just as if its leave message had arrived first.
     pub(super) fn remove_ended(&mut self, key: Key, left: bool) {
         let view = self.quorum.view().map(|view| &**view);
         let Some(record) = self.membership.remove_ended(key, view) else { return };
@@ -268,8 +261,7 @@ impl Node {
         self.update_neighbours();
     }
 
-    /// Removes members that the owner of a lease outranks (I2). They have to introduce themselves again. Then they are
-    /// refused, or have begun another life above the owner.
+    /// Removes members that a lease holder of the same name outranks (I2). They can rejoin only above the holder's incarnation.
     fn forget_outranked(&mut self, view: &View) {
         for (former, owner) in self.membership.outranked(view) {
             self.remove_ended(former.id.key(), false);
@@ -279,16 +271,16 @@ impl Node {
         }
     }
 
-    /// Tells neighbours about a view that they may lack. In a full mesh, only the node that decided the view does so.
-    fn spread(&mut self, view: &View, decided_here: bool) {
+    /// Sends a view to the neighbours that may lack it. In a full mesh, only the node that decided the view does so.
+    fn disseminate_view(&mut self, view: &View, decided_here: bool) {
         let Some(step) = self.quorum.newest_step() else { return };
         if self.membership.is_full_mesh() && !decided_here {
             return;
         }
-        // The step may already be one of a later view.
+        // The delta may already belong to a later view.
         let level = view.level().max(step.level());
         let lacks = |peer: &&Peer| {
-            peer.neighbour && peer.epoch.max(peer.told) < Some(view.epoch) && peer.reads.can_be_sent(level)
+            peer.neighbour && peer.epoch.max(peer.offered) < Some(view.epoch) && peer.reads.can_be_sent(level)
         };
         let peers = self.detection.peers.iter().filter(lacks);
         let to: Vec<_> = peers.map(|peer| Recipient::Sender(peer.addr, peer.instance.tag())).collect();
@@ -297,7 +289,7 @@ impl Node {
         }
     }
 
-    /// Takes leave if the view records this node's departure.
+    /// Announces the leave once the view has recorded it.
     fn on_left_decided(&mut self, view: &View) {
         let Identity { id, incarnation, .. } = &self.cx.identity;
         let over = view.is_gone(id, *incarnation) || self.quorum.owes_nothing();
@@ -306,19 +298,16 @@ impl Node {
         }
     }
 
-    /// Where the voters were last heard that are no members now, if this node votes. They may come back, and know nobody who is left.
+    /// If this node votes: the last addresses of the voters that are not members. They may return and know no current member.
     pub(super) fn absent_voters(&self) -> Vec<(SocketAddr, Key)> {
         let Some(view) = self.quorum.view().filter(|_| self.is_voter()) else { return Vec::new() };
-        let absent = view
-            .electorate
-            .voters
-            .iter()
-            .filter(|(disk, name)| !self.membership.runs_from(name.key(), **disk));
-        absent.filter_map(|(disk, name)| Some((self.membership.voter_addrs.of(*disk)?, name.key()))).collect()
+        let absent =
+            view.electorate.voters.iter().filter(|(id, name)| !self.membership.runs_from(name.key(), **id));
+        absent.filter_map(|(id, name)| Some((self.membership.voter_addrs.of(*id)?, name.key()))).collect()
     }
 
     /// Sends join requests to the absent voters, so that one that has lost its storage finds this cluster before it bootstraps another.
-    pub(super) fn call_absent_voters(&mut self) {
+    pub(super) fn join_absent_voters(&mut self) {
         if self.detection.schedule.seq().is_multiple_of(ABSENT_VOTER_INTERVALS) {
             for voter in self.absent_voters() {
                 self.seeds.call_member(&mut self.cx, &self.membership, voter);
@@ -326,7 +315,7 @@ impl Node {
         }
     }
 
-    /// Tells a node of another cluster if its name is that of a voter here (I5).
+    /// Warns a node of another cluster that has the name of a voter in this one (I5).
     pub(super) fn warn_foreign_voter(&mut self, to: Recipient, name: &NodeId) {
         let mut names = Names::default();
         if self.quorum.view().is_some()
@@ -341,7 +330,7 @@ impl Node {
         self.quorum.view().is_some_and(|view| view.electorate.vouches(&self.cx.identity.storage))
     }
 
-    /// The voters, and those that are to follow them. Before there are any, the founders.
+    /// The current and next voters or, before bootstrap, the initial voters.
     pub(super) fn electorate(&self) -> Vec<Key> {
         let Some(view) = self.quorum.view() else {
             return self.cx.config.founders.iter().map(NodeId::key).collect();
@@ -350,8 +339,8 @@ impl Node {
         view.electorate.voters.iter().chain(next).map(|(_, name)| name.key()).collect()
     }
 
-    /// The members that this node must observe however large the cluster is. Voters observe each other, and a node that
-    /// holds or wants a lease sends them heartbeats. Before there are voters, the founders must hear each other.
+    /// The members that this node must observe in a cluster of any size. Voters observe each other, as do the initial voters before
+    /// bootstrap, and a node that holds or requests a lease observes the voters.
     pub(super) fn needed(&self) -> Vec<Key> {
         let needs = match self.quorum.view() {
             None => self.cx.config.founders.contains(&self.cx.identity.id),
@@ -363,7 +352,7 @@ impl Node {
     }
 }
 
-/// Questions about a silent node, as the relay.
+/// Relaying indirect probes, and handling pongs.
 impl Node {
     /// Pings the target for another member.
     pub(super) fn on_probe(&mut self, frame: &Frame, nonce: Tag, target: Key) {
@@ -382,10 +371,10 @@ impl Node {
         }
     }
 
-    /// Passes the answer on, but only to a member, since only a member can have asked.
+    /// Handles the reply to this node's own ping, or forwards it to the prober, which must be a member.
     pub(super) fn on_pong(&mut self, from: SocketAddr, frame: &Frame, nonce: Tag, origin: Key) {
         if origin == self.cx.key {
-            self.detection.has_answered(frame.from, self.cx.now.boot);
+            self.detection.on_pong(frame.from, self.cx.now.boot);
             self.detection.on_answer(&mut self.cx, nonce, frame.from);
             self.on_check_answer(nonce, frame.from, (from, frame.from));
             self.on_own_pong(frame.from, nonce.0);
@@ -401,9 +390,9 @@ impl Node {
     }
 }
 
-/// Objections to this life.
+/// Stepping down.
 impl Node {
-    /// Steps down after learning that this life is over. Stops trusting the disk if that is the reason.
+    /// Steps down if the refusal ends this incarnation, and stops using the storage if that was rolled back.
     pub(super) fn step_down(&mut self, reason: Refusal) {
         if reason.highest().is_none_or(|highest| highest < self.cx.identity.incarnation) {
             return;
@@ -411,7 +400,7 @@ impl Node {
         if matches!(reason, Refusal::Rewound { .. }) {
             self.quorum.distrust_disk();
         }
-        // A node that is leaving may be told that it has already left.
+        // A leaving node may learn that it has already left.
         if !self.is_leaving() {
             self.quorum.hear_of_own_end();
         }
@@ -421,8 +410,8 @@ impl Node {
         self.lifecycle.note_refusal(self.cx.identity.incarnation, self.seeds.ready, reason);
     }
 
-    /// Checks a view that is now in force, and steps down if the owner of a lease outranks this life (I2). In that case
-    /// this life began where neither the others nor its own disk remembered how far its name had come.
+    /// Steps down if a lease holder in `view` outranks this incarnation (I2). That happens if, at its start, neither the other nodes
+    /// nor its own storage remembered the highest incarnation of its name.
     pub(super) fn check_lease_owners(&mut self, view: &View) {
         let Some(owner) = view.outranks(&self.cx.identity) else { return };
         let (by, highest) = (self.record().addr, owner.incarnation);
@@ -439,34 +428,34 @@ impl Node {
     }
 }
 
-/// Vouchers: what this node promises in its heartbeats, and how it takes the promises that come back.
+/// Vouchers in heartbeats.
 impl Node {
     /// The voucher for the receiver of a heartbeat, if this node is a voter and has heard the receiver.
     pub(super) fn write_voucher(&mut self, at: usize) -> Option<Voucher> {
         let genesis = self.quorum.view()?.genesis;
         let peer = Some(self.detection.peers.at(at)).filter(|peer| peer.rate.wants_vouchers())?;
-        let (instance, receipt, shown) = (peer.instance, peer.heard_at?, peer.epoch);
+        let (instance, receipt, epoch) = (peer.instance, peer.heard_at?, peer.epoch);
         let record = self
             .membership
             .members
             .record(peer.key)
             .filter(|record| record.identity.instance_id() == instance)?;
-        if !self.quorum.has_seen_floor(&record.identity, shown) {
+        if !self.quorum.has_seen_floor(&record.identity, epoch) {
             return None;
         }
         let (electorate, length) = self.quorum.vouch(&record.identity, receipt)?;
-        Some(Voucher { bond: bond(genesis, self.cx.instance, instance), electorate, length })
+        Some(Voucher { bond: voucher_binding(genesis, self.cx.instance, instance), electorate, length })
     }
 
     /// Counts a voucher that came with the acknowledgement of a heartbeat sent at `sent`.
     pub(super) fn on_voucher(&mut self, at: usize, voucher: &Voucher, sent: Moment) {
         let Some(genesis) = self.quorum.view().map(|view| view.genesis) else { return };
         let peer = self.detection.peers.at(at);
-        if !peer.rate.promises && !self.quorum.relies_on_vouchers() {
+        if !peer.rate.vouchers && !self.quorum.relies_on_vouchers() {
             return;
         }
         let (key, instance) = (peer.key, peer.instance);
-        if voucher.bond != bond(genesis, instance, self.cx.instance) {
+        if voucher.bond != voucher_binding(genesis, instance, self.cx.instance) {
             self.cx.counters.senseless += 1;
             return;
         }
@@ -478,7 +467,7 @@ impl Node {
         }
     }
 
-    /// Takes what a heartbeat says about its sender's view and standing.
+    /// Records the epoch and quorum status that a heartbeat reports.
     pub(super) fn on_peer_status(&mut self, at: usize, from: SocketAddr, beat: &Heartbeat) {
         let peer = self.detection.peers.at(at);
         peer.isolated = match beat.standing {
@@ -491,7 +480,7 @@ impl Node {
     }
 }
 
-/// The fingerprint that binds a voucher to a history, the voter's life and the receiver's life.
-fn bond(genesis: GenesisId, voter: InstanceId, receiver: InstanceId) -> Key {
+/// The hash that binds a voucher to a cluster id and to the instance ids of the voter and the receiver.
+fn voucher_binding(genesis: GenesisId, voter: InstanceId, receiver: InstanceId) -> Key {
     Key(hash::words(&[genesis.0, voter.0, receiver.0]))
 }

@@ -1,7 +1,7 @@
-//! Raising the level of views: when everybody can follow, and who cannot.
+//! Raising the cluster version, and finding the nodes that do not support it.
 //!
-//! A view of a higher level is the end of the way back: programs that read less can neither vote nor follow from then on. So the
-//! voters raise it once all members have been able to follow for long enough, or when somebody asks.
+//! Raising it rules out a downgrade, because older releases can then neither vote nor follow the views. So the voters raise it only
+//! after all members have supported it for `raise_after`, or on request.
 
 use std::time::Duration;
 
@@ -14,19 +14,18 @@ use crate::core::types::standing::Standing;
 use crate::core::view::View;
 use crate::wire::Minor;
 
-/// In how many parts the time is divided after which the level is raised. At the end of each, a voter looks at all members.
-const LOOKS: u32 = 64;
+/// How often within `raise_after` a voter checks all members.
+const CHECKS_PER_WAIT: u32 = 64;
 
-/// The level of the views, and who is in the way of a higher one.
+/// The cluster version, and the nodes that prevent raising it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ViewLevel {
-    /// The level of the newest view that is stored here ([`View::level`]).
+    /// The cluster version of this node's stored view ([`View::level`]).
     pub decided: Minor,
-    /// The level to which this release raises views. `None` if they have it.
+    /// The version to which this release raises the cluster. `None` if the cluster already has it.
     pub next: Option<Minor>,
-    /// Who cannot follow views of the next level, or of the present one if there is no next: members that run an earlier release, and
-    /// voters that are not there to be asked. Sorted.
+    /// The members that do not support `next` (or `decided`, if there is no `next`), and the voters that are absent. Sorted.
     pub behind: Vec<NodeId>,
 }
 
@@ -37,47 +36,47 @@ impl ViewLevel {
         let wanted = next.unwrap_or(decided);
         let listed = membership.members.iter().map(|(_, slot)| &slot.record.identity);
         let behind = listed.filter(|identity| !reads(identity, wanted)).map(|identity| &identity.id);
-        let mut behind: Vec<NodeId> = behind.chain(voters_away(view, membership)).cloned().collect();
+        let mut behind: Vec<NodeId> = behind.chain(absent_voters(view, membership)).cloned().collect();
         behind.sort_unstable();
         behind.dedup();
         Self { decided, next, behind }
     }
 }
 
-/// Whether this process can follow views of this level.
+/// Whether a process supports this cluster version.
 pub(crate) fn reads(identity: &Identity, level: Minor) -> bool {
     Minor::announced(identity.boot) >= level
 }
 
-/// The voters whose disks no member runs from, so that nobody knows what they will read when they are back.
-fn voters_away<'a>(view: &'a View, membership: &'a Membership) -> impl Iterator<Item = &'a NodeId> {
+/// The voters whose storage no member uses. Which release they will run when they return is unknown.
+fn absent_voters<'a>(view: &'a View, membership: &'a Membership) -> impl Iterator<Item = &'a NodeId> {
     let voters =
         view.electorate.voters.iter().chain(view.electorate.next.iter().flat_map(|next| next.iter()));
-    voters.filter(|(disk, name)| !membership.runs_from(name.key(), **disk)).map(|(_, name)| name)
+    voters.filter(|(storage, name)| !membership.runs_from(name.key(), **storage)).map(|(_, name)| name)
 }
 
-/// Whether all voters are there and can follow views of this level.
-pub(crate) fn voters_read(view: &View, membership: &Membership, level: Minor) -> bool {
+/// Whether all voters are present and support this cluster version.
+pub(crate) fn voters_support(view: &View, membership: &Membership, level: Minor) -> bool {
     let reads = |name: &NodeId| {
         membership.members.of(name.key()).is_some_and(|slot| reads(&slot.record.identity, level))
     };
-    voters_away(view, membership).next().is_none()
+    absent_voters(view, membership).next().is_none()
         && view.electorate.voters.iter().all(|(_, name)| reads(name))
 }
 
-/// What this node has seen of the others' releases.
+/// The progress towards the next cluster version.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct VersionUpgrade {
-    /// Since when everybody has been able to follow the next level.
-    able_since: Option<Duration>,
-    /// When to look at all members again.
-    look_at: Duration,
-    /// The neighbours that were said to be outdated.
-    told: Vec<InstanceId>,
+    /// Since when all members have supported the next version.
+    supported_since: Option<Duration>,
+    /// When to check all members again.
+    check_at: Duration,
+    /// The neighbours already reported as outdated.
+    reported: Vec<InstanceId>,
 }
 
 impl VersionUpgrade {
-    /// Whether everybody has been able to follow the next level for long enough. Voters ask once an interval.
+    /// Whether all members have supported the next version for long enough. Voters call this once per interval.
     pub(crate) fn is_due(
         &mut self,
         cx: &Context,
@@ -86,23 +85,23 @@ impl VersionUpgrade {
         standing: Standing,
     ) -> bool {
         if standing != Standing::InQuorum {
-            // Who hears no majority does not know what the others run by now.
-            self.able_since = None;
+            // Without a majority, this node's knowledge of the others' releases may be stale.
+            self.supported_since = None;
             return false;
         }
         let (now, after) = (cx.now.boot, cx.config.raise_after);
-        if view.level() >= Minor::LEVEL || after == Duration::MAX || now < self.look_at {
+        if view.level() >= Minor::LEVEL || after == Duration::MAX || now < self.check_at {
             return false;
         }
-        self.look_at = now + after / LOOKS;
+        self.check_at = now + after / CHECKS_PER_WAIT;
         if view.electorate.next.is_some() || !ViewLevel::of(view, membership).behind.is_empty() {
-            self.able_since = None;
+            self.supported_since = None;
             return false;
         }
-        now >= *self.able_since.get_or_insert(now) + after
+        now >= *self.supported_since.get_or_insert(now) + after
     }
 
-    /// Tells which neighbours cannot follow the present view, once for each of their lives.
+    /// Reports each neighbour that does not support the current cluster version, once per incarnation.
     pub(crate) fn report_outdated(
         &mut self,
         cx: &mut Context,
@@ -114,12 +113,12 @@ impl VersionUpgrade {
         if level == Minor::FIRST {
             return;
         }
-        self.told.retain(|instance| detection.peers.position(*instance).is_some());
+        self.reported.retain(|instance| detection.peers.position(*instance).is_some());
         for peer in detection.peers.iter() {
             let identity = membership.members.record(peer.key).map(|record| &record.identity);
             let Some(identity) = identity.filter(|identity| !reads(identity, level)) else { continue };
-            if !self.told.contains(&peer.instance) {
-                self.told.push(peer.instance);
+            if !self.reported.contains(&peer.instance) {
+                self.reported.push(peer.instance);
                 let reads = Minor::announced(identity.boot);
                 cx.events.push(Event::Outdated { id: identity.id.clone(), reads });
             }

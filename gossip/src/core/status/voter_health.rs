@@ -1,4 +1,4 @@
-//! How well the voters are, as far as this node can tell, and how many more may fail.
+//! The health of the voters as this node sees it, and the readmission of voters that have lost their storage.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,67 +15,71 @@ use crate::core::types::identity::{NodeId, StorageId};
 use crate::core::view::{Epoch, VOTERS_MAX, View};
 use crate::wire::Minor;
 
-/// In intervals: a change is told once it has lasted for so long.
-const STEADY: u32 = 10;
+/// How long a change must last before it is reported.
+const STEADY_INTERVALS: u32 = 10;
 
-/// How the voters of one electorate are, in the order of their disks.
+/// The conditions of the voters of one configuration, in the order of their storage ids.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct State {
     electorate: Epoch,
     conditions: [VoterCondition; VOTERS_MAX],
 }
 
-/// What has been told of the voters.
+/// What has been reported about the voters.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct VoterHealth {
-    told: Option<State>,
-    told_at: Duration,
-    /// What is true now and has not been told, and since when.
-    updates: Option<(State, Duration)>,
-    /// Of the voters that this node has asked for, those that were missing when that was last told.
+    reported: Option<State>,
+    reported_at: Duration,
+    /// The current state if it is not reported yet, and when it began.
+    pending: Option<(State, Duration)>,
+    /// The requested voters that were last reported as missing.
     awaited: Vec<NodeId>,
 }
 
 impl VoterHealth {
-    /// Once an interval: tells how the voters are, if that has changed and has lasted. Returns what it has told. While nothing
-    /// changes, this allocates nothing.
-    pub(crate) fn look(&mut self, cx: &mut Context, view: &View, look: &Look<'_>) -> Option<Arc<Votes>> {
-        let state = look.state(cx, view);
-        let fresh = match self.told {
-            Some(told) => told != state,
+    /// Reports and returns the voters' health once a change has lasted. Called once per interval; allocates only to report.
+    pub(crate) fn update(
+        &mut self,
+        cx: &mut Context,
+        view: &View,
+        from: &HealthSources<'_>,
+    ) -> Option<Arc<Votes>> {
+        let state = from.state(cx, view);
+        let fresh = match self.reported {
+            Some(reported) => reported != state,
             None => state.conditions.iter().any(|condition| *condition != VoterCondition::Well),
         };
         if !fresh {
-            self.updates = None;
+            self.pending = None;
             return None;
         }
         let now = cx.now.boot;
-        let since = self.updates.filter(|(news, _)| *news == state).map_or(now, |(_, since)| since);
-        self.updates = Some((state, since));
-        if now < since + STEADY * cx.config.interval {
+        let since = self.pending.filter(|(pending, _)| *pending == state).map_or(now, |(_, since)| since);
+        self.pending = Some((state, since));
+        if now < since + STEADY_INTERVALS * cx.config.interval {
             return None;
         }
-        (self.told, self.told_at, self.updates) = (Some(state), now, None);
+        (self.reported, self.reported_at, self.pending) = (Some(state), now, None);
         let votes = Arc::new(state.votes(view));
         cx.events.push(Event::Votes { votes: votes.clone() });
         Some(votes)
     }
 
-    /// The names of the voters, if some of them have lost their disks, a majority can admit the new ones, and it is this node's turn to
-    /// ask for that. Others of that majority may not have been told to.
+    /// The voters to request, if some have lost their storage, a majority can readmit them, and it is this node's turn. The healthy
+    /// voters take turns, because not all of them may be configured to readmit.
     pub(crate) fn to_readmit(&self, cx: &Context, view: &View, membership: &Membership) -> Option<Names> {
-        let told = self.told.filter(|told| told.electorate == view.electorate.since)?;
-        let votes = told.votes(view);
-        let mut well = votes.voters.iter().filter(|(_, condition)| *condition == VoterCondition::Well);
-        let place = well.position(|(id, _)| *id == cx.identity.id);
-        let turn = |place: usize| self.told_at + place as u32 * 2 * STEADY * cx.config.interval;
-        if place.is_none_or(|place| cx.now.boot < turn(place))
+        let reported = self.reported.filter(|reported| reported.electorate == view.electorate.since)?;
+        let votes = reported.votes(view);
+        let mut healthy = votes.voters.iter().filter(|(_, condition)| *condition == VoterCondition::Well);
+        let rank = healthy.position(|(id, _)| *id == cx.identity.id);
+        let turn = |rank: usize| self.reported_at + rank as u32 * 2 * STEADY_INTERVALS * cx.config.interval;
+        if rank.is_none_or(|rank| cx.now.boot < turn(rank))
             || votes.may_fail().is_none()
             || votes.count(VoterCondition::DiskLost) == 0
         {
             return None;
         }
-        // A node that now runs without a disk cannot vote, nor can one that cannot follow the views.
+        // A node that now runs without storage, or does not support the cluster version, cannot vote.
         let diskless = |(id, _): &(NodeId, _)| {
             let record = membership.members.record(id.key());
             record.is_some_and(|record| {
@@ -90,7 +94,7 @@ impl VoterHealth {
         votes.voters.into_iter().all(|(id, _)| names.insert(id, ())).then_some(names)
     }
 
-    /// Tells which of the voters that this node has asked for are missing, when that has lasted, and again when it changes.
+    /// Reports the requested voters that are missing, once that has lasted and whenever the list changes.
     pub(crate) fn report_missing_voters(
         &mut self,
         cx: &mut Context,
@@ -102,15 +106,15 @@ impl VoterHealth {
             self.awaited.clear();
             return;
         };
-        if cx.now.boot < since + STEADY * cx.config.interval {
+        if cx.now.boot < since + STEADY_INTERVALS * cx.config.interval {
             return;
         }
-        let there = |name: &&NodeId| {
+        let present = |name: &&NodeId| {
             let record = membership.members.of(name.key()).map(|slot| &slot.record.identity);
             record.is_some_and(|identity| identity.storage != StorageId::default() && reads(identity, level))
                 && !detection.doubts(name.key())
         };
-        let missing: Vec<NodeId> = names.keys().filter(|name| !there(name)).cloned().collect();
+        let missing: Vec<NodeId> = names.keys().filter(|name| !present(name)).cloned().collect();
         if missing != self.awaited {
             self.awaited.clone_from(&missing);
             if !missing.is_empty() {
@@ -120,16 +124,16 @@ impl VoterHealth {
     }
 }
 
-/// What this node knows of the voters.
-pub(crate) struct Look<'a> {
+/// The sources from which the voters' health is derived.
+pub(crate) struct HealthSources<'a> {
     pub(crate) membership: &'a Membership,
     pub(crate) detection: &'a Detection,
     pub(crate) quorum: &'a Quorum,
-    /// Those that are known to have been alive lately.
+    /// The voters known to have been alive recently.
     pub(crate) in_touch: InTouch,
 }
 
-impl Look<'_> {
+impl HealthSources<'_> {
     fn state(&self, cx: &Context, view: &View) -> State {
         let mut conditions = [VoterCondition::Well; VOTERS_MAX];
         let voters = view.electorate.voters.iter().enumerate();
@@ -139,7 +143,6 @@ impl Look<'_> {
         State { electorate: view.electorate.since, conditions }
     }
 
-    /// How the voters are now.
     pub(crate) fn votes(&self, cx: &Context, view: &View) -> Votes {
         self.state(cx, view).votes(view)
     }
@@ -154,15 +157,15 @@ impl Look<'_> {
         let key = name.key();
         let identity = self.membership.members.record(key).map(|record| &record.identity);
         let slot = self.membership.members.of(key);
-        // Nothing is decided against it. Whoever has just stopped was still heard lately.
+        // A voter that has just stopped is still in touch, so the view must also have no verdict against it.
         let takes_part = slot.is_some_and(|slot| view.is_good(name, slot.record.identity.incarnation));
-        let disk = identity.map(|identity| identity.storage);
+        let actual = identity.map(|identity| identity.storage);
         match () {
             () if *storage == cx.identity.storage && self.quorum.is_broken() => VoterCondition::DiskFailed,
             () if *storage == cx.identity.storage => VoterCondition::Well,
-            // It says nothing that counts, whatever its disk.
+            // An outdated release cannot vote, whatever its storage.
             () if identity.is_some_and(|identity| !reads(identity, view.level())) => VoterCondition::Silent,
-            () if disk.is_some_and(|disk| disk != *storage) => VoterCondition::DiskLost,
+            () if actual.is_some_and(|actual| actual != *storage) => VoterCondition::DiskLost,
             () if !heard || !takes_part || self.detection.doubts(key) => VoterCondition::Silent,
             () if self.quorum.lacks_voucher_from(storage) => {
                 let suspected = slot.is_some_and(|slot| slot.accusers > 0);

@@ -1,13 +1,14 @@
-//! The end of a life is known, however many events are lost.
+//! The end of an incarnation is reported, however many events are lost.
 
 use std::time::Duration;
 
 use crate::config::Config;
+use crate::core::context::tests::identity;
 use crate::core::events::event::{Event, Refusal};
 use crate::core::membership::members::Merged;
-use crate::core::quorum::{Cause, Delta, Durable, Epoch, Founders, Gone, View, Voters, VouchFor};
+use crate::core::quorum::{Cause, Delta, Epoch, Founders, Gone, View, Voters, VouchFor};
 use crate::core::types::identity::{BootId, Identity, Incarnation, InstanceId, NodeId, StorageId};
-use crate::core::types::record::{Metadata, Record};
+use crate::core::types::record::Record;
 use crate::core::types::time::Now;
 use crate::core::{End, Node, Over, Setup, Why};
 use crate::wire::{Frame, Head, Minor};
@@ -22,23 +23,12 @@ fn incarnation(number: u64) -> Incarnation {
     Incarnation::new(number).expect("in range")
 }
 
-/// The third life of a node that keeps as few events as possible.
+/// Incarnation 3 of a node with the smallest event queue.
 fn node(seeds: &[&str], view: Option<View>) -> Node {
-    let setup = Setup {
-        config: Config::builder("end").events_max(16).build().expect("valid"),
-        identity: Identity {
-            id: NodeId::new("n1").expect("a name"),
-            storage: StorageId([1; 16]),
-            incarnation: incarnation(3),
-            boot: BootId([1; 16]),
-        },
-        addr: "10.0.0.1:7000".parse().expect("an address"),
-        seeds: seeds.iter().map(|seed| seed.parse().expect("an address")).collect(),
-        metadata: Metadata::default(),
-        durable: Durable { view: view.map(Into::into), ..Durable::default() },
-        rng_seed: 1,
-    };
-    Node::new(Now::from(NOW), setup)
+    let identity = Identity { incarnation: incarnation(3), ..identity(1) };
+    let seeds = seeds.iter().map(|seed| seed.parse().expect("an address")).collect();
+    let setup = super::setup(Config::builder("end").events_max(16), identity, 1, view);
+    Node::new(Now::from(NOW), Setup { seeds, ..setup })
 }
 
 fn refuse(node: &mut Node, reason: Refusal) {
@@ -52,7 +42,7 @@ fn refuse(node: &mut Node, reason: Refusal) {
 }
 
 /// Adds so many events that all earlier ones are lost.
-fn crowd_out(node: &mut Node) {
+fn overflow_events(node: &mut Node) {
     (0..16).for_each(|_| refuse(node, Refusal::Full));
     assert!(matches!(node.poll_event(), Some(Event::Lagged { .. })));
     let left: Vec<Event> = std::iter::from_fn(|| node.poll_event()).collect();
@@ -63,7 +53,7 @@ fn crowd_out(node: &mut Node) {
 }
 
 #[test]
-fn that_a_life_is_over_is_not_lost_with_events() {
+fn the_end_of_an_incarnation_survives_lost_events() {
     let at = |number| Refusal::Incarnation { highest: incarnation(number) };
     let floor = Refusal::BelowFloor { highest: incarnation(9) };
     let rewound = Refusal::Rewound { highest: incarnation(3) };
@@ -80,7 +70,7 @@ fn that_a_life_is_over_is_not_lost_with_events() {
         let mut node = node(seeds, None);
         assert_eq!(node.is_ready(), seeds.is_empty());
         refuse(&mut node, reason);
-        crowd_out(&mut node);
+        overflow_events(&mut node);
         let over = node.over().map(|over| (over.highest.get(), over.why));
         assert_eq!(over, expected, "{reason:?}, {seeds:?}");
         assert_eq!(node.is_rewound(), reason == rewound);
@@ -97,18 +87,17 @@ fn of_several_refusals_the_highest_says_what_to_exceed() {
 }
 
 #[test]
-fn one_that_leaves_begins_no_other_life_and_says_how_it_ended() {
+fn a_leaving_node_does_not_rejoin_and_reports_how_it_ended() {
     let mut node = node(&[], None);
     assert_eq!(node.end(), None);
     refuse(&mut node, Refusal::Rewound { highest: incarnation(3) });
     node.leave(Now::from(NOW)).expect("runs");
-    assert_eq!(node.end(), Some(End::Left { acknowledged: 0, told: 0 }), "there is nobody to tell");
+    assert_eq!(node.end(), Some(End::Left { acknowledged: 0, told: 0 }), "it has no neighbours");
     assert_eq!(node.over(), None);
-    assert!(node.is_rewound(), "the disk is none the better for that");
+    assert!(node.is_rewound(), "the storage is still rolled back");
 }
 
-/// The disk is older than the life on record. Any next life that is not above the one on record would be over as it
-/// begins.
+/// The storage is older than the tombstone. An incarnation that is not above the tombstone would end as soon as it starts.
 #[test]
 fn the_next_life_begins_above_the_one_on_record() {
     let mut node = node(&[], Some(view_with(Some(1_000))));
@@ -117,8 +106,7 @@ fn the_next_life_begins_above_the_one_on_record() {
     assert_eq!(node.over(), Some(Over { highest: incarnation(1_000), why }));
 }
 
-/// I2, I3: another process of this name owns a lease, in this incarnation or a later one. The member that let this
-/// process in did not remember that.
+/// I2, I3: another process of this name holds a lease, in this incarnation or a later one. The admitting member did not know.
 #[test]
 fn a_life_that_an_owner_of_its_name_outranks_is_over() {
     let (own, other) = (BootId([1; 16]), BootId([2; 16]));
@@ -142,8 +130,7 @@ fn a_life_that_an_owner_of_its_name_outranks_is_over() {
     }
 }
 
-/// The same case, as seen by other members: they do not let the process in. If its disk has gone back, they find out,
-/// even though only the view shows it.
+/// The same case on other members: they refuse the process, and detect rolled-back storage even if only the view shows it.
 #[test]
 fn a_life_that_an_owner_of_its_name_outranks_is_not_let_in() {
     let first = Identity { id: NodeId::new("n2").expect("a name"), ..node(&[], None).identity().clone() };
@@ -160,11 +147,8 @@ fn a_life_that_an_owner_of_its_name_outranks_is_not_let_in() {
     let mut early = self::node(&[], Some(view_with(None)));
     assert!(matches!(early.learn_record(&record.clone().into(), true), Merged::New));
     early.on_adopted(&view, None, false);
-    assert!(
-        early.membership.members.of(record.identity.id.key()).is_none(),
-        "it has to introduce itself again"
-    );
-    assert_eq!(early.membership.outlived.len(), 1, "nor may it be dead without anybody to say so (I4)");
+    assert!(early.membership.members.of(record.identity.id.key()).is_none(), "it must join again");
+    assert_eq!(early.membership.outlived.len(), 1, "it must still get a verdict (I4)");
     // A member that remembers the owner reports a conflict of two processes.
     record.identity = owner.clone();
     assert!(matches!(node.learn_record(&record.clone().into(), true), Merged::New));
@@ -181,7 +165,7 @@ fn owned(owner: Identity) -> std::sync::Arc<View> {
     view_with(None).after(&Delta::Acquire { lease, owner, request: 1 }).expect("free")
 }
 
-/// A view that has incarnation `gone` of this node on record as dead, if there is one.
+/// A view with a tombstone for incarnation `gone` of this node, if given.
 fn view_with(gone: Option<u64>) -> View {
     let mut voters = Voters::default();
     for number in 1..=3 {
@@ -197,10 +181,9 @@ fn view_with(gone: Option<u64>) -> View {
     view
 }
 
-/// The epoch is that of the view that recorded the end, even if a later view is stored. It is none if only others say
-/// that the life is over.
+/// The epoch is that of the view that recorded the eviction, even if a later one is stored. It is `None` after a mere refusal.
 #[test]
-fn an_eviction_is_told_with_the_view_that_decided_it() {
+fn an_eviction_is_reported_with_the_view_that_decided_it() {
     for (gone, expected) in [(Some(3), Some(epoch(4))), (None, None)] {
         let mut node = node(&[], Some(view_with(gone)));
         refuse(&mut node, Refusal::Incarnation { highest: incarnation(3) });

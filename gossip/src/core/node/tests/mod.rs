@@ -1,4 +1,4 @@
-//! What needs several rooms. Each room has tests of its own.
+//! Tests that need several components. Each component also has its own.
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
 mod ends;
@@ -6,3 +6,16 @@ mod handover;
 mod names;
 mod rosters;
 mod votes;
+
+use crate::config::ConfigBuilder;
+use crate::core::Setup;
+use crate::core::context::tests::addr;
+use crate::core::quorum::{Durable, View};
+use crate::core::types::identity::Identity;
+
+/// The setup of a node without seeds, at the address with this number.
+fn setup(config: ConfigBuilder, identity: Identity, number: u8, view: Option<View>) -> Setup {
+    let (config, metadata) = (config.build().expect("valid"), Default::default());
+    let durable = Durable { view: view.map(Into::into), ..Durable::default() };
+    Setup { config, identity, addr: addr(number), seeds: Vec::new(), metadata, durable, rng_seed: 1 }
+}

@@ -1,4 +1,4 @@
-//! Who may bear a name (I2), and which cluster a node belongs to.
+//! Name conflicts (I2) and cluster ids.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -20,22 +20,16 @@ struct Net {
 }
 
 impl Net {
-    /// Starts a node that calls the nodes 1 to 3. If it `founded` a history with a disk, it has its first view.
+    /// Starts a node with the seeds 1 to 3. If `founded` gives a storage id, the node has bootstrapped its own cluster with it.
     fn start(&mut self, at: u8, identity: Identity, founded: Option<u8>) {
         let view = founded.map(|disk| {
             let mut voters = Voters::default();
             assert!(voters.insert(StorageId([disk; 16]), identity.id.clone()));
             Founders { voters, vouch_for: VouchFor::clamped(Duration::from_secs(1)) }.view()
         });
-        let setup = Setup {
-            config: Config::builder("names").full_mesh_max(8).build().expect("valid"),
-            identity,
-            addr: addr(at),
-            seeds: (1..=3).filter(|&seed| seed != at).map(addr).collect(),
-            metadata: Metadata::default(),
-            durable: Durable { view: view.map(Into::into), ..Durable::default() },
-            rng_seed: at.into(),
-        };
+        let seeds = (1..=3).filter(|&seed| seed != at).map(addr).collect();
+        let setup = super::setup(Config::builder("names").full_mesh_max(8), identity, at, view);
+        let setup = Setup { seeds, rng_seed: at.into(), ..setup };
         self.nodes.push((addr(at), Node::new(Now::from(self.now), setup)));
     }
 
@@ -56,7 +50,7 @@ impl Net {
                     node.handle_written(Now::from(self.now), true);
                 }
             }
-            // Answers to answers within the same moment.
+            // Replies to replies arrive within the same instant.
             for _ in 0..8 {
                 for from in 0..self.nodes.len() {
                     while let Some(sent) = self.nodes[from].1.poll_transmit(&mut buf) {
@@ -76,9 +70,9 @@ impl Net {
         std::iter::from_fn(|| node.poll_event()).collect()
     }
 
-    fn knows(&self, at: u8, whom: &Identity) -> bool {
+    fn knows(&self, at: u8, wanted: &Identity) -> bool {
         let node = self.nodes.iter().find(|(known, _)| *known == addr(at)).map(|(_, node)| node);
-        node.is_some_and(|node| node.members().any(|member| member.record.identity == *whom))
+        node.is_some_and(|node| node.members().any(|member| member.record.identity == *wanted))
     }
 }
 
@@ -87,8 +81,7 @@ fn copy_of(number: u8, incarnation: Incarnation) -> Identity {
     Identity { storage: StorageId([99; 16]), boot: BootId([99; 16]), incarnation, ..identity(number) }
 }
 
-/// Whatever incarnation the copy begins with: it may have been told to rise, or take it from its clock. In a cluster of
-/// twelve, not everybody observes everybody.
+/// The copy may start with any incarnation, from a refusal or from its clock. A cluster of twelve is no full mesh.
 #[test]
 fn a_copied_configuration_ends_no_running_node() {
     for (count, incarnation) in [(3, Incarnation::FIRST), (3, Incarnation::MAX), (12, Incarnation::MAX)] {
@@ -101,12 +94,12 @@ fn a_copied_configuration_ends_no_running_node() {
         for at in 1..=count {
             assert!(net.knows(at, &identity(1)) && !net.knows(at, &copy), "node {at} of {count}");
         }
-        // Those that the copy calls, the running one among them.
+        // The copy's seeds, which include the running node.
         for at in 1..=3 {
-            let said = net.events(at);
+            let events = net.events(at);
             let conflict =
                 |event: &&Event| matches!(event, Event::NameConflict { other, .. } if *other == copy.boot);
-            assert_eq!(said.iter().filter(conflict).count(), 1, "node {at} says so once: {said:?}");
+            assert_eq!(events.iter().filter(conflict).count(), 1, "node {at} reports it once: {events:?}");
         }
         let refused = net.events(99);
         let conflict = |event: &Event| matches!(event, Event::Refused { reason: Refusal::NameConflict, .. });
@@ -115,10 +108,10 @@ fn a_copied_configuration_ends_no_running_node() {
     }
 }
 
-/// The driver begins a life above the incarnation that the refusal names.
+/// The driver starts an incarnation above the one in the refusal.
 #[test]
-fn a_rebuilt_node_gets_back_in_once_its_former_life_is_silent() {
-    // At its old address, where nobody else can be, or at another one, once the others suspect its former life.
+fn a_rebuilt_node_rejoins_once_its_previous_incarnation_is_silent() {
+    // At its old address, which no other process can have, or at another once the others suspect its previous incarnation.
     for (at, count) in [(2, 2), (99, 2), (2, 3), (99, 3), (99, 12)] {
         let mut net = Net::of(count);
         net.pass(Duration::from_secs(60));
@@ -126,9 +119,9 @@ fn a_rebuilt_node_gets_back_in_once_its_former_life_is_silent() {
         net.pass(Duration::from_secs(1));
         net.start(at, copy_of(2, Incarnation::FIRST), None);
         net.pass(Duration::from_secs(10));
-        let told = net.events(at);
+        let refusals = net.events(at);
         let over = net.nodes.last().and_then(|(_, node)| node.over());
-        let over = over.unwrap_or_else(|| panic!("{at} of {count} was told {told:?}; {:?}", net.events(1)));
+        let over = over.unwrap_or_else(|| panic!("{at} of {count} got {refusals:?}; {:?}", net.events(1)));
         net.nodes.pop();
         let again = copy_of(2, over.highest.next());
         net.start(at, again.clone(), None);
@@ -138,7 +131,7 @@ fn a_rebuilt_node_gets_back_in_once_its_former_life_is_silent() {
 }
 
 #[test]
-fn nodes_of_two_histories_stay_apart_whoever_knows_both() {
+fn two_clusters_stay_apart_even_if_a_node_knows_both() {
     let mut net = Net { nodes: Vec::new(), now: Duration::ZERO };
     net.start(1, identity(1), Some(1));
     net.start(2, identity(2), Some(2));
@@ -152,12 +145,12 @@ fn nodes_of_two_histories_stay_apart_whoever_knows_both() {
     assert_eq!(genesis.len(), 3);
     for (at, other) in [(1, 1), (2, 0)] {
         let named = |event: &Event| matches!(event, Event::Refused { reason: Refusal::OtherCluster { genesis: of }, .. } if *of == genesis[other]);
-        let said = net.events(at);
-        assert!(said.iter().any(named), "node {at}: {said:?}");
+        let events = net.events(at);
+        assert!(events.iter().any(named), "node {at}: {events:?}");
     }
 }
 
-/// The seed runs, and says nothing that the caller could read. Its silence alone would not tell why.
+/// The seed runs, but the joining node cannot decode its datagrams. Silence alone would not show the cause.
 #[test]
 fn a_seed_of_a_cluster_with_another_name_is_reported_once() {
     let mut net = Net::of(2);
@@ -172,8 +165,9 @@ fn a_seed_of_a_cluster_with_another_name_is_reported_once() {
     };
     net.nodes.push((addr(9), Node::new(Now::from(net.now), setup)));
     net.pass(Duration::from_secs(20));
-    let told = |event: &&Event| matches!(event, Event::SeedOfOtherCluster { addr: seed } if *seed == addr(1));
-    assert_eq!(net.events(9).iter().filter(told).count(), 1);
+    let foreign =
+        |event: &&Event| matches!(event, Event::SeedOfOtherCluster { addr: seed } if *seed == addr(1));
+    assert_eq!(net.events(9).iter().filter(foreign).count(), 1);
     assert!(!net.events(1).iter().any(|event| matches!(event, Event::SeedOfOtherCluster { .. })));
     // The two do not go on answering each other.
     let (_, seed) = &net.nodes[0];

@@ -1,4 +1,4 @@
-//! What a node takes in from lists of members.
+//! Adding members from lists and rosters.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -25,23 +25,14 @@ fn record(number: u8, incarnation: u64) -> Arc<Record> {
     Arc::new(Record { identity, version: Version::FIRST, addr, status: Status::Running, metadata })
 }
 
-/// Node n0 in its second life, in a cluster that is too large for a full mesh.
+/// Node n0 in incarnation 2, in a cluster that is too large for a full mesh.
 fn node(members_max: usize) -> Node {
     Node::new(Now::from(NOW), setup(members_max))
 }
 
 fn setup(members_max: usize) -> Setup {
-    let first = record(0, 2);
     let config = Config::builder("many").full_mesh_max(8).members_max(members_max);
-    Setup {
-        config: config.build().expect("valid"),
-        identity: first.identity.clone(),
-        addr: first.addr,
-        seeds: Vec::new(),
-        metadata: Metadata::default(),
-        durable: Durable::default(),
-        rng_seed: 1,
-    }
+    super::setup(config, record(0, 2).identity.clone(), 0, None)
 }
 
 fn roster(own: u64) -> Roster {
@@ -63,8 +54,7 @@ fn known(node: &Node) -> Vec<Identity> {
 fn a_roster_introduces_its_members_as_one_by_one() {
     let mut expected = node(100);
     expected.introduce(Now::from(NOW), (1..40).map(|number| record(number, 1)));
-    // The roster lists the node itself in its present life, an earlier one, or a later one. In the last case, the
-    // node already knows another member.
+    // The roster lists the node in its current, an earlier or a later incarnation. In the last case, the node knows another member.
     for (own, acquainted) in [(2, false), (1, false), (3, false), (2, true)] {
         let mut node = node(100);
         if acquainted {
@@ -82,7 +72,7 @@ fn a_roster_introduces_its_members_as_one_by_one() {
 }
 
 #[test]
-fn whoever_is_on_record_as_dead_is_introduced_in_a_later_life_only() {
+fn an_evicted_node_is_introduced_only_in_a_later_incarnation() {
     use crate::core::quorum::{Cause, Epoch, Founders, Gone, Voters, VouchFor};
 
     for all_at_once in [false, true] {
@@ -106,7 +96,7 @@ fn whoever_is_on_record_as_dead_is_introduced_in_a_later_life_only() {
 }
 
 #[test]
-fn a_roster_takes_back_no_farewell() {
+fn a_roster_does_not_undo_a_leave() {
     let mut node = node(100);
     node.introduce(Now::from(NOW), [record(7, 1)]);
     let mut farewell = Record::clone(&record(7, 1));
@@ -119,7 +109,7 @@ fn a_roster_takes_back_no_farewell() {
 
 /// The node keeps its own record. Otherwise its next version could be one that others have already seen.
 #[test]
-fn a_roster_replaces_no_word_of_the_node_itself() {
+fn a_roster_does_not_replace_the_own_record() {
     let mut node = node(100);
     node.set_metadata(Now::from(NOW), "rack", "12").expect("fits");
     let own = node.record().clone();
@@ -149,7 +139,7 @@ fn what_one_node_learns_the_others_that_share_a_roster_do_not() {
 }
 
 #[test]
-fn no_more_members_are_taken_in_than_there_may_be() {
+fn a_roster_respects_members_max() {
     let mut node = node(20);
     node.introduce_all(Now::from(NOW), &roster(2));
     assert_eq!(node.membership.members.len(), 20);

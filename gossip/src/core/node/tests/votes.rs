@@ -1,33 +1,17 @@
-//! What a node believes of voters and observers, and what it remembers of them.
+//! Which messages of voters and observers a node accepts, and which addresses it remembers.
 
-use std::net::SocketAddr;
 use std::time::Duration;
 
 use crate::config::Config;
-use crate::core::quorum::{
-    Delta, Durable, Envelope, Founders, Message, Subject, Subjects, View, Voters, VouchFor,
-};
-use crate::core::types::identity::{BootId, Identity, Incarnation, NodeId, StorageId, Version};
+use crate::core::Node;
+use crate::core::context::tests::{addr, identity, record};
+use crate::core::quorum::{Delta, Envelope, Founders, Message, Subject, Subjects, View, Voters, VouchFor};
+use crate::core::types::identity::Incarnation;
 use crate::core::types::opinion::Opinion;
-use crate::core::types::record::{Metadata, Record, Status};
 use crate::core::types::time::Now;
-use crate::core::{Node, Setup};
 use crate::wire::{Frame, Head, Minor, decode};
 
-fn identity(number: u8) -> Identity {
-    Identity {
-        id: NodeId::new(format!("n{number}")).expect("a name"),
-        storage: StorageId([number; 16]),
-        incarnation: Incarnation::FIRST,
-        boot: BootId([number; 16]),
-    }
-}
-
-fn addr(number: u8) -> SocketAddr {
-    SocketAddr::from(([10, 0, 0, number], 7000))
-}
-
-/// The first view of a history with voters 1 to `count`.
+/// View 0 of a cluster with voters 1 to `count`.
 fn founders(count: u8) -> View {
     let mut voters = Voters::default();
     for number in 1..=count {
@@ -43,32 +27,19 @@ fn voter(view: View) -> Node {
 
 /// The node with this number, which has stored this view.
 fn node(number: u8, view: View) -> Node {
-    let setup = Setup {
-        config: Config::builder("voters").build().expect("valid"),
-        identity: identity(number),
-        addr: addr(number),
-        seeds: Vec::new(),
-        metadata: Metadata::default(),
-        durable: Durable { view: Some(view.into()), ..Durable::default() },
-        rng_seed: 1,
-    };
-    Node::new(Now::from(Duration::ZERO), setup)
+    Node::new(
+        Now::from(Duration::ZERO),
+        super::setup(Config::builder("voters"), identity(number), number, Some(view)),
+    )
 }
 
 fn introduce(node: &mut Node, number: u8) {
-    let record = Record {
-        identity: identity(number),
-        version: Version::FIRST,
-        addr: addr(number),
-        status: Status::Running,
-        metadata: Metadata::default(),
-    };
-    node.introduce(Now::from(Duration::ZERO), [record.into()]);
+    node.introduce(Now::from(Duration::ZERO), [record(number)]);
 }
 
 /// Otherwise the list would grow with every node that comes and goes.
 #[test]
-fn only_voters_are_remembered_beyond_their_lives() {
+fn only_voters_are_remembered_after_their_removal() {
     let mut node = voter(founders(2));
     for number in 2..100 {
         introduce(&mut node, number);
@@ -80,13 +51,13 @@ fn only_voters_are_remembered_beyond_their_lives() {
 }
 
 /// Voter 1 of three. Its view has node 5 suspended, and it knows the other voters and node 4.
-struct Judge {
+struct Voter {
     node: Node,
     now: Duration,
     view: View,
 }
 
-impl Judge {
+impl Voter {
     const SUBJECT: u8 = 5;
 
     fn new() -> Self {
@@ -98,7 +69,7 @@ impl Judge {
         Self { node, now: Duration::ZERO, view: View::clone(&view) }
     }
 
-    /// Lets time pass. Returns what the voter says about views meanwhile.
+    /// Advances time. Returns the quorum messages that the voter sends meanwhile.
     fn wait(&mut self, length: Duration) -> Vec<Message> {
         let (until, mut said) = (self.now + length, Vec::new());
         while self.now < until {
@@ -118,8 +89,8 @@ impl Judge {
         said
     }
 
-    /// What the voter says about a subject when voter 2 asks it as an observer.
-    fn testimony(&mut self, subject: Subject) -> Option<Opinion> {
+    /// The voter's reply to voter 2's observer poll about a subject.
+    fn poll_reply(&mut self, subject: Subject) -> Option<Opinion> {
         let message = Message::Inquire { question: 4, subject };
         let envelope = Envelope { genesis: self.view.genesis, from: identity(2).storage, message };
         let head = Head::Quorum(Box::new(envelope.clone()));
@@ -152,8 +123,7 @@ impl Judge {
         assert!(self.node.counters().heartbeats > 0);
     }
 
-    /// Delivers a message in the names of voters 2 and 3, each time sent by the node that `by` gives for it. Returns
-    /// whether the voter then begins a ballot.
+    /// Delivers a message in the names of voters 2 and 3, sent by the nodes in `by`. Returns whether the voter then begins a ballot.
     fn begins(&mut self, message: &Message, by: [u8; 2]) -> bool {
         for (author, by) in [2, 3].into_iter().zip(by) {
             let envelope = Envelope {
@@ -171,37 +141,35 @@ impl Judge {
     }
 }
 
-/// E2: an observer speaks only of a life that it has heard. Knowing a life from others is not enough, and neither is
-/// having heard an earlier one.
+/// E2: an observer reports only on an incarnation that it has heard, not on one known from gossip or from hearing an earlier one.
 #[test]
 fn an_observer_says_nothing_of_a_life_that_it_never_heard() {
-    let mut observer = Judge::new();
+    let mut observer = Voter::new();
     let instance = |incarnation| Subject { id: identity(4).id, incarnation };
-    assert_eq!(observer.testimony(instance(Incarnation::FIRST)), None, "it knows of it, and no more");
+    assert_eq!(observer.poll_reply(instance(Incarnation::FIRST)), None, "it knows of it, and no more");
     observer.hear(4);
-    assert_eq!(observer.testimony(instance(Incarnation::FIRST)), Some(Opinion::Trust));
-    assert_eq!(observer.testimony(instance(Incarnation::FIRST.next())), None, "another machine, perhaps");
+    assert_eq!(observer.poll_reply(instance(Incarnation::FIRST)), Some(Opinion::Trust));
+    assert_eq!(observer.poll_reply(instance(Incarnation::FIRST.next())), None, "another machine, perhaps");
 }
 
-/// D1: the words of two voters make a majority of three. They count only if these voters send them themselves, not if a
-/// node that has heard them passes them on.
+/// D1: two voters are a majority of three. Their messages count only if they send them themselves, not if another node forwards them.
 #[test]
 fn an_answer_and_a_certificate_count_only_from_their_author() {
-    let subject = Subject { id: identity(Judge::SUBJECT).id, incarnation: Incarnation::FIRST };
+    let subject = Subject { id: identity(Voter::SUBJECT).id, incarnation: Incarnation::FIRST };
     for certificate in [false, true] {
-        let mut judge = Judge::new();
-        let asked = judge.wait(Duration::from_millis(200)).into_iter().find_map(|message| match message {
+        let mut voter = Voter::new();
+        let asked = voter.wait(Duration::from_millis(200)).into_iter().find_map(|message| match message {
             Message::Ask { question, subject: of } if of == subject => Some(question),
             _ => None,
         });
-        let (question, subject) = (asked.expect("whoever is suspended is a case"), subject.clone());
+        let (question, subject) = (asked.expect("a suspended node has a suspicion round"), subject.clone());
         let message = match certificate {
-            true => Message::Certificate { subject, since: judge.view.epoch },
+            true => Message::Certificate { subject, since: voter.view.epoch },
             false => Message::Answer { question, subject, opinion: Opinion::Trust },
         };
         for by in [[4, 4], [3, 2], [2, 4], [2, 2]] {
-            assert!(!judge.begins(&message, by), "{message:?} by {by:?}");
+            assert!(!voter.begins(&message, by), "{message:?} by {by:?}");
         }
-        assert!(judge.begins(&message, [2, 3]), "{message:?}");
+        assert!(voter.begins(&message, [2, 3]), "{message:?}");
     }
 }

@@ -1,8 +1,7 @@
-//! Readings of the members on whom nothing was decided (E3), with some hysteresis.
+//! Liveness estimates, with hysteresis, for members without a decided verdict (E3).
 //!
-//! Nearly all members have the same reading, whatever it is. It is kept once, and only members with another reading are
-//! kept separately. And as long as what is read of all stays the same, only those are read anew about whom something has
-//! changed. So the cost depends neither on how many members there are, nor on how many are doubted.
+//! Nearly all members share one estimate, so only the exceptions are stored. While the shared inputs stay the same, only changed
+//! members are estimated again. The cost thus depends neither on the number of members nor on how many are doubted.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,150 +10,141 @@ use crate::core::types::identity::Key;
 use crate::core::types::standing::Standing;
 use crate::core::view::Epoch;
 
-/// The readings as they were last reported.
+/// The estimates as last reported.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Readings {
-    /// The reading of all members that are not set apart. None before the first round.
-    common: Option<Reading>,
-    /// Members that have another reading, or none yet.
-    apart: BTreeMap<Key, Option<Reading>>,
-    /// Whom to read in the next round, whatever it is about: something has changed about them, or their reading may change by itself.
-    open: BTreeSet<Key>,
-    /// What the readings were based on.
-    made_of: Option<Grounds>,
-    /// Whether the contrary of some reading is true now. If that lasts, the reading changes.
+pub(super) struct Estimates {
+    /// The estimate for all members that are not exceptions. `None` before the first round.
+    common: Option<Estimate>,
+    /// Members that have a different estimate, or none yet.
+    exceptions: BTreeMap<Key, Option<Estimate>>,
+    /// Members that the next round must estimate: they have changed, or their estimate may change with time.
+    dirty: BTreeSet<Key>,
+    inputs: Option<Inputs>,
+    /// Whether the inputs contradict some estimate. If that lasts, the estimate changes.
     unsteady: bool,
 }
 
-/// All that readings depend on. As long as it stays the same, nothing has to be read anew.
+/// Everything that the estimates depend on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Grounds {
-    /// What concerns single members: anybody's opinions, and what is decided.
+pub(super) struct Inputs {
+    /// The revision and epoch cover what concerns single members: opinions and decided verdicts.
     pub(super) revision: u64,
     pub(super) epoch: Epoch,
-    pub(super) of_all: OfAll,
+    pub(super) shared: SharedInputs,
 }
 
-/// What the readings of all members depend on.
+/// The inputs that affect all members.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct OfAll {
+pub(super) struct SharedInputs {
     pub(super) in_touch: InTouch,
     pub(super) standing: Standing,
-    /// Since when the voters vote.
+    /// The epoch at which the voter configuration began.
     pub(super) electorate: Epoch,
     pub(super) full_mesh: bool,
 }
 
-/// The reading of one member, or of many.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-struct Reading {
+struct Estimate {
     alive: bool,
-    /// For how many intervals the contrary has been true.
+    /// For how many intervals the inputs have contradicted `alive`.
     contrary: u32,
 }
 
-/// For how many intervals the contrary must be true before a reading changes.
-const STEADY: u32 = 2;
+/// How long the inputs must contradict an estimate before it changes.
+const STEADY_INTERVALS: u32 = 2;
 
-/// A round of readings: the common reading before it, whether it has changed and is reported, and whether it is about all members,
-/// or only about those that are open.
+/// One round of estimates: the previous common estimate, whether the new one is reported, and whether all members are covered.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Round {
-    before: Option<Reading>,
-    pub(super) told: bool,
-    pub(super) of_all: bool,
+    before: Option<Estimate>,
+    pub(super) report: bool,
+    pub(super) is_full: bool,
 }
 
-impl Reading {
-    /// The reading that follows `before`, and whether it is to be reported.
+impl Estimate {
+    /// The estimate that follows `before`, and whether to report it.
     fn next(before: Option<Self>, alive: bool) -> (Self, bool) {
         match before {
             None => (Self { alive, contrary: 0 }, true),
             Some(before) if before.alive == alive => (Self { alive, contrary: 0 }, false),
-            Some(before) if before.contrary + 1 >= STEADY => (Self { alive, contrary: 0 }, true),
+            Some(before) if before.contrary + 1 >= STEADY_INTERVALS => (Self { alive, contrary: 0 }, true),
             Some(before) => (Self { contrary: before.contrary + 1, ..before }, false),
         }
     }
 }
 
-impl Readings {
-    /// Whether a member is read as alive.
+impl Estimates {
     pub(super) fn is_alive(&self, key: Key) -> bool {
-        self.apart.get(&key).copied().unwrap_or(self.common).is_some_and(|reading| reading.alive)
+        self.exceptions.get(&key).copied().unwrap_or(self.common).is_some_and(|estimate| estimate.alive)
     }
 
-    /// Forgets the reading of a member, so that its next one is reported.
+    /// Forgets the estimate for a member, so that the next one is reported.
     pub(super) fn start_over(&mut self, key: Key) {
         if self.common.is_some() {
-            self.apart.insert(key, None);
-            self.open.insert(key);
+            self.exceptions.insert(key, None);
+            self.dirty.insert(key);
         }
     }
 
-    /// Notes that something has changed about these members.
-    pub(super) fn open(&mut self, members: impl IntoIterator<Item = Key>) {
-        self.open.extend(members);
+    pub(super) fn mark_dirty(&mut self, members: impl IntoIterator<Item = Key>) {
+        self.dirty.extend(members);
     }
 
-    /// Notes that something may have changed about every member.
-    pub(super) fn open_all(&mut self) {
-        self.made_of = None;
+    pub(super) fn mark_all_dirty(&mut self) {
+        self.inputs = None;
     }
 
-    /// Begins a round. None if nothing has changed since the last one and all readings are steady. During the round,
-    /// call [`read`](Self::read) for all members that [`take_open`](Self::take_open) returns. If the round is about all, also for
-    /// those that anybody doubts, or on whom something is decided.
-    pub(super) fn begin(&mut self, grounds: Grounds, alive: bool) -> Option<Round> {
-        if self.made_of == Some(grounds) && !self.unsteady {
+    /// Begins a round, unless the inputs are unchanged and all estimates are steady. Then call [`estimate`](Self::estimate) for each
+    /// member from [`take_dirty`](Self::take_dirty) and, in a full round, for each that is doubted or has a decided verdict.
+    pub(super) fn begin(&mut self, inputs: Inputs, alive: bool) -> Option<Round> {
+        if self.inputs == Some(inputs) && !self.unsteady {
             return None;
         }
-        let as_before = self.made_of.is_some_and(|before| before.of_all == grounds.of_all);
-        self.made_of = Some(grounds);
+        let as_before = self.inputs.is_some_and(|before| before.shared == inputs.shared);
+        self.inputs = Some(inputs);
         let before = self.common;
-        let (reading, told) = Reading::next(before, alive);
-        self.common = Some(reading);
-        self.unsteady = reading.contrary > 0;
-        Some(Round { before, told, of_all: !as_before || before != self.common })
+        let (estimate, report) = Estimate::next(before, alive);
+        self.common = Some(estimate);
+        self.unsteady = estimate.contrary > 0;
+        Some(Round { before, report, is_full: !as_before || before != self.common })
     }
 
-    /// The members to read in this round, in order: those that are open and, if it is about all, those that are set apart. Those that are
-    /// no longer members are forgotten.
-    pub(super) fn take_open(&mut self, round: Round, is_member: impl Fn(Key) -> bool) -> Vec<Key> {
-        let mut open = std::mem::take(&mut self.open);
-        if round.of_all {
-            open.extend(self.apart.keys());
+    /// The dirty members and, in a full round, the exceptions, sorted. Forgets those that are no longer members.
+    pub(super) fn take_dirty(&mut self, round: Round, is_member: impl Fn(Key) -> bool) -> Vec<Key> {
+        let mut dirty = std::mem::take(&mut self.dirty);
+        if round.is_full {
+            dirty.extend(self.exceptions.keys());
         }
-        open.retain(|&key| {
+        dirty.retain(|&key| {
             let member = is_member(key);
             if !member {
-                self.apart.remove(&key);
+                self.exceptions.remove(&key);
             }
             member
         });
-        open.into_iter().collect()
+        dirty.into_iter().collect()
     }
 
-    /// Reads one member, and returns whether the reading is to be reported. `alive` is none if something is decided on
-    /// the member; then its last reading is kept.
-    pub(super) fn read(&mut self, round: Round, key: Key, alive: Option<bool>) -> bool {
-        let before = self.apart.get(&key).copied().unwrap_or(round.before);
+    /// Updates one estimate and returns whether to report it. `alive` is `None` for a decided verdict, which keeps the estimate.
+    pub(super) fn estimate(&mut self, round: Round, key: Key, alive: Option<bool>) -> bool {
+        let before = self.exceptions.get(&key).copied().unwrap_or(round.before);
         let Some(alive) = alive else {
-            self.apart.insert(key, before);
-            // What is decided may be taken back, or go from the record.
-            self.open.insert(key);
+            self.exceptions.insert(key, before);
+            // A later view may lift the suspension or drop the tombstone.
+            self.dirty.insert(key);
             return false;
         };
-        let (reading, told) = Reading::next(before, alive);
-        if reading.contrary > 0 {
+        let (estimate, report) = Estimate::next(before, alive);
+        if estimate.contrary > 0 {
             self.unsteady = true;
-            self.open.insert(key);
+            self.dirty.insert(key);
         }
-        if self.common == Some(reading) {
-            self.apart.remove(&key);
+        if self.common == Some(estimate) {
+            self.exceptions.remove(&key);
         } else {
-            self.apart.insert(key, Some(reading));
+            self.exceptions.insert(key, Some(estimate));
         }
-        told
+        report
     }
 }
 
@@ -165,40 +155,39 @@ mod tests {
 
     const MEMBERS: u64 = 12;
 
-    fn grounds(revision: u64, of_all: u64) -> Grounds {
+    fn inputs(revision: u64, shared: u64) -> Inputs {
         let epoch = |number: u64| Epoch::try_from(number).expect("small");
         let (in_touch, standing) = (InTouch::default(), Standing::InQuorum);
-        let of_all = OfAll { in_touch, standing, electorate: epoch(of_all), full_mesh: true };
-        Grounds { revision, epoch: epoch(0), of_all }
+        let shared = SharedInputs { in_touch, standing, electorate: epoch(shared), full_mesh: true };
+        Inputs { revision, epoch: epoch(0), shared }
     }
 
-    /// Reads each member by itself, without a common reading.
+    /// The reference model, which estimates each member separately.
     #[derive(Default)]
-    struct Each(BTreeMap<Key, Reading>);
+    struct Each(BTreeMap<Key, Estimate>);
 
     impl Each {
-        fn read(&mut self, key: Key, alive: Option<bool>) -> bool {
+        fn estimate(&mut self, key: Key, alive: Option<bool>) -> bool {
             let Some(alive) = alive else { return false };
-            let (reading, told) = Reading::next(self.0.get(&key).copied(), alive);
-            self.0.insert(key, reading);
-            told
+            let (estimate, report) = Estimate::next(self.0.get(&key).copied(), alive);
+            self.0.insert(key, estimate);
+            report
         }
     }
 
-    /// Members come and go, are doubted and decided on, and the common reading changes. Whatever happens, the same is
-    /// reported of each member as if it were read by itself in each round.
+    /// Under random doubts, verdicts and changes of the common estimate, each member is reported as in the reference model.
     #[test]
-    fn what_is_kept_in_common_is_what_would_be_read_of_each() {
+    fn the_common_estimate_matches_separate_estimates() {
         for seed in 0..400 {
             let mut rng = Rng::new(seed);
-            let (mut readings, mut each) = (Readings::default(), Each::default());
-            let (mut common, mut of_all, mut parts) = (true, 0, 0);
+            let (mut estimates, mut each) = (Estimates::default(), Each::default());
+            let (mut common, mut shared, mut partial) = (true, 0, 0);
             let (mut doubted, mut decided) = (BTreeSet::new(), BTreeSet::new());
             for revision in 0..60 {
                 let all = rng.below(8) == 0;
                 if all {
                     common ^= rng.below(2) == 0;
-                    of_all += 1;
+                    shared += 1;
                 }
                 let mut toggle = |set: &mut BTreeSet<Key>, odds: usize| {
                     let keys: Vec<Key> = (0..MEMBERS).map(Key).filter(|_| rng.below(odds) == 0).collect();
@@ -209,41 +198,44 @@ mod tests {
                     }
                     keys
                 };
-                readings.open(toggle(&mut doubted, 9));
-                // What is decided is told by itself, and read anew when that is over.
+                estimates.mark_dirty(toggle(&mut doubted, 9));
+                // A decided verdict is reported separately, and the member is estimated again once it is lifted.
                 for key in toggle(&mut decided, 12) {
                     if decided.contains(&key) {
-                        readings.start_over(key);
+                        estimates.start_over(key);
                         each.0.remove(&key);
                     }
                 }
-                let round = readings.begin(grounds(revision, of_all), common).expect("the grounds are new");
-                parts += usize::from(!round.of_all);
-                let mut looked_at = readings.take_open(round, |_| true);
-                if round.of_all {
-                    looked_at.extend(doubted.iter().chain(&decided));
+                let round = estimates.begin(inputs(revision, shared), common).expect("the inputs are new");
+                partial += usize::from(!round.is_full);
+                let mut covered = estimates.take_dirty(round, |_| true);
+                if round.is_full {
+                    covered.extend(doubted.iter().chain(&decided));
                 }
                 for key in (0..MEMBERS).map(Key) {
                     let alive = (!decided.contains(&key)).then_some(common != doubted.contains(&key));
-                    let told =
-                        if looked_at.contains(&key) { readings.read(round, key, alive) } else { round.told };
-                    assert_eq!(told, each.read(key, alive), "{key:?} in round {revision} of seed {seed}");
-                    assert_eq!(readings.is_alive(key), each.0.get(&key).is_some_and(|reading| reading.alive));
+                    let report = if covered.contains(&key) {
+                        estimates.estimate(round, key, alive)
+                    } else {
+                        round.report
+                    };
+                    assert_eq!(report, each.estimate(key, alive), "{key:?}, round {revision}, seed {seed}");
+                    assert_eq!(estimates.is_alive(key), each.0.get(&key).is_some_and(|own| own.alive));
                 }
             }
-            assert!(parts > 10, "{parts} rounds were not about all");
+            assert!(partial > 10, "{partial} rounds were partial");
         }
     }
 
     #[test]
-    fn with_nobody_in_doubt_nobody_is_set_apart() {
-        let mut readings = Readings::default();
+    fn without_doubts_there_are_no_exceptions() {
+        let mut estimates = Estimates::default();
         for revision in 0..10 {
             let alive = revision < 5;
-            let round = readings.begin(grounds(revision, u64::from(alive)), alive);
-            assert_eq!(round.is_some_and(|round| round.told), revision == 0 || revision == 6, "{revision}");
-            assert!(round.is_some_and(|round| readings.take_open(round, |_| true).is_empty()));
+            let round = estimates.begin(inputs(revision, u64::from(alive)), alive);
+            assert_eq!(round.is_some_and(|round| round.report), revision == 0 || revision == 6, "{revision}");
+            assert!(round.is_some_and(|round| estimates.take_dirty(round, |_| true).is_empty()));
         }
-        assert!(!readings.is_alive(Key(1)));
+        assert!(!estimates.is_alive(Key(1)));
     }
 }

@@ -1,7 +1,4 @@
-//! Verdicts as this node reads them: what has been decided, and what the voters seem to think where nothing has been.
-//!
-//! Flows in: views, what this node and others think, and how recently each voter was alive. Flows out: verdicts, and
-//! events about them. Nothing here decides anything.
+//! The verdict on each member: taken from the view, or else estimated from the voters' published opinions. Nothing here decides.
 
 mod liveness;
 mod voter_contact;
@@ -9,11 +6,12 @@ mod voter_opinions;
 
 use std::time::Duration;
 
-use self::liveness::{Grounds, OfAll, Readings, Round};
+use self::liveness::{Estimates, Inputs, Round, SharedInputs};
 use self::voter_contact::Contacts;
 pub(crate) use self::voter_contact::InTouch;
-use self::voter_opinions::VoterOpinions;
+use self::voter_opinions::{VoterOpinions, is_majority};
 use crate::core::context::Context;
+use crate::core::detection::Detection;
 use crate::core::events::event::{Event, Verdict};
 use crate::core::membership::Membership;
 use crate::core::membership::dirty_set::DirtySet;
@@ -22,23 +20,20 @@ use crate::core::types::opinion::Opinion;
 use crate::core::types::standing::Standing;
 use crate::core::view::{Cause, Epoch, Gone, View};
 
-use crate::core::detection::Detection;
-
-/// In intervals: a voter that is known to have been alive at most this long ago counts as alive lately (E3). That is
-/// enough time for the news to pass through several neighbours.
-const LATELY: u32 = 20;
-/// In intervals: whoever is not heard by others learns of their doubts sooner than that.
-const WELL: u32 = 40;
+/// A voter is in touch if it was alive at most this long ago (E3). That is enough for the report to pass through several neighbours.
+const IN_TOUCH_INTERVALS: u32 = 20;
+/// A node that the others do not hear learns of their doubts within this time.
+const HEARD_INTERVALS: u32 = 40;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Verdicts {
-    readings: Readings,
+    estimates: Estimates,
     pub(crate) contacts: Contacts,
-    /// The voters that were in touch at the last look.
+    /// The voters that were in touch at the last update.
     pub(crate) in_touch: InTouch,
-    /// Since when this node has read itself as alive.
+    /// Since when this node's estimate for itself has been alive.
     alive_since: Option<Duration>,
-    /// Whether that once lasted for long enough to be true.
+    /// Whether that has once lasted for `HEARD_INTERVALS`.
     pub(crate) was_well: bool,
 }
 
@@ -49,18 +44,18 @@ impl Verdicts {
         let Some(view) = view else { return Verdict::Undecided };
         let gone = view.gone.get(id).filter(|gone| incarnation.is_none_or(|i| i <= gone.incarnation));
         if let Some(gone) = gone {
-            return ended(gone);
+            return final_verdict(gone);
         }
         let suspension = incarnation.and_then(|incarnation| view.suspension(id, incarnation));
         let member = || membership.members.of(id.key()).is_some();
         match suspension {
             Some(suspension) => Verdict::Suspended { epoch: suspension.since },
-            None if member() && self.readings.is_alive(id.key()) => Verdict::Alive,
+            None if member() && self.estimates.is_alive(id.key()) => Verdict::Alive,
             None => Verdict::Undecided,
         }
     }
 
-    /// Once an interval: notes whether others hear this node, as far as it can read that from what they say.
+    /// Infers from the voters' opinions whether they hear this node. Called once per interval.
     pub(crate) fn update_own_health(&mut self, cx: &Context, membership: &Membership, view: &View) {
         if self.was_well {
             return;
@@ -68,19 +63,19 @@ impl Verdicts {
         let alive = self.verdict(membership, Some(view), &cx.identity.id) == Verdict::Alive;
         self.alive_since = alive.then(|| self.alive_since.unwrap_or(cx.now.boot));
         self.was_well =
-            self.alive_since.is_some_and(|since| cx.now.boot >= since + WELL * cx.config.interval);
+            self.alive_since.is_some_and(|since| cx.now.boot >= since + HEARD_INTERVALS * cx.config.interval);
     }
 
-    /// Forgets what was read of a member, so that the next reading is reported.
+    /// Forgets the estimate for a member, so that the next one is reported.
     pub(crate) fn start_over(&mut self, key: Key) {
-        self.readings.start_over(key);
+        self.estimates.start_over(key);
     }
 
-    /// Says what a view has decided that the one before had not.
+    /// Reports the verdicts that are new in `view`.
     pub(crate) fn report_decided(&mut self, cx: &mut Context, view: &View, before: Option<&View>) {
         let mut decided: Vec<(Epoch, NodeId, Incarnation, Verdict)> = Vec::new();
         for (id, gone) in view.gone.iter().filter(|(_, gone)| view.is_new_since(gone.epoch, before)) {
-            decided.push((gone.epoch, id.clone(), gone.incarnation, ended(gone)));
+            decided.push((gone.epoch, id.clone(), gone.incarnation, final_verdict(gone)));
         }
         for (id, suspension) in view.suspended.iter().filter(|(_, s)| view.is_new_since(s.since, before)) {
             let verdict = Verdict::Suspended { epoch: suspension.since };
@@ -88,14 +83,13 @@ impl Verdicts {
         }
         decided.sort_by_key(|(epoch, ..)| *epoch);
         for (_, id, incarnation, verdict) in decided {
-            self.readings.start_over(id.key());
+            self.estimates.start_over(id.key());
             cx.events.push(Event::Verdict { id, incarnation, verdict });
         }
     }
 
-    /// Once an interval: reads anew, if anything that readings are made of has changed. `dirty` are the members about whom anything was
-    /// learnt since the last time.
-    pub(crate) fn read(
+    /// Updates the estimates if their inputs have changed. Called once per interval, with the members changed since the last call.
+    pub(crate) fn update(
         &mut self,
         cx: &mut Context,
         (membership, detection): (&Membership, &Detection),
@@ -103,43 +97,43 @@ impl Verdicts {
         view: &View,
         standing: Standing,
     ) {
-        self.readings.open(dirty.keys);
+        self.estimates.mark_dirty(dirty.keys);
         if dirty.all {
-            self.readings.open_all();
+            self.estimates.mark_all_dirty();
         }
         let in_touch = self.voters_in_touch(cx, (membership, detection), view);
         self.in_touch = in_touch;
         let (electorate, full_mesh) = (view.electorate.since, membership.is_full_mesh());
-        let of_all = OfAll { in_touch, standing, electorate, full_mesh };
+        let shared = SharedInputs { in_touch, standing, electorate, full_mesh };
         let voters = &view.electorate.voters;
-        // Whom nobody doubts, all that are heard trust.
+        // Every voter in touch trusts a member that no observer doubts.
         let undoubted = is_majority(in_touch.count(), voters.len());
-        let grounds = Grounds { revision: cx.revision, epoch: view.epoch, of_all };
-        let Some(round) = self.readings.begin(grounds, undoubted) else { return };
+        let inputs = Inputs { revision: cx.revision, epoch: view.epoch, shared };
+        let Some(round) = self.estimates.begin(inputs, undoubted) else { return };
         let opinions = VoterOpinions::new(cx, (membership, detection), voters.len(), in_touch.keys(voters));
-        let apart = self.members_to_read((membership, detection), view, round);
-        for key in members_to_tell(cx, membership, round.told, &apart) {
+        let individually = self.members_to_estimate((membership, detection), view, round);
+        for key in members_to_report(cx, membership, round.report, &individually) {
             let Some(slot) = membership.members.of(key) else { continue };
             let identity = &slot.record.identity;
-            let told = if apart.binary_search(&key).is_ok() {
-                let open = view.is_good(&identity.id, identity.incarnation);
-                let alive = open.then(|| opinions.trust(key, slot));
-                self.readings.read(round, key, alive)
+            let report = if individually.binary_search(&key).is_ok() {
+                let undecided = view.is_good(&identity.id, identity.incarnation);
+                let alive = undecided.then(|| opinions.trust(key, slot));
+                self.estimates.estimate(round, key, alive)
             } else {
-                round.told
+                round.report
             };
-            if told {
-                let alive = self.readings.is_alive(key);
+            if report {
+                let alive = self.estimates.is_alive(key);
                 let verdict = if alive { Verdict::Alive } else { Verdict::Undecided };
                 let (id, incarnation) = (identity.id.clone(), identity.incarnation);
                 cx.events.push(Event::Verdict { id, incarnation, verdict });
             }
         }
-        // This node's own opinions, and whom it observes, may change without anything being learnt.
-        self.readings.open(doubted_by(detection));
+        // This node's own opinions and neighbours can change without marking a member dirty.
+        self.estimates.mark_dirty(doubted_by(detection));
     }
 
-    /// The voters that are known to have been alive lately, including this node if it is one. Called once an interval.
+    /// The voters known to have been alive recently, including this node if it is one. Called once per interval.
     fn voters_in_touch(
         &mut self,
         cx: &Context,
@@ -147,9 +141,9 @@ impl Verdicts {
         view: &View,
     ) -> InTouch {
         let now = cx.now.boot;
-        self.contacts.take_up(view.electorate.since, view.electorate.voters.len());
+        self.contacts.set_voters(view.electorate.since, view.electorate.voters.len());
         for (at, (storage, name)) in view.electorate.voters.iter().enumerate() {
-            // A voter is its disk (I3): a node with the voter's name and another disk does not vote.
+            // A vote belongs to a storage id (I3), so a node with the voter's name and other storage does not count.
             let answered = if *storage == cx.identity.storage {
                 Some(now)
             } else {
@@ -158,67 +152,61 @@ impl Verdicts {
                     .filter(|_| membership.runs_from(name.key(), *storage))
             };
             if let Some(alive_at) = answered {
-                self.contacts.prove(at, alive_at);
+                self.contacts.note_alive(at, alive_at);
             }
         }
-        // The news travel at the pace of others.
+        // Reports travel at the other nodes' heartbeat intervals.
         let slowest =
             detection.trusted().map(|peer| peer.detector.interval()).fold(cx.config.interval, Duration::max);
-        let lately = cx.deaf_after.min(LATELY * slowest);
-        self.contacts.since(now.saturating_sub(lately))
+        let window = cx.deaf_after.min(IN_TOUCH_INTERVALS * slowest);
+        self.contacts.since(now.saturating_sub(window))
     }
 
-    /// The members of whom something else may be read than of all others, in order: if the round is about all, those that somebody
-    /// doubts, those on whom something is decided, and those of whom something else was read before. Otherwise those of them about whom
-    /// something has changed.
-    fn members_to_read(
+    /// The members whose estimate may differ from the common one, sorted. A full round covers all that are doubted, have a decided
+    /// verdict or differed before. Other rounds cover only those of them that have changed.
+    fn members_to_estimate(
         &mut self,
         (membership, detection): (&Membership, &Detection),
         view: &View,
         round: Round,
     ) -> Vec<Key> {
         let is_member = |key: &Key| membership.members.of(*key).is_some();
-        let mut keys = self.readings.take_open(round, |key| is_member(&key));
+        let mut keys = self.estimates.take_dirty(round, |key| is_member(&key));
         keys.extend(doubted_by(detection).filter(is_member));
-        if round.of_all {
+        if round.is_full {
             let decided = view.suspended.keys().chain(view.gone.keys()).map(NodeId::key);
             keys.extend(decided.filter(is_member));
             keys.extend(membership.members.doubt_targets());
         }
-        // Mostly runs that are in order already.
+        // The keys are mostly sorted runs already.
         keys.sort();
         keys.dedup();
         keys
     }
 }
 
-/// Whom this node itself does not trust.
+/// The peers that this node does not trust.
 fn doubted_by(detection: &Detection) -> impl Iterator<Item = Key> {
     detection.peers.iter().filter(|peer| peer.opinion != Opinion::Trust).map(|peer| peer.key)
 }
 
-fn ended(gone: &Gone) -> Verdict {
+fn final_verdict(gone: &Gone) -> Verdict {
     match gone.cause {
         Cause::Dead => Verdict::Dead { epoch: gone.epoch },
         Cause::Left => Verdict::Left { epoch: gone.epoch },
     }
 }
 
-/// In order, those that are read apart, and the last of those of whom what is read of all is told, if it is: as many as
-/// there is room for events. To tell of the others would be to drop it at once, so they are counted as lost.
-fn members_to_tell(cx: &mut Context, membership: &Membership, all: bool, apart: &[Key]) -> Vec<Key> {
+/// The members to report, sorted: those estimated `individually` and, if `all` are reported, as many of the last as the event queue
+/// holds. The queue would drop the events of the rest at once, so they are only counted as lost.
+fn members_to_report(cx: &mut Context, membership: &Membership, all: bool, individually: &[Key]) -> Vec<Key> {
     if !all {
-        return apart.to_vec();
+        return individually.to_vec();
     }
-    let last = membership.members.last_keys(cx.events.max() + apart.len());
+    let last = membership.members.last_keys(cx.events.max() + individually.len());
     let before = |key: &&Key| last.first().is_some_and(|first| *key < first);
-    let mut keys: Vec<Key> = apart.iter().take_while(before).copied().collect();
+    let mut keys: Vec<Key> = individually.iter().take_while(before).copied().collect();
     cx.events.lose(membership.members.len() - last.len() - keys.len());
     keys.extend(last);
     keys
-}
-
-/// Whether so many are a majority of voters, as [`Electorate`](crate::core::view::Electorate) has it.
-fn is_majority(of: usize, voters: usize) -> bool {
-    2 * of > voters
 }

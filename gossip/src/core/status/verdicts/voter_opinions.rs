@@ -1,6 +1,5 @@
-//! What the voters that were heard lately think of a member.
+//! The opinions of the voters that are in touch.
 
-use super::is_majority;
 use crate::core::context::Context;
 use crate::core::detection::Detection;
 use crate::core::membership::Membership;
@@ -8,16 +7,16 @@ use crate::core::membership::slot::Slot;
 use crate::core::types::identity::Key;
 use crate::core::types::opinion::{Opinion, Opinions};
 
-/// Collected once for all members: when thousands have died together, this is asked about each of them once an interval.
+/// Collected once for all members, because after a mass failure thousands are looked up in every interval.
 pub(super) struct VoterOpinions<'a> {
     voters: usize,
-    /// The voters that were heard, each with what it publishes.
+    /// The voters in touch, each with its published opinions.
     heard: Vec<(Key, Option<&'a Opinions>)>,
-    /// Whom any of them doubts, or doubted in a former life, in order.
+    /// The members that any of them doubts, in any incarnation, sorted.
     doubted: Vec<Key>,
     own: Key,
     detection: &'a Detection,
-    /// Where voters do not observe everybody: so many published accusations are as good as the voters' word.
+    /// Beyond a full mesh: the number of published suspicions that counts as the voters' distrust.
     accusers: Option<usize>,
 }
 
@@ -28,10 +27,10 @@ impl<'a> VoterOpinions<'a> {
         voters: usize,
         heard: Vec<Key>,
     ) -> Self {
-        let said = |voter: Key| membership.members.of(voter).and_then(|slot| slot.opinions.as_deref());
+        let opinions = |voter: Key| membership.members.of(voter).and_then(|slot| slot.opinions.as_deref());
         let heard: Vec<(Key, Option<&Opinions>)> =
-            heard.into_iter().map(|voter| (voter, said(voter))).collect();
-        let published = heard.iter().filter_map(|(_, said)| *said).flat_map(|said| said.doubts.iter());
+            heard.into_iter().map(|voter| (voter, opinions(voter))).collect();
+        let published = heard.iter().filter_map(|(_, set)| *set).flat_map(|set| set.doubts.iter());
         let here = detection.peers.iter().filter(|peer| peer.opinion != Opinion::Trust).map(|peer| peer.key);
         let mut doubted: Vec<Key> = published.map(|doubt| doubt.target).chain(here).collect();
         doubted.sort_unstable();
@@ -45,7 +44,7 @@ impl<'a> VoterOpinions<'a> {
         }
     }
 
-    /// Whether a majority of all voters trusts a member, of those that were heard. A voter's answers speak for itself.
+    /// Whether a majority of all voters is in touch and trusts a member. A voter in touch counts as trusting itself.
     pub(super) fn trust(&self, member: Key, slot: &Slot) -> bool {
         if self.accusers.is_some_and(|enough| usize::from(slot.accusers) >= enough) {
             return false;
@@ -54,16 +53,21 @@ impl<'a> VoterOpinions<'a> {
             return is_majority(self.heard.len(), self.voters);
         }
         let present = slot.record.identity.incarnation;
-        let opinion = |voter: Key, said: Option<&Opinions>| {
+        let opinion = |voter: Key, opinions: Option<&Opinions>| {
             if voter == self.own {
                 return self.detection.neighbour(member).map_or(Opinion::Trust, |peer| peer.opinion);
             }
-            let doubt = said.and_then(|said| said.of(member)).filter(|doubt| doubt.incarnation == present);
+            let doubt = opinions.and_then(|set| set.of(member)).filter(|d| d.incarnation == present);
             doubt.map_or(Opinion::Trust, |doubt| doubt.opinion)
         };
-        let trusts = |(voter, said): &&(Key, Option<&Opinions>)| {
-            *voter == member || opinion(*voter, *said) == Opinion::Trust
+        let trusts = |(voter, opinions): &&(Key, Option<&Opinions>)| {
+            *voter == member || opinion(*voter, *opinions) == Opinion::Trust
         };
         is_majority(self.heard.iter().filter(trusts).count(), self.voters)
     }
+}
+
+/// Whether `count` voters are a majority, as in [`Electorate`](crate::core::view::Electorate).
+pub(super) fn is_majority(count: usize, voters: usize) -> bool {
+    2 * count > voters
 }
