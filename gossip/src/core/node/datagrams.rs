@@ -1,4 +1,4 @@
-//! Dispatches received datagrams, and merges the records and opinions in them.
+//! Dispatches received datagrams, relays indirect probes, and merges the records and opinions in them.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -8,6 +8,7 @@ use crate::core::events::event::{Event, Refusal};
 use crate::core::lifecycle::End;
 use crate::core::membership::anti_entropy;
 use crate::core::membership::members::Merged;
+use crate::core::types::identity::Key;
 use crate::core::types::opinion::Opinions;
 use crate::core::types::record::{Record, Status};
 use crate::wire::{Frame, Head, Item, Minor, More, Tag};
@@ -67,6 +68,41 @@ impl Node {
             // These senders may not know this incarnation yet, and are told. A ping changes no state, and a leave is final.
             Head::Heartbeat(_) | Head::Hello { .. } | Head::Ping { .. } | Head::Leave => true,
             _ => frame.to == Tag::default() || frame.to == self.cx.instance.tag(),
+        }
+    }
+
+    /// Pings the target for another member.
+    fn on_probe(&mut self, frame: &Frame, nonce: Tag, target: Key) {
+        let Some(origin) =
+            self.membership.members.by_instance(frame.from).filter(|_| self.detection.may_relay())
+        else {
+            return;
+        };
+        if let Some(record) = self.membership.members.listed(target).map(|slot| &slot.record) {
+            self.cx.send(
+                record.addr,
+                record.identity.instance_id().tag(),
+                &Head::Ping { nonce, origin },
+                &[],
+            );
+        }
+    }
+
+    /// Handles the reply to this node's own ping, or forwards it to the prober, which must be a member.
+    fn on_pong(&mut self, from: SocketAddr, frame: &Frame, nonce: Tag, origin: Key) {
+        if origin == self.cx.key {
+            self.detection.on_pong(frame.from, self.cx.now.boot);
+            self.detection.on_answer(&mut self.cx, nonce, frame.from);
+            self.on_check_answer(nonce, frame.from, (from, frame.from));
+            self.on_own_pong(frame.from, nonce.0);
+        } else if let Some(record) = self.membership.members.listed(origin).map(|slot| &slot.record) {
+            let addr = self.detection.peers.by_key(origin).map_or(record.addr, |peer| peer.addr);
+            self.cx.send(
+                addr,
+                record.identity.instance_id().tag(),
+                &Head::Alive { nonce, life: frame.from },
+                &[],
+            );
         }
     }
 }

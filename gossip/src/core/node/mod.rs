@@ -6,9 +6,15 @@ pub(crate) mod handover;
 mod heartbeats;
 mod join;
 pub(crate) mod member;
+mod neighbours;
 mod observations;
+mod queries;
 mod quorum;
 mod reachability;
+mod step_down;
+mod transmit;
+mod views;
+mod vouchers;
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -19,9 +25,8 @@ use super::quorum::{Durable, Quorum, Start};
 use super::register::Paxos;
 use crate::config::Config;
 use crate::core::clock_offset::Clocks;
-use crate::core::context::outbox::{Outgoing, Transmit};
 use crate::core::context::timers::Timer;
-use crate::core::detection::{Detection, OpinionChange};
+use crate::core::detection::Detection;
 use crate::core::events::event::Event;
 use crate::core::lifecycle::Lifecycle;
 use crate::core::lifecycle::own_address::OwnAddress;
@@ -32,15 +37,11 @@ use crate::core::node::observations::LocalObservations;
 use crate::core::status::cluster_version::VersionUpgrade;
 use crate::core::status::verdicts::Verdicts;
 use crate::core::status::voter_health::{HealthSources, VoterHealth};
-use crate::core::types::identity::{Identity, InstanceId, Key, Version};
-use crate::core::types::opinion::Opinion;
+use crate::core::types::identity::{Identity, Version};
 use crate::core::types::record::{Metadata, Record, Status};
 use crate::core::types::time::{Moment, Now};
 use crate::core::view::View;
-use crate::wire::{
-    self, Count, DATAGRAM_MAX, Encoder, Head, Heartbeat, HeartbeatInterval, Item, Micros, Minor, More, Pace,
-    Survey, Tag,
-};
+use crate::wire::{self, Heartbeat, Item, Minor, More};
 
 /// What a node needs to start.
 #[derive(Debug, Clone)]
@@ -370,30 +371,6 @@ impl Node {
             self.drain_quorum();
         }
     }
-}
-
-/// Draining output.
-impl Node {
-    /// Writes the next datagram to send into `buf`.
-    pub fn poll_transmit(&mut self, buf: &mut [u8; DATAGRAM_MAX]) -> Option<Transmit> {
-        let transmit = loop {
-            match self.cx.outbox.pop()? {
-                Outgoing::Heartbeat(instance, seq) => {
-                    if let Some(transmit) = self.write_heartbeat(instance, seq, buf) {
-                        break transmit;
-                    }
-                }
-                Outgoing::Written(to, bytes) => {
-                    self.last_exchange = self.cx.now.boot;
-                    buf[..bytes.len()].copy_from_slice(&bytes);
-                    break Transmit { to, len: bytes.len() };
-                }
-            }
-        };
-        self.cx.counters.sent += 1;
-        self.cx.counters.sent_bytes += transmit.len as u64;
-        Some(transmit)
-    }
 
     /// When to call [`handle_timeout`](Self::handle_timeout) next, on the `boot` clock. None once the node has stopped.
     pub fn poll_timeout(&self) -> Option<Duration> {
@@ -405,91 +382,11 @@ impl Node {
         self.cx.events.pop()
     }
 
-    /// Encodes a heartbeat for one peer. `None` if the peer was removed after the heartbeat was queued.
-    fn write_heartbeat(
-        &mut self,
-        instance: InstanceId,
-        seq: u64,
-        buf: &mut [u8; DATAGRAM_MAX],
-    ) -> Option<Transmit> {
-        let now = self.cx.now.boot;
-        let at = self.detection.peers.position(instance)?;
-        let interval = HeartbeatInterval::clamped(self.cx.config.interval);
-        let mesh = self.membership.is_full_mesh();
-        let pace = self.detection.peers.at(at).rate.announced();
-        let surveys = self.detection.schedule.surveys(instance, pace.map_or(0, Pace::skips));
-        let reads = self.detection.peers.at(at).reads;
-        let survey = surveys.then(|| Survey {
-            digest: Tag(self.membership.members.table_for(reads).digest()),
-            wall: self.clocks.shown(self.cx.now),
-            contact: if mesh { None } else { self.verdicts.contacts.report(interval.get(), now) },
-        });
-        let voucher = self.write_voucher(at);
-        let peer = self.detection.peers.at(at);
-        let ack_lag = peer.acked.map(|acked| seq.saturating_sub(acked));
-        let heartbeat = Heartbeat {
-            seq: Count::clamped(seq),
-            sent: Micros::of(now),
-            interval,
-            ack: peer.ack(self.cx.now.into()),
-            ack_lag: ack_lag.and_then(|lag| u16::try_from(lag).ok()).unwrap_or(u16::MAX),
-            standing: self.quorum.standing(),
-            epoch: self.quorum.view().map(|view| view.epoch),
-            returning: !peer.neighbour,
-            voucher,
-            survey,
-        };
-        let head = Head::Heartbeat(heartbeat);
-        let mut encoder =
-            Encoder::new(&self.cx.config, buf, self.cx.instance, instance.tag(), &head).to_reader(peer.reads);
-        let (to, listens) = (peer.addr, peer.listens());
-        if let Some(pace) = pace {
-            encoder.push(&Item::More(More::Pace(pace)));
-        }
-        if listens {
-            self.membership.piggyback(&mut encoder, self.cx.config.retransmit, self.detection.peers.len());
-        }
-        if surveys
-            && !mesh
-            && let Some(time) = self.clocks.tell(&self.cx)
-        {
-            // Updates have priority. If the time does not fit, the next survey carries it.
-            encoder.push(&Item::More(More::Time(time)));
-        }
-        if listens {
-            let time = (now, self.cx.config.interval);
-            self.broadcasts.fill(&mut encoder, time, || {
-                self.detection.peers.iter().filter(|peer| peer.listens()).count()
-            });
-        }
-        Some(Transmit { to, len: encoder.finish() })
-    }
-}
-
-/// Effects of one component on another.
-impl Node {
     /// The quorum, and the local observations that it needs.
     fn quorum_and_observations(&mut self) -> (&mut Quorum, LocalObservations<'_>) {
         let has_majority = self.membership.members.unreachable().len() > 0 && self.has_majority();
         let Self { cx, membership, detection, quorum, .. } = self;
         (quorum, LocalObservations { cx, membership, detection, judges_unreachable: has_majority })
-    }
-
-    /// Whether an observer's opinions may be current: neither this node nor two others doubt the observer.
-    fn is_credible(&self, observer: Key) -> bool {
-        let slot = self.membership.members.of(observer);
-        slot.is_some_and(|slot| slot.doubters < 2) && !self.detection.doubts(observer)
-    }
-
-    /// Whether at least half of a member's credible observers trust it. For a full mesh, where every node knows all opinions.
-    fn is_trusted(&self, member: Key) -> bool {
-        let observers = self.membership.observers_of(member).into_iter().filter(|&key| self.is_credible(key));
-        let doubts = |&observer: &Key| match observer == self.cx.key {
-            true => self.detection.doubts(member),
-            false => self.membership.members.doubt(observer, member).is_some(),
-        };
-        let (doubting, trusting): (Vec<Key>, Vec<Key>) = observers.partition(doubts);
-        !trusting.is_empty() && trusting.len() >= doubting.len()
     }
 
     /// Records that this node has caught up with the cluster.
@@ -498,67 +395,6 @@ impl Node {
             self.seeds.ready = true;
             self.quorum.set_waiting(false);
             self.cx.events.push(Event::Ready);
-        }
-    }
-
-    /// Recomputes the neighbours after the members or voters have changed.
-    fn update_neighbours(&mut self) {
-        let wanted = self.membership.neighbours(self.needed());
-        self.detection.observe(&wanted, self.cx.now.boot);
-        self.report_opinions();
-        for &key in &wanted {
-            if self.detection.peers.by_key(key).is_none()
-                && let Some(record) = self.membership.members.record(key)
-            {
-                self.detection.add_peer(&self.cx, record, true);
-            }
-        }
-        let renews = self.membership.is_full_mesh() || self.is_voter();
-        self.quorum.set_renewing(renews);
-        self.assign_rates();
-        self.publish_opinions();
-    }
-
-    /// Marks the links that carry vouchers, which need the full heartbeat rate.
-    fn assign_rates(&mut self) {
-        let to_all = self.membership.is_full_mesh() && self.is_voter();
-        let voters = if self.quorum.relies_on_vouchers() { self.electorate() } else { Vec::new() };
-        self.detection.assign_rates(&self.cx, |key| to_all || voters.contains(&key));
-        self.quorum.drop_unused_vouchers();
-    }
-
-    /// Emits events for this node's changes of opinion.
-    fn report_opinions(&mut self) {
-        while let Some(change) = self.detection.poll() {
-            self.cx.counters.suspicions +=
-                u64::from(matches!(change, OpinionChange::Opinion { opinion: Opinion::Suspect, .. }));
-            let name = |key| self.membership.members.record(key).map(|record| &record.identity);
-            let event = match change {
-                OpinionChange::Opinion { key, incarnation, opinion, phi } => {
-                    name(key).map(|target| Event::Opinion {
-                        observer: self.cx.identity.id.clone(),
-                        target: target.id.clone(),
-                        incarnation,
-                        opinion,
-                        phi,
-                    })
-                }
-                OpinionChange::Unobserved { key } => name(key).map(|Identity { id, incarnation, .. }| {
-                    Event::Unobserved { id: id.clone(), incarnation: *incarnation }
-                }),
-            };
-            event.into_iter().for_each(|event| self.cx.events.push(event));
-        }
-    }
-
-    /// Reports and publishes this node's opinions, if they have changed.
-    fn publish_opinions(&mut self) {
-        self.report_opinions();
-        let known = self.membership.own_opinions();
-        if let Some(opinions) = self.detection.opinions(&self.cx, known.as_deref())
-            && self.membership.publish(&mut self.cx, &opinions)
-        {
-            self.detection.broadcast_suspicion(&mut self.cx, &opinions);
         }
     }
 

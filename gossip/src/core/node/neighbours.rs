@@ -1,0 +1,87 @@
+//! Choosing the neighbours, and publishing and weighing opinions.
+
+use super::Node;
+use crate::core::detection::OpinionChange;
+use crate::core::events::event::Event;
+use crate::core::types::identity::{Identity, Key};
+use crate::core::types::opinion::Opinion;
+
+impl Node {
+    /// Whether an observer's opinions may be current: neither this node nor two others doubt the observer.
+    pub(super) fn is_credible(&self, observer: Key) -> bool {
+        let slot = self.membership.members.of(observer);
+        slot.is_some_and(|slot| slot.doubters < 2) && !self.detection.doubts(observer)
+    }
+
+    /// Whether at least half of a member's credible observers trust it. For a full mesh, where every node knows all opinions.
+    pub(super) fn is_trusted(&self, member: Key) -> bool {
+        let observers = self.membership.observers_of(member).into_iter().filter(|&key| self.is_credible(key));
+        let doubts = |&observer: &Key| match observer == self.cx.key {
+            true => self.detection.doubts(member),
+            false => self.membership.members.doubt(observer, member).is_some(),
+        };
+        let (doubting, trusting): (Vec<Key>, Vec<Key>) = observers.partition(doubts);
+        !trusting.is_empty() && trusting.len() >= doubting.len()
+    }
+
+    /// Recomputes the neighbours after the members or voters have changed.
+    pub(super) fn update_neighbours(&mut self) {
+        let wanted = self.membership.neighbours(self.needed());
+        self.detection.observe(&wanted, self.cx.now.boot);
+        self.report_opinions();
+        for &key in &wanted {
+            if self.detection.peers.by_key(key).is_none()
+                && let Some(record) = self.membership.members.record(key)
+            {
+                self.detection.add_peer(&self.cx, record, true);
+            }
+        }
+        let renews = self.membership.is_full_mesh() || self.is_voter();
+        self.quorum.set_renewing(renews);
+        self.assign_rates();
+        self.publish_opinions();
+    }
+
+    /// Marks the links that carry vouchers, which need the full heartbeat rate.
+    pub(super) fn assign_rates(&mut self) {
+        let to_all = self.membership.is_full_mesh() && self.is_voter();
+        let voters = if self.quorum.relies_on_vouchers() { self.electorate() } else { Vec::new() };
+        self.detection.assign_rates(&self.cx, |key| to_all || voters.contains(&key));
+        self.quorum.drop_unused_vouchers();
+    }
+
+    /// Emits events for this node's changes of opinion.
+    pub(super) fn report_opinions(&mut self) {
+        while let Some(change) = self.detection.poll() {
+            self.cx.counters.suspicions +=
+                u64::from(matches!(change, OpinionChange::Opinion { opinion: Opinion::Suspect, .. }));
+            let name = |key| self.membership.members.record(key).map(|record| &record.identity);
+            let event = match change {
+                OpinionChange::Opinion { key, incarnation, opinion, phi } => {
+                    name(key).map(|target| Event::Opinion {
+                        observer: self.cx.identity.id.clone(),
+                        target: target.id.clone(),
+                        incarnation,
+                        opinion,
+                        phi,
+                    })
+                }
+                OpinionChange::Unobserved { key } => name(key).map(|Identity { id, incarnation, .. }| {
+                    Event::Unobserved { id: id.clone(), incarnation: *incarnation }
+                }),
+            };
+            event.into_iter().for_each(|event| self.cx.events.push(event));
+        }
+    }
+
+    /// Reports and publishes this node's opinions, if they have changed.
+    pub(super) fn publish_opinions(&mut self) {
+        self.report_opinions();
+        let known = self.membership.own_opinions();
+        if let Some(opinions) = self.detection.opinions(&self.cx, known.as_deref())
+            && self.membership.publish(&mut self.cx, &opinions)
+        {
+            self.detection.broadcast_suspicion(&mut self.cx, &opinions);
+        }
+    }
+}

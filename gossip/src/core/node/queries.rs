@@ -1,0 +1,293 @@
+//! Queries about the node, its members and the voters.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use super::Node;
+use super::member::{Link, Member};
+use crate::config::Config;
+use crate::core::clock_offset::{Clock, MemberClock};
+use crate::core::detection::between_looks;
+use crate::core::events::counters::Counters;
+use crate::core::events::event::Verdict;
+use crate::core::events::votes::Votes;
+use crate::core::lifecycle::{End, Over};
+use crate::core::membership::slot::Slot;
+use crate::core::quorum::{Quorum, Standing};
+use crate::core::status::cluster_version::ViewLevel;
+use crate::core::status::voter_health::HealthSources;
+use crate::core::types::identity::{Identity, Key, NodeId};
+use crate::core::types::opinion::{Opinion, Suspicion};
+use crate::core::types::record::Record;
+use crate::core::types::time::Now;
+
+impl Node {
+    /// The identity of this node.
+    pub fn identity(&self) -> &Identity {
+        &self.cx.identity
+    }
+
+    /// The settings of this node.
+    pub fn config(&self) -> &Config {
+        &self.cx.config
+    }
+
+    /// The highest suspicion level of any neighbour.
+    pub(crate) fn phi_max(&self, now: Duration) -> f64 {
+        let neighbours = self.detection.peers.iter().filter(|peer| peer.neighbour);
+        neighbours.map(|peer| peer.detector.phi(now)).fold(0.0, f64::max)
+    }
+
+    /// This node's own record.
+    pub fn record(&self) -> &Arc<Record> {
+        self.membership.own()
+    }
+
+    /// All members, this node included, in an order that is the same on all nodes.
+    pub fn members(&self) -> impl Iterator<Item = Member> {
+        let accusers = self.credible_accusers();
+        self.membership.members.iter_listed().map(move |(key, slot)| self.member_of(key, slot, &accusers))
+    }
+
+    /// Like [`members`](Self::members), without the [unreachable](crate::Event::Unreachable) ones, which add nothing to the cost.
+    pub fn reachable_members(&self) -> impl Iterator<Item = Member> {
+        let accusers = self.credible_accusers();
+        self.membership.members.iter().map(move |(key, slot)| self.member_of(key, slot, &accusers))
+    }
+
+    /// The member with this name, if this node knows it.
+    pub fn member(&self, id: &NodeId) -> Option<Member> {
+        let key = id.key();
+        let slot = self.membership.members.listed(key).filter(|slot| slot.record.identity.id == *id)?;
+        let accused = slot.accusers > 0 || self.membership.members.of(key).is_none();
+        let accusers = if accused { self.credible_accusers() } else { BTreeMap::new() };
+        Some(self.member_of(key, slot, &accusers))
+    }
+
+    fn member_of(&self, key: Key, slot: &Slot, accusers: &BTreeMap<Key, usize>) -> Member {
+        let peer = self.detection.neighbour(key).filter(|peer| peer.heard.is_some() || !peer.presumed);
+        let opinion = match peer {
+            _ if self.membership.members.unreachable().mark(key).is_some() => Some(Opinion::Suspect),
+            // If no gossip reaches this node, the absence of suspicions means nothing.
+            None if key != self.cx.key && self.detection.is_cut_off() => Some(Opinion::Unsure),
+            peer => peer.map(|p| p.opinion),
+        };
+        Member {
+            record: slot.record.clone(),
+            opinion,
+            accusers: accusers.get(&key).copied().unwrap_or_default(),
+            verdict: self.verdict(&slot.record.identity.id),
+            link: peer.filter(|p| p.heard.is_some()).map(|p| Link { rtt: p.rtt, ack_lag: p.ack_lag }),
+        }
+    }
+
+    /// The number of credible observers that suspect each member.
+    fn credible_accusers(&self) -> BTreeMap<Key, usize> {
+        self.membership.members.accusers(|observer| self.is_credible(observer))
+    }
+
+    /// Every observer's opinion of a node, sorted by observer. Empty if it is not a member. The cost grows with the cluster.
+    pub fn suspicion(&self, id: &NodeId, now: Duration) -> Vec<Suspicion> {
+        let target = id.key();
+        let mut observers = match self.membership.members.of(target) {
+            Some(_) => self.observers_of(target),
+            None if self.membership.members.listed(target).is_some() => vec![self.cx.key],
+            None => return Vec::new(),
+        };
+        observers.extend(self.membership.members.doubts_about(target).map(|(observer, _)| observer));
+        observers.sort_unstable();
+        observers.dedup();
+        let mut suspicions: Vec<Suspicion> =
+            observers.into_iter().filter_map(|observer| self.opinion_of(observer, target, now)).collect();
+        suspicions.sort_by(|a, b| a.observer.cmp(&b.observer));
+        suspicions
+    }
+
+    /// An observer's opinion of each node that it observes, with that node's name. Empty if the observer is not a member.
+    pub fn opinions(&self, observer: &NodeId, now: Duration) -> Vec<(NodeId, Suspicion)> {
+        let observer = observer.key();
+        let Some(slot) = self.membership.members.of(observer) else { return Vec::new() };
+        // Neighbours observe each other.
+        let mut targets = self.observers_of(observer);
+        let doubted =
+            slot.opinions.iter().flat_map(|opinions| opinions.doubts.iter()).map(|doubt| doubt.target);
+        targets.extend(doubted.filter(|&target| self.membership.members.doubt(observer, target).is_some()));
+        targets.sort_unstable();
+        targets.dedup();
+        let named =
+            |target| Some((self.membership.members.listed(target)?.record.identity.id.clone(), target));
+        let held = |(name, target)| Some((name, self.opinion_of(observer, target, now)?));
+        targets.into_iter().filter_map(named).filter_map(held).collect()
+    }
+
+    /// The nodes that observe a member. Voters observe each other, however large the cluster is.
+    fn observers_of(&self, member: Key) -> Vec<Key> {
+        let mut observers = self.membership.observers_of(member);
+        let voters = self.quorum.view().into_iter().flat_map(|view| {
+            let next = view.electorate.next.iter().flat_map(|next| next.iter());
+            view.electorate.voters.iter().chain(next).map(|(_, name)| name.key())
+        });
+        let voters: Vec<Key> = voters.filter(|key| self.membership.members.of(*key).is_some()).collect();
+        if voters.contains(&member) {
+            observers.extend(
+                voters
+                    .into_iter()
+                    .filter(|key| *key != member && !observers.contains(key))
+                    .collect::<Vec<_>>(),
+            );
+        }
+        observers
+    }
+
+    fn opinion_of(&self, observer: Key, target: Key, now: Duration) -> Option<Suspicion> {
+        let slot = self.membership.members.of(observer)?;
+        let observer_id = slot.record.identity.id.clone();
+        if observer == self.cx.key {
+            let (opinion, phi) = match self.detection.neighbour(target) {
+                Some(peer) => (peer.opinion, peer.detector.phi(now)),
+                // An unreachable member has no detector.
+                None => self
+                    .membership
+                    .members
+                    .unreachable()
+                    .mark(target)
+                    .map(|_| (Opinion::Suspect, self.cx.config.threshold))?,
+            };
+            return Some(Suspicion { observer: observer_id, opinion, phi });
+        }
+        let doubt = self.membership.members.doubt(observer, target);
+        Some(Suspicion {
+            observer: observer_id,
+            opinion: doubt.map_or(Opinion::Trust, |doubt| doubt.opinion),
+            phi: doubt.map_or(0.0, |doubt| doubt.level.phi()),
+        })
+    }
+
+    /// Whether the driver may leave [heartbeats](crate::wire::looks_like_heartbeat) unread from `now` (on the `boot` clock) until the
+    /// next [timeout](Self::poll_timeout). The driver must still learn their arrival times, and wake up for any other datagram.
+    ///
+    /// True if this node's vouchers are far from expiry, and it has exchanged only heartbeats for five intervals or half a second, so
+    /// that no node is waiting for a reply.
+    pub fn heartbeats_can_wait(&self, now: Duration) -> bool {
+        let interval = self.cx.config.interval;
+        let is_busy = now < self.last_exchange + 10 * between_looks(interval);
+        let needs_vouchers = self.quorum.warns_of_expiry_by(now + 3 * interval);
+        !is_busy && !needs_vouchers
+    }
+
+    /// Whether a driver that cannot recognise heartbeats, but learns arrival times, may leave all datagrams unread for
+    /// [`between_looks`]. True if [heartbeats can wait](Self::heartbeats_can_wait), and so many arrive that polling is cheaper than
+    /// waking up for each.
+    pub fn can_wait(&self, now: Duration) -> bool {
+        let interval = self.cx.config.interval;
+        let looks = interval.as_secs_f64() / between_looks(interval).as_secs_f64();
+        self.heartbeats_can_wait(now) && self.detection.peers.len() as f64 >= 1.5 * looks
+    }
+
+    /// A number that changes whenever the records or opinions known here change.
+    pub fn revision(&self) -> u64 {
+        self.cx.revision
+    }
+
+    /// This node's counters.
+    pub fn counters(&self) -> Counters {
+        let mut counters = self.cx.counters;
+        counters.sends_dropped += self.cx.outbox.dropped;
+        counters.news_dropped += self.membership.updates.dropped;
+        counters
+    }
+
+    /// Lets the driver count what happens to datagrams outside the core.
+    #[cfg(feature = "tokio")]
+    pub(crate) fn counters_mut(&mut self) -> &mut Counters {
+        &mut self.cx.counters
+    }
+
+    /// Makes a new node continue the counters of this process's previous incarnation.
+    pub fn count_on(&mut self, earlier: Counters) {
+        self.cx.counters = earlier;
+    }
+
+    /// The verdict on a member, or on a former member.
+    pub fn verdict(&self, id: &NodeId) -> Verdict {
+        self.verdicts.verdict(&self.membership, self.quorum.view().map(|view| &**view), id)
+    }
+
+    /// Whether this node has caught up with another node's member list, or has no seeds and so is the first.
+    pub fn is_ready(&self) -> bool {
+        self.seeds.ready
+    }
+
+    /// Whether the node has left or has been superseded. It then sends nothing more.
+    pub fn is_stopped(&self) -> bool {
+        self.end().is_some()
+    }
+
+    /// How this node has stopped. `None` while it is running or still leaving.
+    pub fn end(&self) -> Option<End> {
+        self.lifecycle.end()
+    }
+
+    /// This node's estimate of the cluster time. The result stays usable for a while without another call.
+    pub fn clock(&self) -> Clock {
+        let view = self.quorum.view().map(|view| &**view);
+        self.clocks.clock(&self.cx, (&self.membership, &self.detection), view)
+    }
+
+    /// The wall clocks of all neighbours that this node knows.
+    pub fn member_clocks(&self, now: Now) -> Vec<MemberClock> {
+        let view = self.quorum.view().map(|view| &**view);
+        self.clocks.neighbours(&self.cx, (&self.membership, &self.detection), view, now)
+    }
+
+    /// Whether this host's wall clock is known to be wrong: true from [`Event::ClockOff`](crate::Event::ClockOff) until
+    /// [`Event::ClockGood`](crate::Event::ClockGood), and never while the voters' clocks disagree.
+    pub fn is_clock_off(&self) -> bool {
+        self.clocks.is_off()
+    }
+
+    /// Whether other nodes hear this one: it is in quorum or, if it needs no vouchers, the voters have not doubted it for some time.
+    pub fn is_well(&self) -> bool {
+        match self.quorum.standing() {
+            Standing::InQuorum => true,
+            Standing::Unvoted => self.verdicts.was_well,
+            _ => false,
+        }
+    }
+
+    /// Whether and why this incarnation has ended, so that the node must rejoin under a new one. `None` if the node is leaving or has
+    /// stopped, because refusals are then expected.
+    pub fn over(&self) -> Option<Over> {
+        let view = self.quorum.view().map(|view| &**view);
+        self.lifecycle.over(&self.cx.identity, view, self.quorum.standing())
+    }
+
+    /// Whether this node's storage was rolled back: other nodes have seen a later state of it. If so, however this incarnation ends,
+    /// no later process may use the storage under its old storage id.
+    pub fn is_rewound(&self) -> bool {
+        self.lifecycle.is_rewound()
+    }
+
+    /// Whether this node is leaving, has left or has stopped. It then rejects commands.
+    pub fn is_leaving(&self) -> bool {
+        self.check_running().is_err()
+    }
+
+    /// The health of the voters as this node sees it. `None` before bootstrap.
+    pub fn votes(&self) -> Option<Votes> {
+        let Self { cx, membership, detection, quorum, verdicts, .. } = self;
+        let sources = HealthSources { membership, detection, quorum, in_touch: verdicts.in_touch };
+        Some(sources.votes(cx, quorum.view()?))
+    }
+
+    /// The cluster version and the nodes that prevent raising it. `None` before bootstrap. Takes time linear in the number of members.
+    pub fn level(&self) -> Option<ViewLevel> {
+        Some(ViewLevel::of(self.quorum.view()?, &self.membership))
+    }
+
+    /// Read access to this node's quorum state.
+    pub fn quorum(&self) -> &Quorum {
+        &self.quorum
+    }
+}

@@ -1,0 +1,44 @@
+//! Stepping down when a refusal or a view ends this incarnation. The quorum itself handles expired vouchers.
+
+use super::Node;
+use crate::core::events::event::{Event, Refusal};
+use crate::core::lifecycle::Why;
+use crate::core::membership::storage_rollback;
+use crate::core::quorum::View;
+
+impl Node {
+    /// Steps down if the refusal ends this incarnation, and stops using the storage if that was rolled back.
+    pub(super) fn step_down(&mut self, reason: Refusal) {
+        if reason.highest().is_none_or(|highest| highest < self.cx.identity.incarnation) {
+            return;
+        }
+        if matches!(reason, Refusal::Rewound { .. }) {
+            self.quorum.distrust_disk();
+        }
+        // A leaving node may learn that it has already left.
+        if !self.is_leaving() {
+            self.quorum.hear_of_own_end();
+        }
+    }
+
+    pub(super) fn note_refusal(&mut self, reason: Refusal) {
+        self.lifecycle.note_refusal(self.cx.identity.incarnation, self.seeds.ready, reason);
+    }
+
+    /// Steps down if a lease holder in `view` outranks this incarnation (I2). That happens if, at its start, neither the other nodes
+    /// nor its own storage remembered the highest incarnation of its name.
+    pub(super) fn check_lease_owners(&mut self, view: &View) {
+        let Some(owner) = view.outranks(&self.cx.identity) else { return };
+        let (by, highest) = (self.record().addr, owner.incarnation);
+        if self.lifecycle.objected_up_to().is_some_and(|known| known >= highest) {
+            return;
+        }
+        let (reason, why) = match storage_rollback::rewound(owner, &self.cx.identity) {
+            Some(highest) => (Refusal::Rewound { highest }, Why::Rewound),
+            None => (Refusal::Incarnation { highest }, Why::TooLow),
+        };
+        self.step_down(reason);
+        self.lifecycle.object(highest, why);
+        self.cx.events.push(Event::Refused { by, reason });
+    }
+}

@@ -1,0 +1,91 @@
+//! Outgoing datagrams, and the encoding of heartbeats with what is piggybacked on them.
+
+use super::Node;
+use crate::core::context::outbox::{Outgoing, Transmit};
+use crate::core::types::identity::InstanceId;
+use crate::wire::{
+    Count, DATAGRAM_MAX, Encoder, Head, Heartbeat, HeartbeatInterval, Item, Micros, More, Pace, Survey, Tag,
+};
+
+impl Node {
+    /// Writes the next datagram to send into `buf`.
+    pub fn poll_transmit(&mut self, buf: &mut [u8; DATAGRAM_MAX]) -> Option<Transmit> {
+        let transmit = loop {
+            match self.cx.outbox.pop()? {
+                Outgoing::Heartbeat(instance, seq) => {
+                    if let Some(transmit) = self.write_heartbeat(instance, seq, buf) {
+                        break transmit;
+                    }
+                }
+                Outgoing::Written(to, bytes) => {
+                    self.last_exchange = self.cx.now.boot;
+                    buf[..bytes.len()].copy_from_slice(&bytes);
+                    break Transmit { to, len: bytes.len() };
+                }
+            }
+        };
+        self.cx.counters.sent += 1;
+        self.cx.counters.sent_bytes += transmit.len as u64;
+        Some(transmit)
+    }
+
+    /// Encodes a heartbeat for one peer. `None` if the peer was removed after the heartbeat was queued.
+    fn write_heartbeat(
+        &mut self,
+        instance: InstanceId,
+        seq: u64,
+        buf: &mut [u8; DATAGRAM_MAX],
+    ) -> Option<Transmit> {
+        let now = self.cx.now.boot;
+        let at = self.detection.peers.position(instance)?;
+        let interval = HeartbeatInterval::clamped(self.cx.config.interval);
+        let mesh = self.membership.is_full_mesh();
+        let pace = self.detection.peers.at(at).rate.announced();
+        let surveys = self.detection.schedule.surveys(instance, pace.map_or(0, Pace::skips));
+        let reads = self.detection.peers.at(at).reads;
+        let survey = surveys.then(|| Survey {
+            digest: Tag(self.membership.members.table_for(reads).digest()),
+            wall: self.clocks.shown(self.cx.now),
+            contact: if mesh { None } else { self.verdicts.contacts.report(interval.get(), now) },
+        });
+        let voucher = self.write_voucher(at);
+        let peer = self.detection.peers.at(at);
+        let ack_lag = peer.acked.map(|acked| seq.saturating_sub(acked));
+        let heartbeat = Heartbeat {
+            seq: Count::clamped(seq),
+            sent: Micros::of(now),
+            interval,
+            ack: peer.ack(self.cx.now.into()),
+            ack_lag: ack_lag.and_then(|lag| u16::try_from(lag).ok()).unwrap_or(u16::MAX),
+            standing: self.quorum.standing(),
+            epoch: self.quorum.view().map(|view| view.epoch),
+            returning: !peer.neighbour,
+            voucher,
+            survey,
+        };
+        let head = Head::Heartbeat(heartbeat);
+        let mut encoder =
+            Encoder::new(&self.cx.config, buf, self.cx.instance, instance.tag(), &head).to_reader(peer.reads);
+        let (to, listens) = (peer.addr, peer.listens());
+        if let Some(pace) = pace {
+            encoder.push(&Item::More(More::Pace(pace)));
+        }
+        if listens {
+            self.membership.piggyback(&mut encoder, self.cx.config.retransmit, self.detection.peers.len());
+        }
+        if surveys
+            && !mesh
+            && let Some(time) = self.clocks.tell(&self.cx)
+        {
+            // Updates have priority. If the time does not fit, the next survey carries it.
+            encoder.push(&Item::More(More::Time(time)));
+        }
+        if listens {
+            let time = (now, self.cx.config.interval);
+            self.broadcasts.fill(&mut encoder, time, || {
+                self.detection.peers.iter().filter(|peer| peer.listens()).count()
+            });
+        }
+        Some(Transmit { to, len: encoder.finish() })
+    }
+}
