@@ -124,9 +124,8 @@ impl Detection {
             if judged && peer.opinion == Opinion::Trust && now >= self.pauses.quiet_until {
                 // The other observer has missed a heartbeat, probed in vain and broadcast its suspicion. So the peer has been silent
                 // for that long, even if it is skipping heartbeats on this link.
-                let missed = now.saturating_sub(
-                    cx.config.interval + (ROUNDS_MIN + 2) * between_looks(cx.config.interval),
-                );
+                let delay = cx.config.interval + (ROUNDS_MIN + 2) * between_looks(cx.config.interval);
+                let missed = now.saturating_sub(delay);
                 peer.skip_cut += peer.detector.shorten_skip(missed.saturating_sub(peer.last_sign()));
                 peer.detector.asked_on_suspicion(now, SUSPICION_WEIGHT * cx.config.threshold);
                 peer.look_at = now;

@@ -136,12 +136,8 @@ impl Detection {
         // Whatever other observers report, the heartbeat must be late here too. A local pause may have been too short to notice.
         let silent = missed_at(peer, interval) + ROUNDS_MIN * between_looks(interval);
         let earliest = earliest.max(silent).max(peer.next_due() + allowance);
-        let due = peer
-            .detector
-            .deadline(threshold)
-            .min(peer.detector.unheard_at(threshold))
-            .max(earliest)
-            .min(overdue);
+        let at_threshold = peer.detector.deadline(threshold).min(peer.detector.unheard_at(threshold));
+        let due = at_threshold.max(earliest).min(overdue);
         if now < due {
             return due.min(again);
         }

@@ -167,7 +167,7 @@ fn no_peer_is_suspected_when_all_are_silent_at_once() {
     let mut observer = Observer::of(2..=5);
     (1..100).for_each(|seq| observer.pass(seq, 2..=5));
     observer.changes();
-    #[expect(clippy::reversed_empty_ranges, reason = "nobody")]
+    #[expect(clippy::reversed_empty_ranges, reason = "no peer sends")]
     (100..110).for_each(|seq| observer.pass(seq, 1..=0));
     let all = observer.changes();
     assert!(all.len() == 4 && all.iter().all(|(_, opinion)| *opinion == Opinion::Unsure), "{all:?}");

@@ -79,12 +79,8 @@ impl Node {
             return;
         };
         if let Some(record) = self.membership.members.listed(target).map(|slot| &slot.record) {
-            self.cx.send(
-                record.addr,
-                record.identity.instance_id().tag(),
-                &Head::Ping { nonce, origin },
-                &[],
-            );
+            let ping = Head::Ping { nonce, origin };
+            self.cx.send(record.addr, record.identity.instance_id().tag(), &ping, &[]);
         }
     }
 
@@ -97,12 +93,8 @@ impl Node {
             self.on_own_pong(frame.from, nonce.0);
         } else if let Some(record) = self.membership.members.listed(origin).map(|slot| &slot.record) {
             let addr = self.detection.peers.by_key(origin).map_or(record.addr, |peer| peer.addr);
-            self.cx.send(
-                addr,
-                record.identity.instance_id().tag(),
-                &Head::Alive { nonce, life: frame.from },
-                &[],
-            );
+            let alive = Head::Alive { nonce, life: frame.from };
+            self.cx.send(addr, record.identity.instance_id().tag(), &alive, &[]);
         }
     }
 }

@@ -55,11 +55,8 @@ impl Node {
                 self.handle_peer_clock(at, beat, sent, items);
             }
             if let Some(contact) = beat.survey.as_ref().and_then(|survey| survey.contact.as_ref()) {
-                self.verdicts.contacts.merge(
-                    contact,
-                    beat.interval.get(),
-                    written_after(&self.cx, beat, sent),
-                );
+                let written = written_after(&self.cx, beat, sent);
+                self.verdicts.contacts.merge(contact, beat.interval.get(), written);
             }
             if let Some(voucher) = &beat.voucher {
                 self.on_voucher(at, voucher, sent);
@@ -129,11 +126,8 @@ impl Node {
     /// Adds a known member as a guest again if it sends from its known address. Either too many of its heartbeats were lost, or the
     /// two nodes disagree about the rings. Asking it to identify itself is unnecessary, and the reply could be lost too.
     fn readmit_guest(&mut self, from: SocketAddr, instance: InstanceId, beat: &Heartbeat) -> Option<usize> {
-        let key = self
-            .membership
-            .members
-            .by_instance(instance)
-            .filter(|_| !beat.returning && !self.is_stopped())?;
+        let members = &self.membership.members;
+        let key = members.by_instance(instance).filter(|_| !beat.returning && !self.is_stopped())?;
         let record = self.membership.members.listed(key).map(|slot| &slot.record);
         let record = record.filter(|record| is_same_addr(record.addr, from))?.clone();
         if self.membership.rollbacks.rewound(&record.identity).is_some() {

@@ -269,11 +269,9 @@ impl Node {
     /// Moves an untrusted peer to the source address of its join request. That may be a replay, but no working address is lost. A
     /// trusted peer is moved only by heartbeats, which are ordered.
     fn update_lost_addr(&mut self, from: SocketAddr, instance: InstanceId) {
-        self.membership
-            .members
-            .by_instance(instance)
-            .into_iter()
-            .for_each(|key| self.mark_reachable(key, from));
+        if let Some(key) = self.membership.members.by_instance(instance) {
+            self.mark_reachable(key, from);
+        }
         let Some(at) = self.detection.peers.position(instance) else { return };
         let peer = self.detection.peers.at(at);
         let (lost, key) = (peer.heard.is_some() && peer.opinion != Opinion::Trust, peer.key);

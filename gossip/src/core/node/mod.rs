@@ -1,6 +1,6 @@
 //! [`Node`]: its state, its inputs and its periodic work. It owns the core's components, and only it routes between them.
 
-pub(crate) mod commands;
+mod commands;
 mod datagrams;
 pub(crate) mod handover;
 mod heartbeats;
@@ -19,6 +19,7 @@ mod vouchers;
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use self::observations::LocalObservations;
 use self::reachability::Retries;
 use super::context::Context;
 use super::quorum::{Durable, Quorum, Start};
@@ -33,7 +34,6 @@ use crate::core::lifecycle::own_address::OwnAddress;
 use crate::core::lifecycle::seeds::Seeds;
 use crate::core::membership::Membership;
 use crate::core::membership::broadcast::Broadcasts;
-use crate::core::node::observations::LocalObservations;
 use crate::core::status::cluster_version::VersionUpgrade;
 use crate::core::status::verdicts::Verdicts;
 use crate::core::status::voter_health::{HealthSources, VoterHealth};
@@ -372,7 +372,7 @@ impl Node {
         }
     }
 
-    /// When to call [`handle_timeout`](Self::handle_timeout) next, on the `boot` clock. None once the node has stopped.
+    /// When to call [`handle_timeout`](Self::handle_timeout) next, on the `boot` clock. `None` once the node has stopped.
     pub fn poll_timeout(&self) -> Option<Duration> {
         self.cx.timers.next()
     }

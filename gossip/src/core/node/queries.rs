@@ -130,12 +130,8 @@ impl Node {
         });
         let voters: Vec<Key> = voters.filter(|key| self.membership.members.of(*key).is_some()).collect();
         if voters.contains(&member) {
-            observers.extend(
-                voters
-                    .into_iter()
-                    .filter(|key| *key != member && !observers.contains(key))
-                    .collect::<Vec<_>>(),
-            );
+            let added = voters.into_iter().filter(|key| *key != member && !observers.contains(key));
+            observers.extend(added.collect::<Vec<_>>());
         }
         observers
     }
@@ -147,12 +143,8 @@ impl Node {
             let (opinion, phi) = match self.detection.neighbour(target) {
                 Some(peer) => (peer.opinion, peer.detector.phi(now)),
                 // An unreachable member has no detector.
-                None => self
-                    .membership
-                    .members
-                    .unreachable()
-                    .mark(target)
-                    .map(|_| (Opinion::Suspect, self.cx.config.threshold))?,
+                None if self.membership.members.unreachable().mark(target).is_none() => return None,
+                None => (Opinion::Suspect, self.cx.config.threshold),
             };
             return Some(Suspicion { observer: observer_id, opinion, phi });
         }

@@ -12,11 +12,8 @@ impl Node {
         let genesis = self.quorum.view()?.genesis;
         let peer = Some(self.detection.peers.at(at)).filter(|peer| peer.rate.wants_vouchers())?;
         let (instance, receipt, epoch) = (peer.instance, peer.heard_at?, peer.epoch);
-        let record = self
-            .membership
-            .members
-            .record(peer.key)
-            .filter(|record| record.identity.instance_id() == instance)?;
+        let members = &self.membership.members;
+        let record = members.record(peer.key).filter(|record| record.identity.instance_id() == instance)?;
         if !self.quorum.has_seen_floor(&record.identity, epoch) {
             return None;
         }

@@ -46,10 +46,8 @@ fn overflow_events(node: &mut Node) {
     (0..16).for_each(|_| refuse(node, Refusal::Full));
     assert!(matches!(node.poll_event(), Some(Event::Lagged { .. })));
     let left: Vec<Event> = std::iter::from_fn(|| node.poll_event()).collect();
-    assert!(
-        left.iter().all(|event| matches!(event, Event::Refused { reason: Refusal::Full, .. })),
-        "{left:?}"
-    );
+    let is_filler = |event: &Event| matches!(event, Event::Refused { reason: Refusal::Full, .. });
+    assert!(left.iter().all(is_filler), "{left:?}");
 }
 
 #[test]
@@ -140,9 +138,8 @@ fn a_life_that_an_owner_of_its_name_outranks_is_not_let_in() {
     assert_eq!(node.membership.rewound(Some(&view), &first, true), Some(incarnation(5)));
     let mut record = Record::clone(node.record());
     record.identity = Identity { storage: StorageId([2; 16]), ..first };
-    assert!(
-        matches!(node.learn_record(&record.clone().into(), true), Merged::Over { highest } if highest == incarnation(5))
-    );
+    let merged = node.learn_record(&record.clone().into(), true);
+    assert!(matches!(merged, Merged::Over { highest } if highest == incarnation(5)));
     // This member let the process in before it knew of the lease.
     let mut early = self::node(&[], Some(view_with(None)));
     assert!(matches!(early.learn_record(&record.clone().into(), true), Merged::New));

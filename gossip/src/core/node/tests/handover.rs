@@ -99,11 +99,8 @@ impl Cluster {
 
     /// Stops a node. Returns its state, and until when it has relied on the lease.
     fn hand_over(&mut self, index: usize) -> (Handover, Duration) {
-        self.nodes[index]
-            .as_mut()
-            .expect("it runs")
-            .announce_pause(self.now.into(), LEASE / 3)
-            .expect("it may");
+        let node = self.nodes[index].as_mut().expect("it runs");
+        node.announce_pause(self.now.into(), LEASE / 3).expect("it may");
         self.drain(index);
         let mut node = self.nodes[index].take().expect("it runs");
         let bytes = wire::pack(&node.handover(self.now.into()).expect("it holds a lease"));
@@ -173,11 +170,8 @@ fn a_lease_survives_handovers_that_take_a_third_of_its_length() {
         for away in [Duration::ZERO, LEASE / 3] {
             let (handover, until) = cluster.hand_over(holder);
             cluster.run(away);
-            assert_eq!(
-                cluster.take_over(holder, handover).quorum().lease_until().boot,
-                until,
-                "not extended"
-            );
+            let successor = cluster.take_over(holder, handover);
+            assert_eq!(successor.quorum().lease_until().boot, until, "not extended");
             cluster.run(LEASE + LEASE / 3);
             assert_eq!(cluster.holds(holder), token, "n{holder}, seed {seed}, away for {away:?}");
         }

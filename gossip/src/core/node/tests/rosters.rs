@@ -46,6 +46,10 @@ fn peers(node: &Node) -> Vec<Key> {
     keys
 }
 
+fn digest(node: &Node) -> u32 {
+    node.membership.members.table_for(crate::wire::Minor::OURS).digest()
+}
+
 fn known(node: &Node) -> Vec<Identity> {
     node.members().map(|member| member.record.identity.clone()).collect()
 }
@@ -63,10 +67,7 @@ fn a_roster_introduces_its_members_as_one_by_one() {
         node.introduce_all(Now::from(NOW), &roster(own));
         assert_eq!(known(&node), known(&expected), "{own}, {acquainted}");
         assert_eq!(peers(&node), peers(&expected));
-        assert_eq!(
-            node.membership.members.table_for(crate::wire::Minor::OURS).digest(),
-            expected.membership.members.table_for(crate::wire::Minor::OURS).digest()
-        );
+        assert_eq!(digest(&node), digest(&expected));
         assert_eq!(node.record().identity, record(0, 2).identity);
     }
 }
@@ -132,10 +133,7 @@ fn what_one_node_learns_the_others_that_share_a_roster_do_not() {
         node.membership.members.record(record(7, 1).identity.id.key()).map(|r| r.identity.incarnation)
     };
     assert!(instance(&one) > instance(&other));
-    assert_ne!(
-        one.membership.members.table_for(crate::wire::Minor::OURS).digest(),
-        other.membership.members.table_for(crate::wire::Minor::OURS).digest()
-    );
+    assert_ne!(digest(&one), digest(&other));
 }
 
 #[test]

@@ -27,10 +27,8 @@ fn voter(view: View) -> Node {
 
 /// The node with this number, which has stored this view.
 fn node(number: u8, view: View) -> Node {
-    Node::new(
-        Now::from(Duration::ZERO),
-        super::setup(Config::builder("voters"), identity(number), number, Some(view)),
-    )
+    let setup = super::setup(Config::builder("voters"), identity(number), number, Some(view));
+    Node::new(Now::from(Duration::ZERO), setup)
 }
 
 fn introduce(node: &mut Node, number: u8) {
