@@ -12,7 +12,7 @@ mod cluster_clock;
 mod local;
 mod median;
 mod offset;
-mod peer_clock;
+pub(crate) mod peer_clock;
 mod send_time;
 
 use std::time::Duration;
@@ -23,7 +23,6 @@ pub use self::cluster_clock::Clock;
 use self::local::{ClockEvent, LocalClocks, wall_raw_offset};
 use self::median::Middle;
 pub use self::offset::Ahead;
-pub(crate) use self::peer_clock::PeerClock;
 use self::send_time::SendTime;
 use super::context::Context;
 use crate::core::detection::Detection;
