@@ -52,7 +52,6 @@ impl Detector {
         Self { phi, interval, heartbeats: 0, skipped: Duration::ZERO, skip: Duration::ZERO }
     }
 
-    /// The detector's clock at `now`.
     fn clock(&self, now: Duration) -> Duration {
         now.saturating_sub(self.skipped)
     }

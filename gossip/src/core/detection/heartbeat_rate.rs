@@ -30,8 +30,7 @@ impl HeartbeatRate {
         self.full_rate_until = seq + FULL_RATE_INTERVALS;
     }
 
-    /// Whether to send heartbeat `seq`. `spares` is how many in a row this node may skip, if it skips any on this link. An `urgent`
-    /// heartbeat is always sent, and does not shift the others.
+    /// Whether to send heartbeat `seq`, if this node may skip `spares` in a row. An `urgent` one is always sent and shifts no other.
     pub(super) fn sends(&mut self, seq: u64, spares: Option<u8>, urgent: bool) -> bool {
         let spares = spares.filter(|_| !self.vouchers);
         let spares = spares.map(|spares| if seq < self.full_rate_until { 0 } else { spares });

@@ -216,7 +216,6 @@ impl Detection {
         self.peers.iter().find(|peer| peer.neighbour && peer.key == key)
     }
 
-    /// The address and tag for answering a peer.
     pub(crate) fn address(&self, instance: InstanceId) -> Option<(SocketAddr, Tag)> {
         self.peers.iter().find(|peer| peer.instance == instance).map(|peer| (peer.addr, instance.tag()))
     }

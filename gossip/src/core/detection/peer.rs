@@ -181,8 +181,7 @@ impl Peer {
         self.excused.is_some_and(|until| now < until)
     }
 
-    /// Records that a view has restored the peer. It had no vouchers until now, so it will be isolated or deaf for a while. Each
-    /// repeated restoration doubles the time until that counts against it.
+    /// Records a restoration. Without vouchers, the peer is isolated or deaf for a while; each repeat doubles the time allowed for that.
     pub(crate) fn note_restored(&mut self, now: Duration, deaf_after: Duration) {
         let recent = |&(at, count): &(Duration, u32)| now < at + 2 * Self::backoff(deaf_after, count);
         let count = self.restored.filter(recent).map_or(0, |(_, count)| count);

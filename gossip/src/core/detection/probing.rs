@@ -1,7 +1,6 @@
 //! Direct and indirect probes of a silent neighbour.
 //!
-//! A relay keeps no state: the ping names the prober, the pong repeats that name, and the relay forwards the reply to that node. Each
-//! step sends one small datagram for each one received.
+//! A relay is stateless: ping and pong name the prober, to which it forwards the reply. Each step sends one small datagram for one.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -122,8 +121,7 @@ impl Detection {
             let peer = self.peers.at(at);
             let judged = peer.neighbour && peer.heard.is_some() && !peer.is_pausing(now);
             if judged && peer.opinion == Opinion::Trust && now >= self.pauses.quiet_until {
-                // The other observer has missed a heartbeat, probed in vain and broadcast its suspicion. So the peer has been silent
-                // for that long, even if it is skipping heartbeats on this link.
+                // The other observer has missed a heartbeat, probed and broadcast. The peer was silent that long, even if it skips here.
                 let delay = cx.config.interval + (ROUNDS_MIN + 2) * between_looks(cx.config.interval);
                 let missed = now.saturating_sub(delay);
                 peer.skip_cut += peer.detector.shorten_skip(missed.saturating_sub(peer.last_sign()));

@@ -25,8 +25,7 @@ const MIN_HALF_INTERVALS: u32 = 5;
 const REPLY_VALID_INTERVALS: u32 = 10;
 /// The time between two checks of a doubted neighbour.
 const RECHECK_INTERVALS: u32 = 4;
-/// The lateness allowed while another neighbour is late too, in units of [`between_looks`]. It is twice the usual allowance, because a
-/// slow network is more common than two simultaneous crashes.
+/// The lateness allowed, in [`between_looks`], if two neighbours are late: twice the usual, as a slow network is the likelier cause.
 const SHARED_LATENESS_LOOKS: u32 = 6;
 
 impl Detection {

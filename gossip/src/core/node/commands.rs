@@ -120,8 +120,7 @@ impl Node {
         self.cx.revision += 1;
     }
 
-    /// Like [`introduce`](Self::introduce), for a roster that many nodes can share. If this node knows no other yet, the roster costs
-    /// only a few pointers until an entry changes.
+    /// Like [`introduce`](Self::introduce), for a shared roster. A node that knows no other keeps only pointers until an entry changes.
     pub fn introduce_all(&mut self, now: Now, roster: &Roster) {
         self.advance(now);
         // The stored view may have tombstones for some of the members.

@@ -29,8 +29,7 @@ impl Node {
             return;
         }
         if frame.to != self.cx.instance.tag() {
-            // The heartbeat is for an earlier incarnation, or is a replay of one for another node. It proves neither the sender's
-            // liveness nor its address, but gets a rate-limited reply.
+            // A heartbeat for another incarnation or node may be a replay. It proves no liveness or address, but gets a limited reply.
             if self.detection.schedule.may_ask(frame.from) {
                 self.membership.answer(&mut self.cx, from, (frame.from, frame.reads));
             }

@@ -266,8 +266,7 @@ impl Node {
         }
     }
 
-    /// Moves an untrusted peer to the source address of its join request. That may be a replay, but no working address is lost. A
-    /// trusted peer is moved only by heartbeats, which are ordered.
+    /// Moves an untrusted peer to its join request's address. That may be a replay, so only heartbeats (ordered) move a trusted peer.
     fn update_lost_addr(&mut self, from: SocketAddr, instance: InstanceId) {
         if let Some(key) = self.membership.members.by_instance(instance) {
             self.mark_reachable(key, from);

@@ -28,8 +28,7 @@ impl Member {
     /// Whether to send this member work: it is running, has no verdict against it, and neither this node nor two others suspect it.
     /// False for an [unreachable](crate::Event::Unreachable) member, and for a neighbour that this node has never heard.
     ///
-    /// Unlike [`Verdict::Alive`], this does not depend on the voters, so work continues without a majority. The member may have
-    /// crashed a moment ago, so be ready to retry with another.
+    /// Unlike [`Verdict::Alive`], this needs no majority of voters. The member may have just crashed, so be ready to retry with another.
     ///
     /// ```
     /// use gossip::{Member, Node, Stopped};

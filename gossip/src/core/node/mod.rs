@@ -389,7 +389,6 @@ impl Node {
         (quorum, LocalObservations { cx, membership, detection, judges_unreachable: has_majority })
     }
 
-    /// Records that this node has caught up with the cluster.
     fn become_ready(&mut self) {
         if !self.seeds.ready {
             self.seeds.ready = true;

@@ -50,7 +50,6 @@ impl Node {
         self.quorum.drop_unused_vouchers();
     }
 
-    /// Emits events for this node's changes of opinion.
     pub(super) fn report_opinions(&mut self) {
         while let Some(change) = self.detection.poll() {
             self.cx.counters.suspicions +=

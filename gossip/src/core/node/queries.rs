@@ -159,8 +159,7 @@ impl Node {
     /// Whether the driver may leave [heartbeats](crate::wire::looks_like_heartbeat) unread from `now` (on the `boot` clock) until the
     /// next [timeout](Self::poll_timeout). The driver must still learn their arrival times, and wake up for any other datagram.
     ///
-    /// True if this node's vouchers are far from expiry, and it has exchanged only heartbeats for five intervals or half a second, so
-    /// that no node is waiting for a reply.
+    /// True if this node's vouchers are far from expiry and no reply is due: only heartbeats have passed for five intervals or 0.5 s.
     pub fn heartbeats_can_wait(&self, now: Duration) -> bool {
         let interval = self.cx.config.interval;
         let is_busy = now < self.last_exchange + 10 * between_looks(interval);
@@ -248,8 +247,7 @@ impl Node {
         }
     }
 
-    /// Whether and why this incarnation has ended, so that the node must rejoin under a new one. `None` if the node is leaving or has
-    /// stopped, because refusals are then expected.
+    /// Why this incarnation has ended and the node must rejoin, if so. `None` while leaving or stopped, when refusals are expected.
     pub fn over(&self) -> Option<Over> {
         let view = self.quorum.view().map(|view| &**view);
         self.lifecycle.over(&self.cx.identity, view, self.quorum.standing())

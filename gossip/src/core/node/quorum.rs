@@ -28,8 +28,7 @@ impl Node {
         self.quorum.poll_write()
     }
 
-    /// Reports the result of the write from [`poll_write`](Self::poll_write). If `good` is false, the write has failed: the node
-    /// reports that once, and no longer votes or gives vouchers.
+    /// Completes a [write](Self::poll_write). If it failed (`good` is false), the node reports that once, and stops voting and vouching.
     pub fn handle_written(&mut self, now: Now, good: bool) {
         self.advance(now);
         let now = self.cx.now;
@@ -93,7 +92,6 @@ impl Node {
         quorum.handle_message(now, &observations, sender, envelope);
     }
 
-    /// Handles the quorum's outputs until none is left.
     pub(super) fn drain_quorum(&mut self) {
         // Messages to this node itself are handled at once and add outputs. That ends after a few rounds.
         while let Some(output) = self.quorum.poll_output() {

@@ -63,7 +63,7 @@ impl Node {
         }
     }
 
-    /// Removes a member whose incarnation has ended. If it has `left`, reports that just as if its leave message had arrived first.
+    /// Removes a member whose incarnation has ended. If it has `left`, reports that as if its leave message had arrived first.
     pub(super) fn remove_ended(&mut self, key: Key, left: bool) {
         let view = self.quorum.view().map(|view| &**view);
         let Some(record) = self.membership.remove_ended(key, view) else { return };

@@ -185,7 +185,6 @@ impl Verdicts {
     }
 }
 
-/// The peers that this node does not trust.
 fn doubted_by(detection: &Detection) -> impl Iterator<Item = Key> {
     detection.peers.iter().filter(|peer| peer.opinion != Opinion::Trust).map(|peer| peer.key)
 }
