@@ -1,4 +1,5 @@
 use super::*;
+use crate::GenesisId;
 
 #[test]
 fn defaults_and_the_economy_profile_are_valid() {
@@ -6,7 +7,7 @@ fn defaults_and_the_economy_profile_are_valid() {
     assert!(Config::builder("c").economy().build().is_ok());
 }
 
-/// Nobody is told that a value is wrong that nobody has chosen.
+/// No error names a setting that the user left at its default.
 #[test]
 fn defaults_fit_every_interval() {
     for ms in [10, 100, 10_000, 10_001, 30_000, 30_001, 60_000] {
@@ -73,9 +74,8 @@ fn what_would_break_the_arithmetic_of_leases_is_refused() {
     }
 }
 
-/// Whoever adds a setting is reminded that files have it too.
 #[test]
-fn a_file_can_say_whatever_the_builder_can() {
+fn a_file_has_every_setting_of_the_builder() {
     let builder = Config::builder("orders")
         .economy()
         .founders(["n2", "n1"])
@@ -113,6 +113,8 @@ fn a_file_is_read_as_people_write_it_and_its_mistakes_are_named() {
     assert_eq!(Ok(built(r#""economy":true"#)), c().economy().build());
     assert_eq!(Ok(built(r#""economy":true,"rings":5"#)), c().economy().rings(5).build());
     assert_eq!(Ok(built(r#""voters":["n1"]"#)), c().founders(["n1"]).build());
+    assert_eq!(Ok(built(r#""indirect_probes":1"#)), c().probe_relays(1).build());
+    assert_eq!(c().indirect_probes(1).build(), c().probe_relays(1).build());
     let refused = |text: &str| read(text).expect_err(text).to_string();
     assert!(refused(r#""intervall":"1s""#).starts_with("unknown field `intervall`, expected one of"));
     for time in ["100", "ms", "-1s", "1.2.3s", "1 fortnight", "1e400s", ""] {

@@ -205,7 +205,7 @@ impl<'a> Encoder<'a> {
         buf[2] = VERSION;
         buf[3] = 0;
         buf[4..HEADER_LEN].copy_from_slice(&config.cluster.tag.to_le_bytes());
-        let end = config.datagram_max - TRAILER_LEN;
+        let end = config.datagram_max() - TRAILER_LEN;
         let mut encoder = Self { config, buf, len: HEADER_LEN, end, reader: Minor::FIRST };
         let fits = encoder.put(&(from, to, head));
         debug_assert!(fits, "a head fits in an empty datagram");

@@ -362,7 +362,7 @@ impl Node {
         let sources = HealthSources { membership, detection, quorum, in_touch: verdicts.in_touch };
         health.update(cx, view, &sources);
         health.report_missing_voters(cx, (membership, detection), quorum.requested_voters(), view.level());
-        if cx.config.readmits
+        if cx.config.readmit_voters
             && quorum.requested_voters().is_none()
             && view.electorate.next.is_none()
             && let Some(names) = health.to_readmit(cx, view, membership)
