@@ -53,12 +53,19 @@ pub(crate) struct Entry {
     pub(crate) text: String,
     /// The same as JSON, on one line.
     pub(crate) json: Bytes,
+    /// The node that the event concerns: its field `node`, if it has one.
+    pub(crate) subject: Option<NodeId>,
 }
 
 impl Entry {
     pub(crate) fn new(record: EventRecord, text: String) -> Self {
-        let json = serde_json::to_vec(&record).unwrap_or_default().into();
-        Self { record, text, json }
+        #[derive(serde::Deserialize)]
+        struct Subject {
+            node: Option<NodeId>,
+        }
+        let json: Bytes = serde_json::to_vec(&record).unwrap_or_default().into();
+        let subject = serde_json::from_slice(&json).ok().and_then(|Subject { node }| node);
+        Self { record, text, json, subject }
     }
 
     /// About how much memory it takes. The typed event is about as large as its JSON.
@@ -138,40 +145,6 @@ impl EventLog {
             Some(_) => 0,
         };
         Reader { event_log: self.clone(), progress, next }
-    }
-}
-
-/// The node that an event concerns, if there is exactly one.
-pub(crate) fn subject(report: &Report) -> Option<&NodeId> {
-    match report {
-        Report::Started { node, .. }
-        | Report::Ready { node, .. }
-        | Report::Joined { node, .. }
-        | Report::Left { node, .. }
-        | Report::Unreachable { node, .. }
-        | Report::Reachable { node, .. }
-        | Report::Forgotten { node, .. }
-        | Report::Unobserved { node, .. }
-        | Report::Suspected { node, .. }
-        | Report::Trusted { node, .. }
-        | Report::Unsure { node, .. }
-        | Report::Opinion { node, .. }
-        | Report::Metadata { node, .. }
-        | Report::MetadataChanged { node, .. }
-        | Report::Told { node, .. }
-        | Report::Moved { node, .. }
-        | Report::Paused { node, .. }
-        | Report::Conflict { node, .. }
-        | Report::Superseded { node, .. }
-        | Report::Verdict { node, .. }
-        | Report::Standing { node, .. }
-        | Report::Outdated { node, .. }
-        | Report::ClockOff { node, .. }
-        | Report::ClockGood { node, .. }
-        | Report::ClockStepped { node, .. }
-        | Report::StorageFailed { node, .. }
-        | Report::Stopped { node, .. } => Some(node),
-        _ => None,
     }
 }
 
@@ -286,6 +259,15 @@ mod tests {
         event_log.0.progress.send_modify(|progress| progress.over = true);
         assert!(now.next().await.is_some());
         assert!(event_log.read(None).next().await.is_none(), "nothing more will come");
+    }
+
+    #[test]
+    fn an_event_concerns_the_node_that_its_line_names() {
+        let (event_log, id) = (EventLog::new(), NodeId::new("n1").expect("a name"));
+        event_log.append(Line::new(Duration::ZERO, Report::ready(&id, 1)), String::new());
+        append(&event_log, 1, "n1");
+        let subjects: Vec<_> = event_log.entries().iter().map(|entry| entry.subject.clone()).collect();
+        assert_eq!(subjects, [Some(id), None]);
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! What to do about some events, in the words of this program's options and commands.
+//! The released messages that name this program's options and commands. All other events have the library's text and advice.
 
 use gossip::Event;
 
@@ -20,14 +20,11 @@ pub(super) fn on(event: &Event) -> String {
         Event::LeaseLengthUnfit { problem, .. } => format!(
             "{problem}: change it for all nodes with the command lease, or restart this node with its former --interval"
         ),
-        Event::KeyUnknown { .. } => {
-            "a node there has none of the keys in this node's --keys: give both the same file, or find out who it is".to_owned()
-        }
-        _ => String::new(),
+        _ => event.to_string(),
     }
 }
 
-/// Says how two lists of founders differ, and what to do about it. Whether the lease lengths agree is not always known.
+/// Says how two lists of initial voters differ, and what to do about it. Whether the lease lengths agree is not always known.
 fn to_founders(same_names: bool, same_lease: Option<bool>) -> String {
     let differ = match (same_names, same_lease) {
         (false, _) => "the founders were given different --voters",

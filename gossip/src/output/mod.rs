@@ -1,6 +1,9 @@
-//! Events and states as people and programs read them: text, JSON lines, and advice in the log.
+//! Events and states as text, as JSON lines, and as warnings in the log.
+//!
+//! A new event needs its text and advice in `text/event.rs`, its line in `report/line.rs`, and the conversion in `report/event.rs`.
 
-#[cfg(feature = "tokio")]
-pub(crate) mod advice;
 pub mod report;
 mod text;
+
+#[cfg(feature = "tokio")]
+pub(crate) use text::event::log_problem;

@@ -214,17 +214,53 @@ fn describe(own: &NodeId, report: &Report) -> Option<Phrase> {
             note(&format!("the seed at {addr} belongs to a cluster with another name"))
         }
         Report::KeyUnknown { from, key, .. } => note(&format!("{from} uses an unknown key, {key}")),
-        Report::FoundersMissing { message, .. }
-        | Report::FoundersDiffer { message, .. }
-        | Report::HistoryAwaited { message, .. }
-        | Report::DuplicateCluster { message, .. }
-        | Report::VotersAwaited { message, .. }
-        | Report::LeaseLengthUnfit { message, .. }
-        | Report::ClocksDisagree { message, .. } => note(message),
         Report::RequestDenied { reason, .. } => {
             note(&format!("a request is denied: {}", reason.to_string().replace('_', " ")))
         }
         Report::Lagged { lost, .. } => note(&format!("{lost} events were lost on this node")),
-        _ => None,
+        // Routine events, and those that another part of the page shows.
+        Report::Ready { .. } | Report::Unobserved { .. } | Report::Told { .. } | Report::Stopped { .. } => {
+            None
+        }
+        Report::Metadata { .. } | Report::MetadataChanged { .. } | Report::ClocksAgree {} => None,
+        Report::Verdict { .. } | Report::View(_) | Report::HistoryAbandoned(_) | Report::Votes { .. } => None,
+        // Answers to commands.
+        Report::Members { .. } | Report::Suspicions { .. } | Report::Keys { .. } | Report::Clocks { .. } => {
+            None
+        }
+        Report::Counters(_)
+        | Report::Level { .. }
+        | Report::Fault { .. }
+        | Report::Help { .. }
+        | Report::Error { .. } => None,
+        _ => describe_generically(report),
+    }
+}
+
+/// Describes any other event by its `message`, or else by its name and its `node`.
+fn describe_generically(report: &Report) -> Option<Phrase> {
+    let line = serde_json::to_value(report).ok()?;
+    let event = line["event"].as_str()?;
+    let text = line["message"].as_str().map_or_else(|| event.replace('_', " "), str::to_owned);
+    Some(match line["node"].as_str().and_then(|node| NodeId::new(node).ok()) {
+        Some(node) => Phrase::default().name(&node).say(": ").say(&text),
+        None => Phrase::default().say(&text),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_event_without_its_own_sentence_shows_its_message_or_its_name() {
+        let text =
+            |line| describe_generically(&serde_json::from_str(line).unwrap()).map(|text| text.to_string());
+        assert_eq!(
+            text(r#"{"event":"history_awaited","message":"start a voter"}"#).unwrap(),
+            "start a voter"
+        );
+        assert_eq!(text(r#"{"event":"clock_good","node":"n2"}"#).unwrap(), "n2: clock good");
+        assert_eq!(text(r#"{"event":"of_a_later_release"}"#), None);
     }
 }

@@ -10,7 +10,7 @@ use gossip::{Incarnation, NodeId, Status, Suspicion, Verdict, View};
 use super::request::Named;
 use crate::access::ToRead;
 use crate::answer::{About, DescribedEvent, Member, ObserverOpinion, Problem};
-use crate::event_log::{Entry, subject};
+use crate::event_log::Entry;
 
 /// The largest number of events in an answer.
 const EVENTS_MAX: usize = 20;
@@ -20,7 +20,7 @@ pub(super) async fn about(ToRead(agent): ToRead, Named(name): Named) -> Result<J
     let node = agent.node();
     let (member, verdict, view) = (node.member(&id).await?, node.verdict(&id).await?, node.view().await?);
     let mut entries = agent.event_log().entries();
-    entries.retain(|entry| subject(&entry.record.line.report) == Some(&id));
+    entries.retain(|entry| entry.subject.as_ref() == Some(&id));
     if member.is_none() && entries.is_empty() && verdict == Verdict::Undecided {
         return Err(Problem::not_found(format!(
             "this agent knows no node called \"{}\"",

@@ -38,7 +38,7 @@ use crate::driver::shared_status::SharedStatus;
 use crate::driver::storage_writer::{Failed, Opened, StorageWriter};
 use crate::driver::timer::Alarm;
 use crate::driver::wakeups::Wakeups;
-use crate::output::advice;
+use crate::output::log_problem;
 use crate::seal::Keys;
 use crate::{Config, DATAGRAM_MAX, Event, GenesisId, Identity, Incarnation, LeaseState, Metadata, Refusal};
 
@@ -516,7 +516,7 @@ impl Task {
             Event::Refused { by, reason: Refusal::Rewound { highest } } if self.core.is_rewound() => {
                 tracing::error!(%by, %highest, "gossip.storage_rewound");
             }
-            ref other => advice::warn_of(other),
+            ref other => log_problem(other),
         }
     }
 

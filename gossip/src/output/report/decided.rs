@@ -1,4 +1,4 @@
-//! What a view has decided.
+//! The JSON form of a view.
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
@@ -11,23 +11,23 @@ use crate::{Epoch, GenesisId, Incarnation, LeaseName, NodeId};
 pub struct View {
     /// The number of the view.
     pub epoch: Epoch,
-    /// The history that the view belongs to, written as 16 hexadecimal digits.
+    /// The cluster id, written as 16 hexadecimal digits.
     #[serde(with = "digits")]
     pub genesis: GenesisId,
     /// The names of the voters, sorted.
     pub voters: Vec<NodeId>,
-    /// The names of the next voters, sorted, while a change of voters is under way.
+    /// The names of the next voters, sorted, during a reconfiguration.
     pub next: Option<Vec<NodeId>>,
-    /// For how many seconds voters vouch for a node: the length of leases.
+    /// The lease length, in seconds.
     pub lease: f64,
-    /// The level of the view. Left out at level 0.
+    /// The cluster version. Omitted if it is 0.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub level: u8,
-    /// The nodes that voters have stopped vouching for.
+    /// The nodes that get no new vouchers.
     pub suspended: Vec<Life>,
     /// The nodes that are dead.
     pub dead: Vec<Life>,
-    /// The nodes that left on purpose.
+    /// The nodes that left gracefully.
     pub left: Vec<Life>,
     /// The leases, sorted by name.
     pub leases: Vec<Grant>,
@@ -41,11 +41,11 @@ pub struct Life {
     pub node: NodeId,
     /// Its incarnation.
     pub incarnation: Incarnation,
-    /// The view since which this is so.
+    /// The view that decided this.
     pub epoch: Epoch,
 }
 
-/// A lease that somebody owns.
+/// A granted lease.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Grant {
@@ -91,7 +91,7 @@ impl From<&crate::View> for View {
     }
 }
 
-#[expect(clippy::trivially_copy_pass_by_ref, reason = "serde wants it so")]
+#[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
 fn is_zero(level: &u8) -> bool {
     *level == 0
 }
@@ -103,7 +103,7 @@ fn names(voters: &Voters) -> Vec<NodeId> {
     names
 }
 
-/// Writes a history as hexadecimal digits: datagrams have it as bytes, and many readers of JSON lose digits of large numbers.
+/// Writes a cluster id as hexadecimal digits, because many JSON parsers lose digits of large numbers.
 mod digits {
     use super::*;
 

@@ -1,10 +1,10 @@
-//! What queries return is written as in a line, so that a program can answer with it as it is.
+//! Query results serialize as they do in a line, so that a program can return them unchanged.
 //!
-//! A [`View`](crate::View) is not among these: it is written as datagrams have it. Take [`report::View`](super::View) for people.
+//! A [`View`](crate::View) is not among these: it serializes in its wire form. Use [`report::View`](super::View) for readable output.
 
 use serde::{Serialize, Serializer};
 
-/// Writes values of the library as the types of this module that stand for them.
+/// Serializes types of the library as the corresponding types of this module.
 macro_rules! written_as {
     ($($(#[$when:meta])* $value:ty: $line:expr,)*) => {$(
         /// As in the lines of [`report`](crate::output::report), whose types also read it.

@@ -1,4 +1,4 @@
-//! Makes lines of what the library says. Lines cannot be built elsewhere, so that they can get new fields.
+//! Converts events and query results to lines. Other crates cannot construct lines, so lines can gain fields.
 
 use std::net::SocketAddr;
 
@@ -11,7 +11,8 @@ impl Report {
     /// The line of the node `own` for an event. `None` if there is none, or if it needs more than the event says: see
     /// [`started`](Self::started), [`ready`](Self::ready) and [`metadata`](Self::metadata).
     ///
-    /// Where the line has a `message` with advice, `advise` writes it, in the words of the program that prints the line.
+    /// The `message` of a line is the event's text. For `founders_missing`, `founders_differ`, `lease_length_unfit` and `key_unknown`,
+    /// `advise` writes it instead, so that it can name the program's own options. Pass `ToString::to_string` to use the event's text.
     pub fn of(own: &NodeId, event: &Event, advise: impl FnOnce(&Event) -> String) -> Option<Self> {
         Some(match event {
             Event::Joined { id, incarnation, addr } => {
@@ -77,20 +78,12 @@ impl Report {
     /// The same, for events about clocks.
     fn of_clocks(event: &Event) -> Option<Self> {
         Some(match event {
-            Event::ClockOff { id, ahead } => Self::ClockOff {
-                node: id.clone(),
-                ahead: super::seconds(*ahead),
-                message: "see what sets the clock of this host: its time daemon, the servers that it asks, or the host of its virtual \
-                          machine"
-                    .to_owned(),
-            },
+            Event::ClockOff { id, ahead } => {
+                Self::ClockOff { node: id.clone(), ahead: super::seconds(*ahead), message: event.to_string() }
+            }
             Event::ClockGood { id } => Self::ClockGood { node: id.clone() },
             Event::ClockStepped { id, by } => Self::ClockStepped { node: id.clone(), by: *by as f64 / 1e6 },
-            Event::ClocksDisagree => Self::ClocksDisagree {
-                message: "the voters' clocks are so far apart that nobody can say which is wrong: compare each with a clock that you \
-                          trust"
-                    .to_owned(),
-            },
+            Event::ClocksDisagree => Self::ClocksDisagree { message: event.to_string() },
             Event::ClocksAgree => Self::ClocksAgree {},
             _ => return None,
         })
@@ -119,22 +112,13 @@ impl Report {
             Event::Votes { votes } => Self::votes(votes),
             Event::HistoryAbandoned { view } => Self::HistoryAbandoned(View::from(&**view)),
             Event::DuplicateCluster { .. } => Self::DuplicateCluster { message: event.to_string() },
-            Event::HistoryAwaited => Self::HistoryAwaited {
-                message: "this cluster has voters, and nobody says who they are: start them, or a node that was a member before. If all \
-                          disks are new, give all nodes another key, since somebody repeats old datagrams"
-                    .to_owned(),
-            },
-            Event::Outdated { id, reads } => Self::Outdated {
-                node: id.clone(),
-                reads: reads.get(),
-                message: "upgrade this node: it runs a release that cannot follow what the voters decide, and gets no lease".to_owned(),
-            },
-            Event::VotersAwaited { names } => Self::VotersAwaited {
-                names: names.clone(),
-                message: "start them, each with a data directory and a release that can follow (`level`): the voters change when all are there, and the request lapses after \
-                          a minute"
-                    .to_owned(),
-            },
+            Event::HistoryAwaited => Self::HistoryAwaited { message: event.to_string() },
+            Event::Outdated { id, reads } => {
+                Self::Outdated { node: id.clone(), reads: reads.get(), message: event.to_string() }
+            }
+            Event::VotersAwaited { names } => {
+                Self::VotersAwaited { names: names.clone(), message: event.to_string() }
+            }
             Event::FoundersDiffer { by, theirs, ours, their_lease, our_lease } => Self::FoundersDiffer {
                 by: format!("{by:?}"),
                 theirs: theirs.clone(),
@@ -164,23 +148,23 @@ impl Report {
         Self::Lease { name: name.clone(), token, state: state.into(), remaining, reason }
     }
 
-    /// The node begins a life ([`Event::Started`]), in the process `pid`.
+    /// The node starts an incarnation ([`Event::Started`]), in the process `pid`.
     pub fn started(own: &NodeId, incarnation: Incarnation, addr: SocketAddr, pid: u32) -> Self {
         Self::Started { node: own.clone(), incarnation, addr, pid }
     }
 
-    /// The node knows the cluster ([`Event::Ready`]), which has so many members.
+    /// The node knows the cluster ([`Event::Ready`]), which has this many members.
     pub fn ready(own: &NodeId, members: usize) -> Self {
         Self::Ready { node: own.clone(), members }
     }
 
-    /// What a member says about itself ([`Event::Updated`]).
+    /// A member's status and metadata ([`Event::Updated`]).
     pub fn metadata(member: &crate::Member) -> Self {
         let Member { node, status, metadata, .. } = member.into();
         Self::Metadata { node, status, metadata }
     }
 
-    /// So many events or lines were lost here ([`Event::Lagged`]).
+    /// This many events or lines were lost on this node ([`Event::Lagged`]).
     pub fn lagged(lost: u64) -> Self {
         Self::Lagged { lost }
     }
@@ -214,7 +198,7 @@ impl Report {
         Self::Suspicions { suspicions }
     }
 
-    /// The cluster's keys, and who uses which.
+    /// The cluster's keys, and which members use each.
     #[cfg(feature = "tokio")]
     pub fn keys(in_use: &crate::KeysInUse) -> Self {
         let used = |(entry, members): &(crate::seal::Entry, Vec<NodeId>)| super::KeyUse {
@@ -228,7 +212,7 @@ impl Report {
         }
     }
 
-    /// The cluster's time, this host's clock, and its neighbours' clocks, in any order.
+    /// The cluster time, this host's clock, and its neighbours' clocks, in any order.
     #[cfg(feature = "tokio")]
     pub fn clocks(clock: &crate::Clock, members: &[crate::MemberClock]) -> Self {
         let mut members: Vec<_> = members.iter().map(super::MemberClock::from).collect();
@@ -237,7 +221,7 @@ impl Report {
         Self::Clocks { time, ahead: clock.ahead().map(super::seconds), members }
     }
 
-    /// What the node has counted.
+    /// The node's counters.
     pub fn counters(counters: &crate::Counters) -> Self {
         Self::Counters(Counters::from(counters))
     }
@@ -247,7 +231,7 @@ impl Report {
         Self::View(View::from(view))
     }
 
-    /// The level of the views, and who is in the way of a higher one.
+    /// The cluster version, and the nodes that prevent a higher one.
     pub fn level(level: &crate::ViewLevel) -> Self {
         Self::Level {
             level: level.decided.get(),
@@ -256,7 +240,7 @@ impl Report {
         }
     }
 
-    /// How well the voters are.
+    /// The health of the voters.
     pub fn votes(votes: &crate::Votes) -> Self {
         let voters = votes
             .voters
@@ -270,7 +254,7 @@ impl Report {
         }
     }
 
-    /// The node's standing, the epoch of the newest view that it has stored, and whether it can store its promises.
+    /// The node's quorum status, the epoch of the newest view that it has stored, and whether it can store its hard state.
     pub fn standing(
         own: &NodeId,
         standing: crate::Standing,

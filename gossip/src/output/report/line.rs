@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{Epoch, Incarnation, LeaseName, NodeId};
 
-/// One line: when, and what.
+/// One line: a time and a report.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Line {
@@ -24,7 +24,7 @@ pub struct Line {
 }
 
 impl Line {
-    /// A line that says this so long after the start. The time is rounded to microseconds.
+    /// A line with this report and this time since the start. The time is rounded to microseconds.
     pub fn new(since_start: Duration, report: Report) -> Self {
         Self { t: (since_start.as_secs_f64() * 1e6).round() / 1e6, report }
     }
@@ -35,7 +35,7 @@ impl Line {
 #[serde(tag = "event", rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Report {
-    /// The node begins a life: the socket is open, and seeds are being called.
+    /// The node starts an incarnation: the socket is open, and join requests are being sent.
     #[non_exhaustive]
     Started {
         /// The node that prints the line.
@@ -55,7 +55,7 @@ pub enum Report {
         /// How many members it knows.
         members: usize,
     },
-    /// A node was met, or met again in a higher incarnation.
+    /// A node has joined, or rejoined with a higher incarnation.
     #[non_exhaustive]
     Joined {
         /// The node.
@@ -65,7 +65,7 @@ pub enum Report {
         /// The address at which it receives.
         addr: SocketAddr,
     },
-    /// A node left on purpose.
+    /// A node left gracefully.
     #[non_exhaustive]
     Left {
         /// The node.
@@ -125,7 +125,7 @@ pub enum Report {
         /// The suspicion level.
         phi: f64,
     },
-    /// The node that prints the line has no opinion of this one that counts.
+    /// The node that prints the line is unsure of this one.
     #[non_exhaustive]
     Unsure {
         /// The node.
@@ -149,12 +149,12 @@ pub enum Report {
         /// The suspicion level behind it.
         phi: f64,
     },
-    /// A node changed its metadata or its status, or was told to.
+    /// A node changed its metadata or its status, or a command changed them.
     #[non_exhaustive]
     Metadata {
         /// The node.
         node: NodeId,
-        /// What it says it is doing.
+        /// The status in its record.
         status: Status,
         /// All its metadata.
         metadata: BTreeMap<String, String>,
@@ -167,14 +167,14 @@ pub enum Report {
         /// What has changed, sorted by key.
         changes: Vec<MetadataChange>,
     },
-    /// A member has sent a small message to all.
+    /// A member has sent a broadcast.
     #[non_exhaustive]
     Told {
         /// The member.
         node: NodeId,
-        /// What the message is about.
+        /// The topic.
         topic: String,
-        /// What it says. What is not UTF-8 is replaced by U+FFFD.
+        /// The body. Invalid UTF-8 is replaced by U+FFFD.
         body: String,
     },
     /// A node is reached at another address.
@@ -185,7 +185,7 @@ pub enum Report {
         /// The address at which it receives now.
         addr: SocketAddr,
     },
-    /// The process did not run for a while.
+    /// A local pause: the process did not run for a while.
     #[non_exhaustive]
     Paused {
         /// The node that prints the line.
@@ -193,10 +193,10 @@ pub enum Report {
         /// For how long.
         seconds: f64,
     },
-    /// The seeds were called, and none has answered.
+    /// No seed has answered a join request.
     #[non_exhaustive]
     SeedsSilent {
-        /// How often they were called.
+        /// How many rounds of requests were sent.
         rounds: u32,
     },
     /// A seed answers for a cluster with another name.
@@ -205,14 +205,14 @@ pub enum Report {
         /// The seed's address.
         addr: SocketAddr,
     },
-    /// A member does not take this node in.
+    /// A member refuses to let this node join.
     #[non_exhaustive]
     Refused {
         /// The member's address.
         by: SocketAddr,
         /// Why.
         reason: RefusalReason,
-        /// The incarnation that a new life has to exceed.
+        /// The incarnation that the next one has to exceed.
         #[serde(skip_serializing_if = "Option::is_none")]
         highest: Option<Incarnation>,
     },
@@ -224,7 +224,7 @@ pub enum Report {
         /// The incarnation.
         incarnation: Incarnation,
     },
-    /// A later start of this node has taken its place.
+    /// A later start of this node has replaced it.
     #[non_exhaustive]
     Superseded {
         /// The node that prints the line.
@@ -241,23 +241,23 @@ pub enum Report {
         incarnation: Incarnation,
         /// The new verdict.
         verdict: Verdict,
-        /// The view that decided it. `None` for a node's own reading.
+        /// The view that decided it. `None` for a local assessment.
         #[serde(skip_serializing_if = "Option::is_none")]
         epoch: Option<Epoch>,
     },
-    /// A view is in force.
+    /// A view has taken effect.
     View(View),
-    /// The node's own standing has changed, or was asked for.
+    /// The node's quorum status has changed, or was queried.
     #[non_exhaustive]
     Standing {
         /// The node that prints the line.
         node: NodeId,
-        /// The standing.
+        /// The quorum status.
         standing: Standing,
         /// The newest view stored here.
         #[serde(skip_serializing_if = "Option::is_none")]
         epoch: Option<Epoch>,
-        /// Whether the node can store its promises. Only in an answer.
+        /// Whether the node can store its hard state. Only in an answer.
         #[serde(skip_serializing_if = "Option::is_none")]
         storage: Option<Storage>,
     },
@@ -278,29 +278,29 @@ pub enum Report {
         #[serde(skip_serializing_if = "Option::is_none")]
         reason: Option<DenialReason>,
     },
-    /// There are no voters yet, because these founders have not all met.
+    /// There are no voters yet, because the bootstrap waits for these initial voters.
     #[non_exhaustive]
     FoundersMissing {
-        /// The missing founders. Empty if this node was told of none.
+        /// The missing initial voters. Empty if this node has no list.
         names: Vec<NodeId>,
         /// What to do.
         message: String,
     },
-    /// How well the voters are has changed; also the answer to `votes`.
+    /// The health of the voters has changed; also the answer to `votes`.
     #[non_exhaustive]
     Votes {
         /// All voters, sorted by name.
         voters: Vec<Voter>,
         /// How many more may fail before nothing can be decided. Null if nothing can be decided now.
         may_fail: Option<usize>,
-        /// Whether nothing can ever be decided again, since most of the disks that vote are lost.
+        /// Whether nothing can ever be decided again, because most voters have lost their data directories.
         lost: bool,
         /// The same in words, and what to do.
         message: String,
     },
-    /// The node has forgotten a history, as its configuration says. Its leases and its record of the dead count no longer.
+    /// The node has discarded a cluster's state, as configured. That cluster's leases and tombstones no longer apply.
     HistoryAbandoned(View),
-    /// Another node has shown that this cluster has decided something, and nobody says what.
+    /// Another node has shown that this cluster has a view, but no node has sent it.
     #[non_exhaustive]
     HistoryAwaited {
         /// What to do.
@@ -312,12 +312,12 @@ pub enum Report {
         /// The id of the other cluster, and what to do.
         message: String,
     },
-    /// A member cannot follow what the voters decide: it runs too old a release.
+    /// A member runs a release that is too old for the cluster version.
     #[non_exhaustive]
     Outdated {
         /// The member, which may be the node that prints the line.
         node: NodeId,
-        /// The level up to which it can follow.
+        /// The highest cluster version that it supports.
         reads: u8,
         /// What to do.
         message: String,
@@ -325,14 +325,14 @@ pub enum Report {
     /// The answer to `level`.
     #[non_exhaustive]
     Level {
-        /// The level of the newest view.
+        /// The cluster version of the newest view.
         level: u8,
-        /// The level to which this release raises it. Null if it is there.
+        /// The version to which this release raises it. Null if that is reached.
         next: Option<u8>,
-        /// The members that could not follow, and the voters that are away.
+        /// The members that do not support that version, and the voters that are absent.
         behind: Vec<NodeId>,
     },
-    /// These nodes were asked for as voters and are not there, or have no data directory.
+    /// These nodes were requested as voters and are absent, or have no data directory.
     #[non_exhaustive]
     VotersAwaited {
         /// Their names.
@@ -340,7 +340,7 @@ pub enum Report {
         /// What to do.
         message: String,
     },
-    /// Another node was told other founders, or is bound to another list.
+    /// Another node has configured or stored another list of initial voters.
     #[non_exhaustive]
     FoundersDiffer {
         /// The other node's storage id, in hexadecimal digits.
@@ -349,18 +349,18 @@ pub enum Report {
         theirs: Vec<NodeId>,
         /// The names on this node's list.
         ours: Vec<NodeId>,
-        /// The length of leases on its list, in seconds, if it has said that.
+        /// The lease length on its list, in seconds, if it has sent one.
         #[serde(skip_serializing_if = "Option::is_none")]
         their_lease: Option<f64>,
-        /// The length of leases on this node's list, in seconds.
+        /// The lease length on this node's list, in seconds.
         our_lease: f64,
         /// What differs, and what to do.
         message: String,
     },
-    /// Leases are as long as the view says, and that does not suit this node's configuration.
+    /// The view's lease length does not fit this node's configuration.
     #[non_exhaustive]
     LeaseLengthUnfit {
-        /// The length of leases, in seconds.
+        /// The lease length, in seconds.
         length: f64,
         /// What this node needs, and what to do.
         message: String,
@@ -370,7 +370,7 @@ pub enum Report {
     ClockOff {
         /// The node on that host.
         node: NodeId,
-        /// How many seconds it is ahead of the cluster's time, at least and at most.
+        /// How many seconds it is ahead of the cluster time, at least and at most.
         ahead: [f64; 2],
         /// What to do.
         message: String,
@@ -389,7 +389,7 @@ pub enum Report {
         /// By how many seconds.
         by: f64,
     },
-    /// The voters' clocks are so far apart that nobody can say whose is wrong.
+    /// The voters' clocks differ too much to tell which is wrong.
     #[non_exhaustive]
     ClocksDisagree {
         /// What to do.
@@ -397,19 +397,19 @@ pub enum Report {
     },
     /// A majority of the voters' clocks may be right again.
     ClocksAgree {},
-    /// A farewell or a change of voters was refused.
+    /// A graceful leave or a reconfiguration was refused.
     #[non_exhaustive]
     RequestDenied {
         /// Why.
         reason: DenialReason,
     },
-    /// The disk has failed: the node neither votes nor vouches any more.
+    /// The disk has failed: the node neither votes nor gives vouchers any more.
     #[non_exhaustive]
     StorageFailed {
         /// The node that prints the line.
         node: NodeId,
     },
-    /// Events or lines were lost here, because nobody read them in time.
+    /// Events or lines were lost here, because they were not read in time.
     #[non_exhaustive]
     Lagged {
         /// How many.
@@ -442,7 +442,7 @@ pub enum Report {
     Keys {
         /// The keys of the node that prints the line, the newest first.
         keys: Vec<KeyUse>,
-        /// Members that have not spoken to this node, so that nobody knows here which key they use.
+        /// Members that have sent nothing to this node, so that their key is unknown.
         unheard: Vec<NodeId>,
         /// What is wrong with the key file as it is now. Null if nothing is.
         problem: Option<String>,
@@ -450,7 +450,7 @@ pub enum Report {
     /// The answer to `clocks`.
     #[non_exhaustive]
     Clocks {
-        /// The cluster's time in seconds since the Unix epoch, at least and at most. Null if it is not known.
+        /// The cluster time in seconds since the Unix epoch, at least and at most. Null if it is not known.
         time: Option<[f64; 2]>,
         /// How many seconds this host's wall clock is ahead of it, at least and at most.
         ahead: Option<[f64; 2]>,
@@ -459,7 +459,7 @@ pub enum Report {
     },
     /// The answer to `counters`.
     Counters(Counters),
-    /// The links are broken or healed as a test has asked for.
+    /// A test has injected or removed a link fault.
     #[non_exhaustive]
     Fault {
         /// What was set.
@@ -471,7 +471,7 @@ pub enum Report {
         /// All commands with their arguments.
         commands: Vec<String>,
     },
-    /// A command cannot be understood or obeyed, or a task in the background has failed.
+    /// A command cannot be parsed or executed, or a task in the background has failed.
     #[non_exhaustive]
     Error {
         /// What is wrong, and what to write instead.

@@ -1,7 +1,7 @@
 //! The JSON lines of a node: what the `node` example prints, and what scripts and other programs read.
 //!
 //! A line is one [`Line`]: a time and a [`Report`], which is an event or the answer to a command. `docs/node-events.md` in the
-//! repository describes them for people. The types write and read themselves with `serde`, so any JSON library does:
+//! repository describes them for people. The types implement the traits of `serde`, so any JSON library works:
 //!
 //! ```
 //! use gossip::report::{Line, Report, Verdict};
@@ -16,8 +16,8 @@
 //!
 //! # What may change
 //!
-//! Later versions add events, fields and words, and change none. So a reader of today reads their lines: it takes an event that it
-//! does not know for [`Report::Unknown`] and a word for `Other`, and passes over unknown fields. Whoever adds a field here gives it
+//! Later versions add events, fields and words, and change none. So this version can read their lines: it reads an event that it
+//! does not know as [`Report::Unknown`] and an unknown word as `Other`, and ignores unknown fields. A new field must have
 //! a value for lines without it (an `Option`, or `serde(default)`), so that the lines of earlier versions can be read too.
 
 mod decided;

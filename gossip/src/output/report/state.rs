@@ -1,4 +1,4 @@
-//! What a node answers when it is asked: members, opinions and counters.
+//! The JSON form of query results: members, opinions and counters.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -18,15 +18,15 @@ pub struct Member {
     pub incarnation: Incarnation,
     /// The address at which it receives.
     pub addr: SocketAddr,
-    /// What it says it is doing.
+    /// The status in its record.
     pub status: Status,
-    /// What the node that prints the line thinks of it, if it observes it.
+    /// The opinion of the node that prints the line, if that is an observer.
     pub opinion: Option<Opinion>,
     /// How many observers suspect it.
     pub accusers: usize,
     /// The verdict on it.
     pub verdict: Verdict,
-    /// What it wants others to know.
+    /// Its metadata.
     pub metadata: BTreeMap<String, String>,
 }
 
@@ -65,23 +65,23 @@ impl From<&crate::MetadataChange> for MetadataChange {
     }
 }
 
-/// A voter, and how it is.
+/// A voter and its health.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Voter {
     /// Its name.
     pub node: NodeId,
-    /// How it is.
+    /// Its health.
     pub condition: VoterCondition,
 }
 
-/// One of the cluster's keys, and who uses it.
+/// One of the cluster's keys, and the members that use it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct KeyUse {
     /// Its tag, which says nothing about the key, or `plain` for plain text.
     pub key: String,
-    /// The members that last spoke to this node in it, sorted by name.
+    /// The members whose last datagram to this node used it, sorted by name.
     pub members: Vec<NodeId>,
 }
 
@@ -93,9 +93,9 @@ pub struct MemberClock {
     pub node: NodeId,
     /// How many seconds its clock is ahead of the one of the node that prints the line, at least and at most.
     pub ahead: [f64; 2],
-    /// The same against the cluster's time. Null if that is not known.
+    /// The same relative to the cluster time. Null if that is not known.
     pub off: Option<[f64; 2]>,
-    /// How many seconds ago, at most, the neighbour last told its time.
+    /// How many seconds ago, at most, the neighbour last sent its time.
     pub age: f64,
 }
 
@@ -120,7 +120,7 @@ pub struct Suspicion {
     pub node: NodeId,
     /// The opinion.
     pub opinion: Opinion,
-    /// The suspicion level: of now if the observer prints the line itself, otherwise of the observer's last change of opinion.
+    /// The suspicion level: the current one if the observer prints the line itself, otherwise that at the observer's last change of opinion.
     pub phi: f64,
 }
 
@@ -141,21 +141,21 @@ impl From<&crate::HeldOpinion> for Suspicion {
 #[serde(default)]
 #[non_exhaustive]
 pub struct Counters {
-    /// Records or introductions whose name belongs to another process.
+    /// Records or join requests whose name belongs to another process.
     pub conflicts: u64,
-    /// Heartbeats that were newer than all earlier ones from the same life.
+    /// Heartbeats that were newer than all earlier ones from the same incarnation.
     pub heartbeats: u64,
-    /// Heartbeats that were not newer: duplicates and overtaken ones.
+    /// Heartbeats that were not newer: duplicates and reordered ones.
     pub heartbeats_stale: u64,
-    /// Records that were refused because the member table was full.
+    /// Records that were refused because the member list was full.
     pub members_refused: u64,
-    /// News that was dropped because there was too much of it.
+    /// Updates that were dropped from the full dissemination queue.
     pub news_dropped: u64,
     /// The total length of the pauses, in microseconds.
     pub paused_us: u64,
-    /// Pauses of this process that the node noticed.
+    /// Local pauses that the node detected.
     pub pauses: u64,
-    /// Rounds in which this node asked a silent neighbour whether it lives, or others about it.
+    /// Rounds of direct or indirect probes that this node started.
     pub probes: u64,
     /// Datagrams received.
     pub received: u64,
@@ -165,23 +165,23 @@ pub struct Counters {
     pub rejected: u64,
     /// Datagrams that were dropped because they were not sent in time.
     pub sends_dropped: u64,
-    /// Messages that decode but make no sense from their sender.
+    /// Messages that decode but are invalid from their sender.
     pub senseless: u64,
     /// Datagrams sent.
     pub sent: u64,
     /// The bytes in these datagrams.
     pub sent_bytes: u64,
-    /// Heartbeats from a life that this node does not know.
+    /// Heartbeats from an incarnation that this node does not know.
     pub strangers: u64,
-    /// Comparisons of member tables that this node began.
+    /// Anti-entropy exchanges that this node started.
     pub syncs: u64,
-    /// How often this node has begun to suspect another. Left out while it is 0, as are those below.
+    /// How often this node has begun to suspect another. Omitted while it is 0, as are those below.
     #[serde(skip_serializing_if = "is_zero")]
     pub suspicions: u64,
     /// How often this node was declared dead.
     #[serde(skip_serializing_if = "is_zero")]
     pub evictions: u64,
-    /// Leases of this node that ran out, or that were lost.
+    /// Leases of this node that expired or were lost.
     #[serde(skip_serializing_if = "is_zero")]
     pub leases_lost: u64,
     /// Datagrams that the operating system refused to send.

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Denial, Epoch, Refusal};
 
-/// Defines words that are written in snake case. A reader takes a word that it does not know for `Other`.
+/// Defines words that are written in snake case. An unknown word is read as `Other`.
 macro_rules! words {
     ($($(#[$about:meta])* $name:ident { $($(#[$meaning:meta])* $word:ident,)* })*) => {$(
         $(#[$about])*
@@ -20,7 +20,7 @@ macro_rules! words {
             Other,
         }
 
-        /// The word as it stands in the line.
+        /// The word as it appears in the line.
         impl fmt::Display for $name {
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
                 self.serialize(f)
@@ -30,16 +30,16 @@ macro_rules! words {
 }
 
 words! {
-    /// What an observer thinks of a node.
+    /// An observer's opinion of a node.
     Opinion {
         /// The node's heartbeats arrive.
         Trust,
         /// The node has been silent for too long.
         Suspect,
-        /// The node is not heard, but that says little.
+        /// The node is not heard, but the observer cannot conclude that it has failed.
         Unsure,
     }
-    /// What a node says it is doing.
+    /// The status in a node's record.
     Status {
         /// The node is working.
         Running,
@@ -48,46 +48,46 @@ words! {
         /// The node has left.
         Left,
     }
-    /// Why a node is not taken in.
+    /// Why a join request was refused.
     RefusalReason {
         /// Others know the name in a higher incarnation.
         Incarnation,
         /// Another live process has the name.
         NameConflict,
-        /// An old state of the data directory was put back.
+        /// The data directory was rolled back.
         Rewound,
-        /// The record of the dead is full, and the refusing node knows nobody of this name.
+        /// The name is unknown, and the incarnation is not above the low-water mark of the tombstones.
         BelowFloor,
         /// The refusing node has no room for another member.
         Full,
-        /// The two nodes follow different histories.
+        /// The two nodes have different cluster ids.
         OtherCluster,
     }
-    /// What is decided about a node, or read where nothing is decided.
+    /// The decided status of a node, or the local assessment if nothing is decided.
     Verdict {
-        /// This node's own reading: a majority of voters trusts the node.
+        /// Local assessment: a majority of voters trusts the node.
         Alive,
-        /// Decided: the voters have stopped vouching for the node.
+        /// Decided: the voters give the node no new vouchers.
         Suspended,
-        /// Decided, for ever.
+        /// Decided and final.
         Dead,
-        /// Decided, for ever: the node left on purpose.
+        /// Decided and final: the node left gracefully.
         Left,
-        /// This node's own reading: nothing can be said.
+        /// Local assessment: the status is unknown.
         Undecided,
     }
-    /// Whether a majority of voters vouches for the node that prints the line.
+    /// Quorum status: whether a majority of voters vouches for the node that prints the line.
     Standing {
-        /// No majority does, and that means nothing.
+        /// No majority does, which does not indicate a fault.
         Unvoted,
         /// A majority does.
         InQuorum,
         /// No majority does any more: step down.
         Isolated,
-        /// The node is on record as dead.
+        /// The node has been declared dead.
         Evicted,
     }
-    /// Whether a node can store its promises.
+    /// Whether a node can store its hard state.
     Storage {
         /// It can.
         #[serde(rename = "ok")]
@@ -97,30 +97,30 @@ words! {
         /// It has no data directory.
         None,
     }
-    /// How a voter is.
+    /// The health of a voter.
     VoterCondition {
         /// It is heard, and can vote.
         Well,
         /// It is not heard.
         Silent,
-        /// The node of this name runs from another disk than the one that votes.
+        /// The node of this name has another storage id than the voter.
         DiskLost,
-        /// It is heard, but its disk does not take its promises.
+        /// It is heard, but it cannot store its hard state.
         DiskFailed,
     }
-    /// What has become of a lease.
+    /// The state of a lease.
     LeaseState {
         /// The node holds it.
         Granted,
-        /// It runs out soon, unless a majority is heard again.
+        /// It expires soon, unless a majority is heard again.
         Endangered,
         /// A majority is heard again, so it is no longer endangered.
         Safe,
-        /// It has run out, by the node's own clock.
+        /// It has expired, by the node's own clock.
         Expired,
         /// A view says that it is no longer this node's.
         Lost,
-        /// It was given back, and that has been decided.
+        /// It was released, and a view confirms that.
         Released,
         /// It cannot be granted.
         Denied,
@@ -129,7 +129,7 @@ words! {
     DenialReason {
         /// There are too many leases.
         Full,
-        /// An earlier life of the node that wants to leave still owns a lease.
+        /// An earlier incarnation of the node that wants to leave still owns a lease.
         EarlierLife,
         /// The list of voters is empty.
         Voters,
@@ -137,7 +137,7 @@ words! {
         Unchanged,
         /// The voters have changed in another way since.
         Overtaken,
-        /// Some of the voters that were asked for were not there for a minute.
+        /// Some of the requested voters were absent for a minute.
         Lapsed,
     }
 }

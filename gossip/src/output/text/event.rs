@@ -1,11 +1,11 @@
-//! Events, as they stand in a log.
+//! The text of each event, its advice, and its warning in the log.
 
 use std::fmt::{self, Display, Formatter};
 
-use super::{Name, Names, count, write_opinion};
+use super::{Name, Names, write_opinion};
 use crate::{Event, MetadataChange, NodeId, Verdict};
 
-/// One line that says what happened, and to which life of whom. Where somebody has to act, it says what to do.
+/// One line that says what happened, and to which incarnation of which node. If action is needed, the line ends with advice.
 ///
 /// ```
 /// # use gossip::{Epoch, Event, Incarnation, NodeId, Verdict};
@@ -16,102 +16,63 @@ use crate::{Event, MetadataChange, NodeId, Verdict};
 /// ```
 impl Display for Event {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Started { incarnation } => write!(f, "this node starts, incarnation {incarnation}"),
-            Self::Ready => f.write_str("this node knows the cluster"),
-            Self::Joined { id, incarnation, addr } => {
-                write!(f, "{}, incarnation {incarnation}: joined at {addr}", Name(id))
-            }
-            Self::Updated { id } => write!(f, "{} has other metadata or another status", Name(id)),
-            Self::MetadataChanged { id, changes } => write_changes(f, id, changes),
-            Self::Told { from, topic, body } => {
-                let text = String::from_utf8_lossy(body);
-                write!(f, "{} tells all about {}: {text:?}", Name(from), topic.escape_debug())
-            }
-            Self::AddrChanged { id, addr } => write!(f, "{} is now at {addr}", Name(id)),
-            Self::Left { id, incarnation } => {
-                write!(f, "{}, incarnation {incarnation}: says farewell", Name(id))
-            }
-            Self::Unreachable { id, incarnation } => {
-                write!(f, "{}, incarnation {incarnation}: unreachable", Name(id))
-            }
-            Self::Reachable { id, incarnation } => {
-                write!(f, "{}, incarnation {incarnation}: reachable again", Name(id))
-            }
-            Self::Forgotten { id, incarnation } => {
-                write!(f, "{}, incarnation {incarnation}: forgotten; it rejoins if it is alive", Name(id))
-            }
-            Self::Opinion { observer, target, opinion, phi, .. } => {
-                write_opinion(f, observer, *opinion, &Name(target), *phi)
-            }
-            Self::Unobserved { id, .. } => write!(f, "{} is no longer observed from here", Name(id)),
-            Self::ProcessPaused { length } => write!(f, "this process did not run for {length:?}"),
-            Self::SeedsSilent { rounds } => {
-                f.write_str("no seed has answered ")?;
-                count(f, u64::from(*rounds), "round")?;
-                f.write_str(" of calls")
-            }
-            Self::SeedOfOtherCluster { addr } => {
-                write!(f, "the seed at {addr} belongs to a cluster with another name: compare the names")
-            }
-            Self::Refused { by, reason } => write!(f, "{by} does not take this node in: {reason}"),
-            Self::NameConflict { id, incarnation, .. } => {
-                write!(
-                    f,
-                    "two processes are called {}, incarnation {incarnation}: rename or stop one",
-                    Name(id)
-                )
-            }
-            Self::Superseded { incarnation } => {
-                write!(f, "a later start of this node, incarnation {incarnation}, has taken its place")
-            }
-            Self::LeaveDone { acknowledged, told } => {
-                write!(f, "this node has left: {acknowledged} of {told} neighbours have acknowledged")
-            }
-            Self::ClockOff { id, ahead } => {
-                write!(f, "the clock of {} is wrong, {ahead}: see what sets it", Name(id))
-            }
-            Self::ClockGood { id } => write!(f, "the clock of {} is right again", Name(id)),
-            Self::ClockStepped { id, by } => {
-                write!(f, "the clock of {} was set by {:+.4} s", Name(id), *by as f64 / 1e6)
-            }
-            Self::ClocksDisagree => {
-                f.write_str("the voters' clocks differ, and nobody knows which is wrong: compare them")
-            }
-            Self::ClocksAgree => f.write_str("the clocks of most voters may be right again"),
-            Self::Verdict { .. }
-            | Self::View { .. }
-            | Self::Standing { .. }
-            | Self::Lease { .. }
-            | Self::LeaseSafe { .. }
-            | Self::Votes { .. }
-            | Self::HistoryAbandoned { .. }
-            | Self::HistoryAwaited
-            | Self::DuplicateCluster { .. }
-            | Self::Outdated { .. }
-            | Self::VotersAwaited { .. }
-            | Self::FoundersMissing { .. }
-            | Self::FoundersDiffer { .. }
-            | Self::LeaseLengthUnfit { .. }
-            | Self::RequestDenied { .. }
-            | Self::StorageFailed
-            | Self::Lagged { .. } => write_decided(f, self),
-            #[cfg(feature = "seal")]
-            Self::KeyUnknown { from, entry } => {
-                write!(
-                    f,
-                    "{from} speaks with {entry}, which is none of this node's keys, or for another cluster"
-                )
-            }
-        }
+        describe(f, self)?;
+        advice(self).map_or(Ok(()), |advice| write!(f, ": {advice}"))
     }
 }
 
-/// What concerns voters, leases and storage.
-fn write_decided(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
+/// Writes what happened.
+fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
+    let instance =
+        |id, incarnation| fmt::from_fn(move |f| write!(f, "{}, incarnation {incarnation}", Name(id)));
     match event {
+        Event::Started { incarnation } => write!(f, "this node starts, incarnation {incarnation}"),
+        Event::Ready => f.write_str("this node knows the cluster"),
+        Event::Joined { id, incarnation, addr } => {
+            write!(f, "{}: joined at {addr}", instance(id, incarnation))
+        }
+        Event::Updated { id } => write!(f, "{} has changed its metadata or its status", Name(id)),
+        Event::MetadataChanged { id, changes } => write_changes(f, id, changes),
+        Event::Told { from, topic, body } => {
+            let text = String::from_utf8_lossy(body);
+            write!(f, "{} broadcasts on {}: {text:?}", Name(from), topic.escape_debug())
+        }
+        Event::AddrChanged { id, addr } => write!(f, "{} is now at {addr}", Name(id)),
+        Event::Left { id, incarnation } => write!(f, "{}: leaves gracefully", instance(id, incarnation)),
+        Event::Unreachable { id, incarnation } => write!(f, "{}: unreachable", instance(id, incarnation)),
+        Event::Reachable { id, incarnation } => write!(f, "{}: reachable again", instance(id, incarnation)),
+        Event::Forgotten { id, incarnation } => {
+            write!(f, "{}: forgotten; it rejoins if it is alive", instance(id, incarnation))
+        }
+        Event::Opinion { observer, target, opinion, phi, .. } => {
+            write_opinion(f, observer, *opinion, &Name(target), *phi)
+        }
+        Event::Unobserved { id, .. } => write!(f, "this node no longer observes {}", Name(id)),
+        Event::ProcessPaused { length } => write!(f, "this process did not run for {length:?}"),
+        Event::SeedsSilent { rounds: 1 } => f.write_str("no seed has answered 1 round of join requests"),
+        Event::SeedsSilent { rounds } => write!(f, "no seed has answered {rounds} rounds of join requests"),
+        Event::SeedOfOtherCluster { addr } => {
+            write!(f, "the seed at {addr} belongs to a cluster with another name")
+        }
+        Event::Refused { by, reason } => write!(f, "{by} refuses to let this node join: {reason}"),
+        Event::NameConflict { id, incarnation, .. } => {
+            write!(f, "two processes are called {}", instance(id, incarnation))
+        }
+        Event::Superseded { incarnation } => {
+            write!(f, "a later start of this node, incarnation {incarnation}, has replaced it")
+        }
+        Event::LeaveDone { acknowledged, told } => {
+            write!(f, "this node has left: {acknowledged} of {told} neighbours have acknowledged")
+        }
+        Event::ClockOff { id, ahead } => write!(f, "the clock of {} is wrong, {ahead}", Name(id)),
+        Event::ClockGood { id } => write!(f, "the clock of {} is right again", Name(id)),
+        Event::ClockStepped { id, by } => {
+            write!(f, "the clock of {} was set by {:+.4} s", Name(id), *by as f64 / 1e6)
+        }
+        Event::ClocksDisagree => f.write_str("the voters' clocks differ too much to tell which is wrong"),
+        Event::ClocksAgree => f.write_str("the clocks of most voters may be right again"),
         Event::Verdict { id, incarnation, verdict } => {
-            write!(f, "{}, incarnation {incarnation}: {verdict}", Name(id))?;
+            write!(f, "{}: {verdict}", instance(id, incarnation))?;
             let epoch = match verdict {
                 Verdict::Suspended { epoch } | Verdict::Dead { epoch } | Verdict::Left { epoch } => epoch,
                 Verdict::Alive | Verdict::Undecided => return Ok(()),
@@ -128,51 +89,111 @@ fn write_decided(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
             write!(f, "lease {} with token {token}: safe again", Name(lease))
         }
         Event::Votes { votes } => write!(f, "voters: {votes}"),
-        Event::HistoryAbandoned { view } => write!(f, "history {} is given up, after {view}", view.genesis),
+        Event::HistoryAbandoned { view } => write!(f, "cluster {} is abandoned, after {view}", view.genesis),
         Event::DuplicateCluster { genesis } => write!(
             f,
-            "this node has bootstrapped a second cluster although it is a voter of cluster {genesis}, and has ended its leases: stop it, \
-             delete its data directory, and start it without initial voters and with a seed of that cluster"
+            "this node has bootstrapped a second cluster although it is a voter of cluster {genesis}, and has ended its leases"
         ),
-        Event::HistoryAwaited => f.write_str(
-            "this cluster has voters, and nobody says who they are: start them, or a former member",
-        ),
+        Event::HistoryAwaited => f.write_str("this cluster has voters, but no node has sent its view"),
         Event::Outdated { id, .. } => {
-            write!(f, "{} runs a release that cannot follow what the voters decide: upgrade it", Name(id))
+            write!(f, "{} runs a release that is too old for the cluster version", Name(id))
         }
-        Event::VotersAwaited { names } => {
-            write!(
-                f,
-                "voters are awaited: start {}, each with a data directory and a release that can follow",
-                Names(names.iter())
-            )
-        }
+        Event::VotersAwaited { names } => write!(f, "the reconfiguration waits for {}", Names(names.iter())),
         Event::FoundersMissing { names } if names.is_empty() => {
-            f.write_str("there are no voters yet, and this node was told of none: start the founders")
+            f.write_str("there are no voters yet, and this node has no list of initial voters")
         }
         Event::FoundersMissing { names } => {
-            write!(f, "there are no voters yet: start {}, each with a data directory", Names(names.iter()))
+            write!(f, "there are no voters yet, because the bootstrap waits for {}", Names(names.iter()))
         }
-        Event::FoundersDiffer { theirs, ours, .. } => write!(
-            f,
-            "founders were told different things ({} and {}): give all the same list and the same lease",
-            Names(theirs.iter()),
-            Names(ours.iter())
-        ),
+        Event::FoundersDiffer { theirs, ours, .. } => {
+            let (theirs, ours) = (Names(theirs.iter()), Names(ours.iter()));
+            write!(f, "the initial voters disagree about the bootstrap ({theirs} and {ours})")
+        }
         Event::LeaseLengthUnfit { problem, .. } => {
-            write!(f, "leases do not fit this node's settings: {problem}; change the length for all nodes")
+            write!(f, "the lease length does not fit this node's settings ({problem})")
         }
         Event::RequestDenied { reason } => write!(f, "a request to the voters was denied: {reason}"),
-        Event::StorageFailed => f.write_str(
-            "the disk has failed, so this node neither votes nor vouches: mend it, and start again",
-        ),
-        Event::Lagged { lost } => {
-            count(f, *lost, "event")?;
-            let (was, is) = if *lost == 1 { ("was", "is") } else { ("were", "are") };
-            write!(f, " {was} not read in time and {is} lost: read the state anew")
+        Event::StorageFailed => {
+            f.write_str("the disk has failed, so this node neither votes nor gives vouchers")
         }
-        // Those above.
-        _ => Ok(()),
+        Event::Lagged { lost: 1 } => f.write_str("1 event was not read in time and is lost"),
+        Event::Lagged { lost } => write!(f, "{lost} events were not read in time and are lost"),
+        #[cfg(feature = "seal")]
+        Event::KeyUnknown { from, entry } => {
+            write!(f, "{from} uses {entry}, which is not among this node's keys, or has another cluster name")
+        }
+    }
+}
+
+/// What an operator or a program has to do about an event, if anything.
+fn advice(event: &Event) -> Option<&'static str> {
+    Some(match event {
+        Event::SeedOfOtherCluster { .. } => "compare the cluster names, or use another seed",
+        Event::NameConflict { .. } => "rename or stop one",
+        Event::ClockOff { .. } => {
+            "check that host's time daemon, its time servers, and the host of its virtual machine"
+        }
+        Event::ClocksDisagree => "compare each voter's clock with one that you trust",
+        Event::DuplicateCluster { .. } => {
+            "stop it, delete its data directory, and start it without initial voters and with a seed of that cluster"
+        }
+        Event::HistoryAwaited => {
+            "start the voters, or a former member. If all data directories are new, old datagrams are being replayed, so give all \
+             nodes another key"
+        }
+        Event::Outdated { .. } => "upgrade it, as it gets no lease until then",
+        Event::VotersAwaited { .. } => {
+            "start them within a minute, each with a data directory and a release that supports the cluster version"
+        }
+        Event::FoundersMissing { names } if names.is_empty() => {
+            "start the initial voters, or read their logs"
+        }
+        Event::FoundersMissing { .. } => "start them, each with a data directory and the same initial voters",
+        Event::FoundersDiffer { .. } => {
+            "give all of them the same list and the same lease length, which is ten intervals by default. If this repeats, start \
+             each once with abandon_founding"
+        }
+        Event::LeaseLengthUnfit { .. } => {
+            "change the lease length of the cluster, or restore this node's former settings"
+        }
+        Event::StorageFailed => "repair the disk, and restart the node",
+        Event::Lagged { .. } => "read the state again",
+        #[cfg(feature = "seal")]
+        Event::KeyUnknown { .. } => {
+            "compare the keys and cluster names of both nodes, unless keys are being rotated"
+        }
+        _ => return None,
+    })
+}
+
+/// Logs a warning if the event needs an operator, because the program may not read its events. The names and fields are released.
+#[cfg(feature = "tokio")]
+pub(crate) fn log_problem(event: &Event) {
+    use tracing::{error, warn};
+
+    let advice = advice(event);
+    match event {
+        Event::FoundersDiffer { by, theirs, ours, their_lease, our_lease } => {
+            warn!(?by, ?theirs, ?ours, ?their_lease, ?our_lease, advice, "gossip.founders_differ");
+        }
+        Event::FoundersMissing { names } if names.is_empty() => warn!(advice, "gossip.founders_missing"),
+        Event::FoundersMissing { names } => warn!(?names, advice, "gossip.founders_missing"),
+        Event::LeaseLengthUnfit { problem, .. } => warn!(%problem, advice, "gossip.lease_length_unfit"),
+        Event::Votes { votes } if !votes.all_well() => warn!(%votes, "gossip.votes"),
+        Event::SeedOfOtherCluster { addr } => warn!(%addr, advice, "gossip.seed_of_other_cluster"),
+        Event::DuplicateCluster { .. } => error!(advice = %event, "gossip.duplicate_cluster"),
+        Event::HistoryAwaited => warn!(advice, "gossip.history_awaited"),
+        Event::Outdated { id, reads } => warn!(?id, reads = reads.get(), advice, "gossip.outdated"),
+        Event::VotersAwaited { names } => warn!(?names, advice, "gossip.voters_awaited"),
+        Event::HistoryAbandoned { view } => {
+            let (genesis, epoch, dead) = (view.genesis, view.epoch, view.gone.len());
+            let leases: Vec<_> = view.leases.keys().collect();
+            warn!(%genesis, %epoch, ?leases, dead, "gossip.history_abandoned");
+        }
+        Event::ClockOff { id, ahead } => warn!(%id, %ahead, advice, "gossip.clock_off"),
+        Event::ClocksDisagree => warn!(advice, "gossip.clocks_disagree"),
+        Event::KeyUnknown { from, entry } => warn!(%from, %entry, advice, "gossip.key_unknown"),
+        _ => {}
     }
 }
 

@@ -1,13 +1,13 @@
-//! One line for whatever programs print: verdicts, members, events.
+//! One line of text for each value that programs print: verdicts, members, events.
 //!
-//! Names and metadata come from other nodes. Characters in them that would garble a terminal or a log, or turn the direction of the
+//! Names and metadata come from other nodes. Characters in them that would garble a terminal or a log, or reverse the direction of the
 //! text around it, are shown as `\u{…}`.
 
-mod event;
+pub(super) mod event;
 #[cfg(test)]
 mod tests;
 
-use std::fmt::{self, Display, Formatter, Write};
+use std::fmt::{self, Display, Formatter};
 
 use crate::core::quorum::Voters;
 use crate::{
@@ -15,7 +15,7 @@ use crate::{
     Suspicion, Verdict, View, VoterCondition,
 };
 
-/// A name that somebody else has chosen, to be shown in the middle of a line.
+/// A name from another node, escaped for use in the middle of a line.
 struct Name<'a>(&'a NodeId);
 
 impl Display for Name<'_> {
@@ -41,7 +41,7 @@ impl<'a, I: Iterator<Item = &'a NodeId> + Clone> Display for Names<I> {
     }
 }
 
-/// Shows values of which each has one word, in any width.
+/// Implements `Display`, with padding, for enums that have a fixed text for each variant.
 macro_rules! words {
     ($($name:ident { $($value:pat => $word:expr,)* })*) => {$(
         impl Display for $name {
@@ -89,13 +89,13 @@ words! {
     }
     // Why a request was denied, and what to do about it.
     Denial {
-        Self::Full => "the cluster has as many leases as it may; release some, or let one stand for several things",
-        Self::EarlierLife => "an earlier life of this node still owns a lease; wait until it has been evicted",
+        Self::Full => "the cluster has the maximum number of leases; release some, or use one for several resources",
+        Self::EarlierLife => "an earlier incarnation of this node still owns a lease; wait until it has been evicted",
         Self::Voters => "the list of voters is empty",
-        Self::Unchanged => "what was asked for is so already; there is nothing to do",
+        Self::Unchanged => "the requested state is already in effect; there is nothing to do",
         Self::Overtaken => "the voters have changed in another way since; ask again if it is still wanted",
         Self::Lapsed => {
-            "some voters were not there for a minute, each with a data directory and a release that can follow; start them, and ask again"
+            "some voters were absent for a minute; start them, each with a data directory and a release that supports the cluster version, and ask again"
         },
     }
 }
@@ -117,19 +117,19 @@ impl Display for Refusal {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {
             Self::Incarnation { highest } => {
-                write!(f, "this name has already lived in incarnation {highest}")
+                write!(f, "this name has already been used with incarnation {highest}")
             }
             Self::NameConflict => f.write_str("another live process has this name"),
-            Self::Full => f.write_str("it has as many members as it may remember"),
+            Self::Full => f.write_str("its member list is full"),
             Self::Rewound { highest } => write!(
                 f,
-                "this disk is a copy or was put back from a backup: it was in use in incarnation {highest} already"
+                "this data directory is a copy or was restored from a backup: incarnation {highest} has already used it"
             ),
             Self::BelowFloor { highest } => {
-                write!(f, "it takes every unknown node up to incarnation {highest} for dead")
+                write!(f, "it treats every unknown node up to incarnation {highest} as dead")
             }
             Self::OtherCluster { genesis } => {
-                write!(f, "it follows another history, {genesis}, and so belongs to another cluster")
+                write!(f, "it belongs to another cluster, with the id {genesis}")
             }
         }
     }
@@ -191,15 +191,15 @@ fn write_opinion(
     target: &dyn Display,
     phi: f64,
 ) -> fmt::Result {
-    let thinks = match opinion {
+    let verb = match opinion {
         Opinion::Trust => "trusts",
         Opinion::Suspect => "suspects",
         Opinion::Unsure => "is unsure of",
     };
-    write!(f, "{} {thinks} {target}, φ = {phi:.1}", Name(observer))
+    write!(f, "{} {verb} {target}, φ = {phi:.1}", Name(observer))
 }
 
-/// As `view 12: voters n1, n2, n3; dead: n4`, without what has long been over.
+/// As `view 12: voters n1, n2, n3; gone now n4`, without the tombstones of earlier views.
 impl Display for View {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         write!(f, "view {}: voters ", self.epoch)?;
@@ -225,10 +225,4 @@ impl Display for View {
         }
         Ok(())
     }
-}
-
-/// Counts things in words: `1 node`, `3 nodes`.
-fn count(f: &mut Formatter<'_>, number: u64, what: &str) -> fmt::Result {
-    write!(f, "{number} {what}")?;
-    if number == 1 { Ok(()) } else { f.write_char('s') }
 }

@@ -24,7 +24,7 @@ fn record(name: &str, metadata: &[(&str, &str)]) -> Arc<Record> {
 }
 
 #[test]
-fn members_and_events_read_as_sentences_about_one_life() {
+fn members_and_events_read_as_sentences_about_one_incarnation() {
     let record = record("n2", &[("role", "db")]);
     let (verdict, opinion) = (Verdict::Undecided, Some(Opinion::Suspect));
     let member = Member { record, opinion, accusers: 2, link: None, verdict };
@@ -35,14 +35,14 @@ fn members_and_events_read_as_sentences_about_one_life() {
     assert_eq!(suspended.to_string(), "n2, incarnation 1: suspended (view 1)");
     assert_eq!(
         Event::Lagged { lost: 1 }.to_string(),
-        "1 event was not read in time and is lost: read the state anew"
+        "1 event was not read in time and is lost: read the state again"
     );
     let paused = Event::ProcessPaused { length: Duration::from_millis(1500) };
     assert_eq!(paused.to_string(), "this process did not run for 1.5s");
     assert_eq!(format!("{:>9}|{:<8}|", Verdict::Alive, Opinion::Trust), "    alive|trust   |");
 }
 
-/// U+202E turns the direction of all that follows it on the line. ESC begins a command to a terminal.
+/// U+202E reverses the direction of all that follows it on the line. ESC begins a command to a terminal.
 #[test]
 fn foreign_text_cannot_garble_the_line() {
     let record = record("<b>d'b</b>\u{202e}", &[("k\u{1b}[2J", "v\u{1b}[2J\n")]);

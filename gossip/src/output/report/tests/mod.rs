@@ -108,7 +108,7 @@ fn lines_of_later_versions_are_read_as_far_as_they_are_known() {
     assert!(
         matches!(read(fewer).report, Report::Counters(counters) if counters.sent == 7 && counters.syncs == 0)
     );
-    assert!(serde_json::to_string(&Report::Unknown).is_err(), "nobody could read it");
+    assert!(serde_json::to_string(&Report::Unknown).is_err(), "it has no name");
 }
 
 #[test]
