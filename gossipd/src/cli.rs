@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use clap::{Arg, CommandFactory as _, Parser, Subcommand};
+use clap::{Arg, Args as _, CommandFactory as _, Parser, Subcommand};
 
 use crate::args::Run;
 use crate::command::{self, Shell, doctor, keys, lease, members, own, pool, voters, wait, watch, why};
@@ -107,7 +107,13 @@ pub(crate) fn command() -> clap::Command {
         command.args_override_self(true).mut_arg("name", named).mut_args(with_variable)
     };
     // Without any options, this is a question to the agent.
-    let settings = |command| run(command).mut_arg("cluster", |cluster| cluster.required(false));
+    let settings = |command| {
+        // clap leaves the group of a struct with a flattened field empty, but uses it to tell whether any option was given.
+        let options = Run::augment_args(clap::Command::new("run"));
+        let command =
+            run(command).mut_group("Run", |group| group.args(options.get_arguments().map(Arg::get_id)));
+        command.mut_arg("cluster", |cluster| cluster.required(false))
+    };
     let command = Args::command().mut_arg("socket", with_variable);
     command.mut_subcommand("run", run).mut_subcommand("settings", settings)
 }

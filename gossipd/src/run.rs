@@ -50,7 +50,7 @@ pub(crate) async fn run(args: &Run, socket: Option<PathBuf>, mut settings: Setti
     let server = Server::start(&router(state.clone()), listeners);
     tracing::info!(target: "gossipd", "this agent answers at {}", socket.path().display());
 
-    let metadata = OwnMetadata::load(args.metadata()?, args.data.as_deref())?;
+    let metadata = OwnMetadata::load(args.metadata()?, args.node.data.as_deref())?;
     let handover_path = handover::path(socket.path());
     let (handover, holders) = take_handover(&handover_path);
     let start = start(args.builder(metadata.initial()), handover, &systemd);

@@ -8,7 +8,6 @@ use std::time::Duration;
 use anyhow::{Context, bail, ensure};
 use gossip::faults::{Direction, Fault, LinkFaults};
 
-use super::args::parse_duration;
 use crate::list::parse_list;
 
 /// A command to a running node.
@@ -156,6 +155,10 @@ impl FromStr for Command {
     }
 }
 
+fn parse_duration(text: &str) -> anyhow::Result<Duration> {
+    gossip_options::value::duration(text).map_err(anyhow::Error::msg)
+}
+
 /// Parses the argument of a command that takes the name of a lease.
 fn word(verb: &str, rest: &str) -> anyhow::Result<String> {
     ensure!(!rest.is_empty() && !rest.contains(char::is_whitespace), "write: {verb} LEASE");
@@ -171,7 +174,7 @@ pub(crate) enum FaultCommand {
         peer: Option<SocketAddr>,
         directions: &'static [Direction],
     },
-    /// The wall clock is ahead by so many microseconds.
+    /// The wall clock is ahead by this many microseconds.
     Clock {
         ahead: i64,
     },
@@ -233,7 +236,7 @@ const USAGE: &str = "write: fault cut IP:PORT, fault loss PROBABILITY, fault bur
     fault duplicate PROBABILITY, fault reorder EVERY DELAY, fault clock DURATION, or fault heal";
 const BOTH: &[Direction] = &[Direction::In, Direction::Out];
 
-/// Parses the figures after the kind of a fault.
+/// Parses the numbers after the kind of a fault.
 fn fault<'a>(kind: &str, words: &mut impl Iterator<Item = &'a str>) -> anyhow::Result<(&'static str, Fault)> {
     let none = Fault::default();
     Ok(match kind {
@@ -281,7 +284,7 @@ fn clock<'a>(mut words: impl Iterator<Item = &'a str>) -> anyhow::Result<FaultCo
     }
 }
 
-/// The longest delay of a datagram. Anything longer is as good as a loss.
+/// The longest delay of a datagram. Anything longer is equivalent to a loss.
 const DELAY_MAX: Duration = Duration::from_secs(3600);
 
 fn delay(word: Option<&str>) -> anyhow::Result<Duration> {

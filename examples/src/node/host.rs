@@ -10,7 +10,7 @@ use tracing_subscriber::util::SubscriberInitExt as _;
 
 /// Logs on standard error what the filter lets through.
 pub(crate) fn init_log(filter: &str) -> anyhow::Result<()> {
-    // `EnvFilter` can filter by fields too. But the regular expressions that it needs for that would hold up the first build.
+    // `EnvFilter` can filter by fields too. But the regular expressions that it needs for that would slow down the first build.
     let filter: Targets = filter.parse().with_context(|| {
         format!("--log {filter}: write a level (warn, info, debug) or for instance gossip=debug")
     })?;

@@ -46,8 +46,9 @@ pub fn run(args: &Args) -> ExitCode {
     }
     // The node has a thread of its own. One more is enough for the rest, and idle threads have a cost.
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
-    let result =
-        runtime.context("cannot start the tokio runtime").and_then(|runtime| runtime.block_on(live(args)));
+    let result = runtime
+        .context("cannot start the tokio runtime")
+        .and_then(|runtime| runtime.block_on(run_node(args)));
     match result {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
@@ -57,7 +58,7 @@ pub fn run(args: &Args) -> ExitCode {
     }
 }
 
-async fn live(args: &Args) -> anyhow::Result<()> {
+async fn run_node(args: &Args) -> anyhow::Result<()> {
     let mut signals = host::Signals::new()?;
     let faults = LinkFaults::new(u64::from(std::process::id()));
     let start = args.builder()?.faults(faults.clone()).start_apart();
@@ -72,7 +73,7 @@ async fn live(args: &Args) -> anyhow::Result<()> {
         commands_open: true,
         exit_with_commands: args.exit_with_parent,
     };
-    let (complain, complaints) = mpsc::channel(16);
+    let (error_sender, errors) = mpsc::channel(16);
     let session = Session {
         node,
         faults,
@@ -80,11 +81,11 @@ async fn live(args: &Args) -> anyhow::Result<()> {
         opinions: args.opinions,
         write_to: args.write_to.clone(),
         writing: Arc::default(),
-        complain,
-        complaints,
+        error_sender,
+        errors,
         quitting: false,
     };
-    let reason = session.live(inputs, async || signals.next().await).await;
+    let reason = session.run(inputs, async || signals.next().await).await;
     match reason {
         StopReason::Left { .. } | StopReason::Shutdown => Ok(()),
         other => Err(Stopped(other).into()),
@@ -103,8 +104,8 @@ struct Session {
     /// Locked while such a write is under way.
     writing: Arc<Mutex<()>>,
     /// Errors of background tasks, to be printed.
-    complain: mpsc::Sender<String>,
-    complaints: mpsc::Receiver<String>,
+    error_sender: mpsc::Sender<String>,
+    errors: mpsc::Receiver<String>,
     /// Whether the node has been told to stop without leaving.
     quitting: bool,
 }
@@ -120,7 +121,7 @@ struct Inputs {
 
 /// What the session does after an event.
 enum Next {
-    Live,
+    Continue,
     Leave,
     /// The node has stopped, or the user does not want to wait until it has left.
     Stop,
@@ -128,8 +129,8 @@ enum Next {
 
 impl Session {
     /// Runs until the node has stopped, for whatever reason. `signal` returns each time the process is asked to end.
-    async fn live(mut self, mut inputs: Inputs, mut signal: impl AsyncFnMut()) -> StopReason {
-        let (mut leaving, mut told) = (false, false);
+    async fn run(mut self, mut inputs: Inputs, mut signal: impl AsyncFnMut()) -> StopReason {
+        let (mut leaving, mut leave_started) = (false, false);
         loop {
             let next = tokio::select! {
                 next = self.step(&mut inputs, leaving) => next,
@@ -137,13 +138,13 @@ impl Session {
                 () = signal() => if leaving { Next::Stop } else { Next::Leave },
             };
             match next {
-                Next::Live => {}
+                Next::Continue => {}
                 Next::Leave => leaving = true,
                 Next::Stop => break,
             }
             leaving |= self.quitting;
-            if leaving && !told {
-                told = true;
+            if leaving && !leave_started {
+                leave_started = true;
                 if !self.quitting {
                     self.leave();
                 }
@@ -177,11 +178,11 @@ impl Session {
                     }
                 }
             },
-            Some(message) = self.complaints.recv() => self.printer.print(Report::error(message)),
-            // If nobody reads the output any more, the node leaves, as any filter in a pipe would end.
+            Some(message) = self.errors.recv() => self.printer.print(Report::error(message)),
+            // If the output is closed, the node leaves, as any filter in a pipe would end.
             () = self.printer.closed(), if !leaving => return Next::Leave,
         }
-        Next::Live
+        Next::Continue
     }
 
     /// Stops the node in the background. The events end when this is done.
@@ -195,14 +196,14 @@ impl Session {
     fn leave(&self) {
         let (node, writing) = (self.node.clone(), self.writing.clone());
         tokio::spawn(async move {
-            let _nobody_writes = writing.lock().await;
+            let _write_guard = writing.lock().await;
             node.leave().await
         });
     }
 
-    /// Acquires a lease in the background and keeps it until it is over. Events report what becomes of it.
+    /// Acquires a lease in the background and keeps it until it ends. Events report its state.
     fn acquire(&self, name: String) {
-        let (node, complain) = (self.node.clone(), self.complain.clone());
+        let (node, error_sender) = (self.node.clone(), self.error_sender.clone());
         let (write_to, writing) = (self.write_to.clone(), self.writing.clone());
         tokio::spawn(async move {
             match node.acquire(name).await {
@@ -210,20 +211,20 @@ impl Session {
                     if let Some(path) = write_to
                         && let Err(error) = writer::write_while_held(&node, &lease, &path, &writing).await
                     {
-                        _ = complain.send(format!("--write-to {}: {error:#}", path.display())).await;
+                        _ = error_sender.send(format!("--write-to {}: {error:#}", path.display())).await;
                     }
                     lease.expired().await;
                 }
                 // Events have reported these already.
                 Err(NodeError::Released { .. } | NodeError::Denied { .. } | NodeError::Stopped(_)) => {}
-                Err(error) => _ = complain.send(error.to_string()).await,
+                Err(error) => _ = error_sender.send(error.to_string()).await,
             }
         });
     }
 
     async fn on_line(&mut self, line: &str) {
         let result = match line.parse::<Command>() {
-            Ok(command) => self.obey(command).await,
+            Ok(command) => self.execute(command).await,
             Err(error) => Err(error),
         };
         if let Err(error) = result {
@@ -231,7 +232,7 @@ impl Session {
         }
     }
 
-    async fn obey(&mut self, command: Command) -> anyhow::Result<()> {
+    async fn execute(&mut self, command: Command) -> anyhow::Result<()> {
         match command {
             Command::Members => {
                 let members = self.node.members().await?;
@@ -286,7 +287,7 @@ impl Session {
             }
             Command::Acquire { lease } => self.acquire(lease),
             Command::Release { lease } => {
-                let _nobody_writes = self.writing.lock().await;
+                let _write_guard = self.writing.lock().await;
                 anyhow::ensure!(
                     self.node.release(&lease).await?,
                     "this node neither holds nor asks for lease \"{lease}\""

@@ -48,12 +48,12 @@ impl Printer {
         self.lines.closed().await;
     }
 
-    /// Waits until all lines are written. Gives up after a while, since nobody may be reading, or as soon as `hurried` completes.
-    pub(crate) async fn finish(self, hurried: impl Future<Output = ()>) {
+    /// Waits until all lines are written. Gives up after a while, since the reader may be stuck, or as soon as `interrupt` completes.
+    pub(crate) async fn finish(self, interrupt: impl Future<Output = ()>) {
         drop(self.lines);
         tokio::select! {
             _ = self.written => {}
-            () = hurried => {}
+            () = interrupt => {}
             () = tokio::time::sleep(FINISH_MAX) => {}
         }
     }

@@ -1,4 +1,4 @@
-//! Tests that a session ends even if something holds it up.
+//! Tests that a session ends even if something blocks it.
 #![allow(clippy::expect_used, reason = "a test that cannot go on has failed")]
 
 use std::future::{Future, poll_fn, ready};
@@ -32,7 +32,7 @@ impl Write for Full {
 }
 
 fn session(node: Node) -> Session {
-    let (complain, complaints) = mpsc::channel(1);
+    let (error_sender, errors) = mpsc::channel(1);
     Session {
         node,
         faults: LinkFaults::new(1),
@@ -40,8 +40,8 @@ fn session(node: Node) -> Session {
         opinions: false,
         write_to: None,
         writing: Arc::default(),
-        complain,
-        complaints,
+        error_sender,
+        errors,
         quitting: false,
     }
 }
@@ -77,7 +77,7 @@ fn signals_are_heard_while_the_node_does_not_answer() {
         let inputs =
             Inputs { events: node.events(), commands, commands_open: true, exit_with_commands: false };
         let session = session(node);
-        let mut live = pin!(session.live(inputs, async || _ = asked.recv().await));
+        let mut live = pin!(session.run(inputs, async || _ = asked.recv().await));
         say.send("members".to_owned()).await.expect("open");
         assert!(poll_fn(|cx| Poll::Ready(live.as_mut().poll(cx).is_pending())).await);
         assert_eq!(say.capacity(), 1, "it waits for the answer");

@@ -37,11 +37,16 @@ fn the_command_line_is_consistent_and_refuses_with_advice() {
         parse(&["--voters", "n,m", "--data", "d", "--lease", "2s", "--on-eviction", "stop"])
             .is_ok_and(|a| a.builder().is_ok())
     );
+    for option in ["--lease", "--lease-length", "--seed", "--seeds", "--probe-relays", "--indirect-probes"] {
+        assert!(parse(&[option, "0"]).is_ok(), "{option}");
+    }
+    assert!(parse(&["--fast", "--economy"]).expect_err("refused").contains("cannot be used with"));
+    assert!(parse(&["--help"]).expect_err("help").starts_with("Runs one node"));
     // A blank between the names is no part of a name.
-    let unkept = parse(&["--founders", "m n"]).expect("parsed").builder().expect("built");
+    let diskless = parse(&["--founders", "m n"]).expect("parsed").builder().expect("built");
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
-    let unkept = runtime.block_on(unkept.start()).expect_err("a founder without a data directory");
-    assert!(unkept.to_string().starts_with("node \"n\" is listed as a voter"), "{unkept}");
+    let diskless = runtime.block_on(diskless.start()).expect_err("a founder without a data directory");
+    assert!(diskless.to_string().starts_with("node \"n\" is listed as a voter"), "{diskless}");
     assert!(parse(&["--voters", ""]).expect_err("refused").contains("write for instance n1,n2,n3"));
     assert!(
         parse(&["--on-eviction", "sulk"]).expect_err("refused").contains("[possible values: return, stop]")
@@ -104,7 +109,7 @@ fn id(name: &str) -> NodeId {
 }
 
 #[test]
-fn who_lacks_founders_is_told_whom_to_start() {
+fn the_advice_on_missing_initial_voters_says_what_to_start() {
     assert_eq!(
         advice::on(&Event::FoundersMissing { names: vec![id("n3")] }),
         "start these nodes, each with --data and the same --voters: no lease can be granted before all founders have met"
@@ -115,7 +120,7 @@ fn who_lacks_founders_is_told_whom_to_start() {
 }
 
 #[test]
-fn who_changed_the_interval_is_told_to_change_the_leases_or_to_go_back() {
+fn the_advice_on_an_unfit_lease_length_names_both_fixes() {
     let short = Duration::from_secs(1);
     let slow = Config::builder("c").interval(8 * short / 10).lease(short).build();
     assert_eq!(
@@ -126,7 +131,7 @@ fn who_changed_the_interval_is_told_to_change_the_leases_or_to_go_back() {
 }
 
 #[test]
-fn founders_that_differ_are_told_in_what_and_what_to_do() {
+fn the_advice_on_differing_initial_voters_names_the_difference() {
     let second = Duration::from_secs(1);
     let advice = |theirs: &[&str], their_lease| {
         advice::on(&Event::FoundersDiffer {

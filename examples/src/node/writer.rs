@@ -1,4 +1,4 @@
-//! A lease holder at work, for tests: it writes to a storage that all holders share, and checks its lease before each write.
+//! A lease holder for tests: it writes to a storage that all holders share, and checks its lease before each write.
 
 use std::io;
 use std::path::Path;
@@ -15,7 +15,7 @@ const EVERY: Duration = Duration::from_millis(20);
 /// host's time before the check, and waits for the storage's answer. A refused write is an error if the lease is still held after
 /// the refusal.
 ///
-/// `writing` is locked from each check until the answer. Whoever gives the lease back locks it first, so that no write is under way
+/// `writing` is locked from each check until the answer. The session locks it before it releases the lease, so that no write is under way
 /// when the next holder begins.
 pub(crate) async fn write_while_held(
     node: &Node,

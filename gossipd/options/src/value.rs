@@ -1,15 +1,15 @@
-//! Values that need more than the standard library to be read.
+//! Parsers of option values. Each error says what to write instead.
 
 use std::net::SocketAddr;
 use std::time::Duration;
 
 /// An IP address with a port.
-pub(crate) fn addr(text: &str) -> Result<SocketAddr, String> {
+pub fn addr(text: &str) -> Result<SocketAddr, String> {
     text.parse().map_err(|_| "write an IP and a port, for instance 127.0.0.1:7001 or [::1]:7001".to_owned())
 }
 
 /// One name of a list.
-pub(crate) fn part(text: &str) -> Result<String, String> {
+pub fn part(text: &str) -> Result<String, String> {
     match text.trim() {
         "" => Err("a name is missing: write for instance n1,n2,n3".to_owned()),
         name => Ok(name.to_owned()),
@@ -17,23 +17,23 @@ pub(crate) fn part(text: &str) -> Result<String, String> {
 }
 
 /// The names of a list, which may also be separated by blanks.
-pub(crate) fn names(parts: &[String]) -> Vec<String> {
+pub fn names(parts: &[String]) -> Vec<String> {
     parts.iter().flat_map(|part| part.split_whitespace()).map(str::to_owned).collect()
 }
 
 /// A key and its value.
-pub(crate) fn pair(text: &str) -> Result<(String, String), String> {
+pub fn pair(text: &str) -> Result<(String, String), String> {
     let pair = text.split_once('=').map(|(key, value)| (key.to_owned(), value.to_owned()));
     pair.ok_or_else(|| "write KEY=VALUE, for instance role=db".to_owned())
 }
 
 /// A duration, or the word `never`.
-pub(crate) fn duration_or_never(text: &str) -> Result<Duration, String> {
+pub fn duration_or_never(text: &str) -> Result<Duration, String> {
     if text == "never" { Ok(Duration::MAX) } else { duration(text) }
 }
 
 /// A number with a unit: 250ms, 1.5s, 2m, 1h.
-pub(crate) fn duration(text: &str) -> Result<Duration, String> {
+pub fn duration(text: &str) -> Result<Duration, String> {
     let unit_at = text.find(|c: char| c.is_ascii_alphabetic());
     let (number, unit) = text.split_at(unit_at.unwrap_or(text.len()));
     let seconds = match unit {

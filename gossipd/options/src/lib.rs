@@ -1,0 +1,184 @@
+//! The command-line options of a node, which `gossipd run` and the `node` example share.
+
+pub mod value;
+
+use std::net::SocketAddr;
+use std::path::PathBuf;
+use std::time::Duration;
+
+use clap::ValueEnum;
+use gossip::{Builder, Config, ConfigBuilder, ConfigError, GenesisId, Node, OnEviction, OnWrongClock};
+
+use self::value::{addr, duration, duration_or_never, names, part};
+
+/// The options that describe a node. Each program rejects `--fast` with `--economy`, and has its own `--meta` and `--log`.
+#[derive(Debug, clap::Args)]
+pub struct NodeOptions {
+    /// Name of the cluster. Nodes ignore datagrams from clusters with another name
+    #[arg(long)]
+    cluster: String,
+    /// Name of this member, unique in the cluster, and the same after a restart
+    #[arg(long)]
+    name: String,
+    /// IP address and UDP port to listen on. Port 0 lets the system choose one. Addresses that other hosts can reach also need
+    /// --keys or --insecure
+    #[arg(long, value_name = "IP:PORT", default_value = "127.0.0.1:7001", value_parser = addr)]
+    bind: SocketAddr,
+    /// Address that other members send to, if it differs from --bind, for example behind NAT
+    #[arg(long, value_name = "IP:PORT", value_parser = addr)]
+    advertise: Option<SocketAddr>,
+    /// Members to contact when joining, the same list for all. The first member needs none
+    #[arg(long, visible_alias = "seed", value_name = "HOST:PORT,...", value_delimiter = ',', value_parser = part)]
+    seeds: Vec<String>,
+    /// Names of the initial voters, which declare members dead and grant leases: 3 or 5, the same list for all of them. Later, use
+    /// the command `voters`
+    #[arg(long, visible_alias = "founders", value_name = "NAMES", value_delimiter = ',', value_parser = part)]
+    voters: Vec<String>,
+    /// Directory for this member's state. Voters need one, on a local disk that outlives the process
+    #[arg(long, value_name = "DIR")]
+    pub data: Option<PathBuf>,
+    /// File with the keys of the cluster, the same for all: only nodes with a key can join, read or send. `gossipd keys new` makes one
+    #[arg(long, value_name = "FILE")]
+    keys: Option<PathBuf>,
+    /// Allow a --bind address that other hosts can reach without --keys. Only on a network that you trust
+    #[arg(long)]
+    insecure: bool,
+    /// How long a lease lasts unless the voters renew it, the same for all initial voters. Later, change it with the command
+    /// `lease` [default: 10 intervals]
+    #[arg(long, visible_alias = "lease", value_name = "DURATION", value_parser = duration)]
+    lease_length: Option<Duration>,
+    /// Time between two heartbeats. Shorter ones find crashes sooner and cost more [default: 100ms; 50ms with --fast, 800ms with --economy]
+    #[arg(long, value_name = "DURATION", value_parser = duration)]
+    interval: Option<Duration>,
+    /// Longest time between two heartbeats on which no lease depends, 1 to 4 intervals [default: 4 intervals, at most 400ms]
+    #[arg(long, value_name = "DURATION", value_parser = duration)]
+    watch_interval: Option<Duration>,
+    /// Save traffic and CPU time, and detect failures later
+    #[arg(long)]
+    pub economy: bool,
+    /// Notice failures in half the time, for twice the traffic. Leases still last a second
+    #[arg(long)]
+    pub fast: bool,
+    /// Suspicion level φ at which this member suspects another. Each step up by 1 makes mistakes ten times rarer, and detection
+    /// slower
+    #[arg(long, value_name = "PHI", default_value_t = 5.0)]
+    threshold: f64,
+    /// How many members probe a silent member indirectly before this one suspects it. 0 turns indirect probes off
+    #[arg(long, visible_alias = "indirect-probes", value_name = "COUNT", default_value_t = 3)]
+    probe_relays: usize,
+    /// How long a crashed member stays listed in a cluster without voters, 1s to 720h [default: 15m]
+    #[arg(long, value_name = "DURATION", value_parser = duration)]
+    forget_after: Option<Duration>,
+    /// What to do when this member learns that it was declared dead, for example after a long pause
+    #[arg(long, value_name = "WHAT", value_enum, default_value_t = Eviction::Return)]
+    on_eviction: Eviction,
+    /// What to do about leases while the wall clock of this host is wrong
+    #[arg(long, value_name = "WHAT", value_enum, default_value_t = WrongClock::Report)]
+    on_wrong_clock: WrongClock,
+    /// How far a wall clock may be from the cluster time before it is reported
+    #[arg(long, value_name = "DURATION", value_parser = duration, default_value = "250ms")]
+    clock_offset_max: Duration,
+    /// Give the vote of a voter that lost its disk to its new disk, once a majority of the voters agrees
+    #[arg(long)]
+    readmit_voters: bool,
+    /// How long all members must run this release before the voters rely on it. Until then each can go back to the one before
+    #[arg(long, value_name = "DURATION|never", value_parser = duration_or_never, default_value = "1h")]
+    raise_after: Duration,
+    /// Abandon a bootstrap that can never complete. Give it to every initial voter, for one start only
+    #[arg(long, requires = "data")]
+    abandon_founding: bool,
+    /// Give up the cluster with this id after most voters have lost their disks. Stop all members first, and give this to all of them
+    #[arg(long, value_name = "GENESIS")]
+    abandon_history: Option<GenesisId>,
+    /// Priority mark (DSCP, 0 to 63) of the datagrams that this member sends [default: unmarked]
+    #[arg(long, value_parser = clap::value_parser!(u8).range(0..=63))]
+    dscp: Option<u8>,
+    /// Size of the UDP socket's buffers, in bytes
+    #[arg(long, value_name = "BYTES", default_value_t = 4 << 20)]
+    socket_buffer: usize,
+}
+
+/// What to do after an eviction.
+#[derive(Debug, Clone, Copy, ValueEnum)]
+enum Eviction {
+    /// Rejoin by itself with a higher incarnation
+    Return,
+    /// Stop with exit status 1
+    Stop,
+}
+
+/// What to do while the host's clock is wrong.
+#[derive(Debug, Clone, Copy, ValueEnum)]
+enum WrongClock {
+    /// Only report it
+    Report,
+    /// Give all leases back, and ask for none until the clock has been good for ten seconds
+    StepDown,
+}
+
+impl NodeOptions {
+    fn configure(&self, config: ConfigBuilder) -> ConfigBuilder {
+        let mut config = if self.economy { config.economy() } else { config };
+        if self.fast {
+            config = config.fast();
+        }
+        if let Some(longest) = self.watch_interval {
+            config = config.watch_interval(longest);
+        }
+        if let Some(interval) = self.interval {
+            config = config.interval(interval);
+        }
+        if let Some(length) = self.lease_length {
+            config = config.lease(length);
+        }
+        if let Some(time) = self.forget_after {
+            config = config.forget_after(time);
+        }
+        if let Some(genesis) = self.abandon_history {
+            config = config.abandon_history(genesis);
+        }
+        config
+            .founders(names(&self.voters))
+            .threshold(self.threshold)
+            .probe_relays(self.probe_relays)
+            .readmit_voters(self.readmit_voters)
+            .raise_after(self.raise_after)
+            .clock_offset_max(self.clock_offset_max)
+    }
+
+    /// Checks the values that concern the protocol.
+    pub fn config(&self) -> Result<Config, ConfigError> {
+        self.configure(Config::builder(&self.cluster)).build()
+    }
+
+    /// Describes the member, without its metadata.
+    pub fn builder(&self) -> Builder {
+        let mut builder = Node::builder(&self.cluster, &self.name)
+            .configure(|config| self.configure(config))
+            .bind(self.bind)
+            .seeds(names(&self.seeds))
+            .socket_buffer(self.socket_buffer)
+            .insecure(self.insecure)
+            .on_eviction(match self.on_eviction {
+                Eviction::Return => OnEviction::Return,
+                Eviction::Stop => OnEviction::Stop,
+            })
+            .on_wrong_clock(match self.on_wrong_clock {
+                WrongClock::Report => OnWrongClock::Report,
+                WrongClock::StepDown => OnWrongClock::StepDown,
+            });
+        if let Some(addr) = self.advertise {
+            builder = builder.advertise(addr);
+        }
+        if let Some(dir) = &self.data {
+            builder = builder.data_dir(dir).abandon_founding(self.abandon_founding);
+        }
+        if let Some(file) = &self.keys {
+            builder = builder.key_file(file);
+        }
+        if let Some(dscp) = self.dscp {
+            builder = builder.dscp(dscp);
+        }
+        builder
+    }
+}
