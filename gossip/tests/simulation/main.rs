@@ -23,6 +23,7 @@ mod clocks;
 mod comebacks;
 mod fingerprint;
 mod full_record;
+mod handover;
 mod held_leases;
 mod hints;
 mod joining;
