@@ -31,7 +31,7 @@ use gossip_options::NodeOptions;
     leave, quit                      leave the cluster, or stop at once like a crash\n  \
     fault KIND ...                   for tests, break this node's links: cut, loss, burst, delay, duplicate, reorder, heal\n  \
     help                             list all commands with their arguments\n\
-    docs/node-events.md describes all commands and events.\n\n\
+    docs/node-events.md describes the commands, and docs/events.md the events.\n\n\
     The end of standard input changes nothing unless --exit-with-parent is given.\n\
     SIGTERM and SIGINT make the node leave the cluster. A second signal stops it at once; a third does not even wait for the disk.\n\n\
     Example, in two terminals:\n  \

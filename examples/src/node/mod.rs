@@ -5,7 +5,7 @@
 //! cargo run --release --example node -- --cluster demo --name n2 --bind 127.0.0.1:7002 --seed 127.0.0.1:7001
 //! ```
 //!
-//! `docs/node-events.md` describes all events and commands.
+//! `docs/node-events.md` describes the commands, and `docs/events.md` the events.
 
 mod advice;
 mod args;

@@ -17,7 +17,7 @@ pub(super) fn reply_without_keys(request: KeyRequest) {
         // Callers may have stopped waiting.
         KeyRequest::InUse(answer) => _ = answer.send(None),
         KeyRequest::Reload(answer) | KeyRequest::Apply(_, Some(answer)) => {
-            _ = answer.send(Err(KeyFileError::None))
+            _ = answer.send(Err(KeyFileError::None));
         }
         KeyRequest::Apply(_, None) => {}
     }

@@ -85,6 +85,8 @@ impl Handover {
         let elapsed = now.boot.checked_sub(*written_boot).zip(by_wall);
         if cluster != config.cluster() || core.identity().id != *id || config.abandoned.is_some() {
             Some("it is for another cluster or node name")
+        } else if wire::Minor::announced(core.identity().boot) > wire::Minor::OURS {
+            Some("it is from a later release, whose wire version this one cannot go on announcing")
         } else if elapsed.is_none_or(|(by_boot, by_wall)| by_boot.abs_diff(by_wall) > CLOCK_TOLERANCE) {
             Some("the host was rebooted since, or its wall clock was set")
         } else if (Moment { boot: *boot, raw: *raw }).passed_on_either(now.into()) {

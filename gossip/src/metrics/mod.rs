@@ -44,7 +44,7 @@
 //! }
 //! ```
 //!
-//! `docs/operate.md` in the repository explains each metric.
+//! `docs/events.md` in the repository explains each metric.
 
 mod gather;
 #[cfg(test)]

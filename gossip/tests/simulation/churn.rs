@@ -340,7 +340,7 @@ fn nodes_whose_pools_stay_wrong_are_caught() {
     scenario.full_mesh_max = 8;
     let keeps_findings_to_itself = |world: &mut World| {
         let drop_reports = |_, _: &mut _, items: &mut Vec<Item>| {
-            items.retain(|item| !matches!(item, Item::More(More::Reachability(_))))
+            items.retain(|item| !matches!(item, Item::More(More::Reachability(_))));
         };
         world.tamper = Some(forge(&world.config.clone(), drop_reports));
     };

@@ -31,7 +31,7 @@ fn a_node_at_the_address_of_another_clusters_member_joins_its_own_seeds() {
             world.hosts[..7].iter_mut().for_each(|host| host.new_disk(&mut world.rng));
         }
         (0..4).for_each(|host| {
-            start(&mut world, host, &settings(0), if was_seed { &[0, 1, 2, 3] } else { &[0, 1, 2] })
+            start(&mut world, host, &settings(0), if was_seed { &[0, 1, 2, 3] } else { &[0, 1, 2] });
         });
         (4..7).for_each(|host| start(&mut world, host, &settings(4), &[4, 5, 6]));
         world.run_for(Duration::from_secs(10));

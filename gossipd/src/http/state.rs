@@ -1,4 +1,4 @@
-//! This member's status, and what the voters have decided. Most answers are those of `docs/node-events.md`.
+//! This member's status, and what the voters have decided. Most answers are those of `docs/events.md`.
 
 use axum::Json;
 use gossip::report::{Report, View};

@@ -66,7 +66,7 @@ impl Offers {
                     }
                     Line::Trusted(target) if !lists => offers.set(at, *by, *target, true),
                     Line::Suspected(target) | Line::Left(target) if !lists => {
-                        offers.set(at, *by, *target, false)
+                        offers.set(at, *by, *target, false);
                     }
                     _ => {}
                 },

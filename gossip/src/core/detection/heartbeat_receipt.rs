@@ -4,6 +4,7 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use super::Detection;
+use super::heartbeat_schedule::Turn;
 use crate::core::context::Context;
 use crate::core::context::timers::Timer;
 use crate::core::types::identity::Key;
@@ -64,7 +65,9 @@ impl Detection {
             let sample = cx.arrived.saturating_sub(sent.boot).saturating_sub(held);
             peer.rtt = Some(peer.rtt.map_or(sample, |rtt| (7 * rtt + sample) / 8));
         }
-        Some(sent)
+        // An earlier entry for this peer may have sent that heartbeat in another turn, and no turn is earlier than the first (V4).
+        let turn = if ack.seq.get() <= peer.added_at_seq { Turn::default() } else { peer.turn };
+        self.schedule.sent_at(ack.seq.get(), turn, cx.config.interval)
     }
 
     /// Ends a peer's silence. Returns whether the peer has regained trust, which the caller must publish.

@@ -68,7 +68,7 @@ impl Detection {
             return;
         };
         let silent_since = self.peers.at(at).silent_for(2 * cx.config.interval);
-        if self.trusted().any(|other| other.last_sign() > silent_since) {
+        if !self.seems_cut_off(silent_since) {
             self.form_opinion(cx, at, Opinion::Suspect);
         } else if self.peers.at(at).listens() {
             self.form_opinion(cx, at, Opinion::Unsure);

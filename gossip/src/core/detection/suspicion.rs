@@ -56,7 +56,7 @@ impl Detection {
         let first = self.peers.iter().filter(|peer| peer.neighbour).map(|peer| peer.look_at).min();
         match first.filter(|&first| first < Duration::MAX) {
             Some(first) => {
-                cx.timers.set(Timer::Detection, first.max(self.pauses.quiet_until).max(cx.now.boot))
+                cx.timers.set(Timer::Detection, first.max(self.pauses.quiet_until).max(cx.now.boot));
             }
             None => cx.timers.unset(Timer::Detection),
         }
@@ -164,16 +164,19 @@ impl Detection {
         let (instance, silent_since) = (peer.instance, peer.silent_for(interval));
         let allowance = interval + SHARED_LATENESS_LOOKS * between_looks(interval);
         let allowed_until = peer.silent_for(allowance.min(cx.config.silence_max));
-        let others = |p: &&Peer| p.neighbour && p.heard.is_some();
-        let heard_others = self.peers.iter().filter(others).any(|p| p.last_sign() > silent_since);
-        // If all neighbours are silent at once, this node assumes that it is cut off itself. One or two are too few to tell.
-        if !heard_others && self.peers.iter().filter(others).count() > 2 {
+        if self.seems_cut_off(silent_since) {
             let expected = self.trusted().any(|p| now < missed_at(p, interval));
             return (!expected).then_some(Opinion::Unsure);
         }
         let is_late = |p: &Peer| p.neighbour && !p.is_pausing(now) && now >= missed_at(p, interval);
         let waits = now < allowed_until && self.trusted().any(|p| p.instance != instance && is_late(p));
         (!waits).then_some(Opinion::Suspect)
+    }
+
+    /// Whether all neighbours have been silent `since` then, so that this node may be cut off itself. One or two are too few to tell.
+    pub(super) fn seems_cut_off(&self, since: Duration) -> bool {
+        let heard = || self.peers.iter().filter(|p| p.neighbour && p.heard.is_some());
+        heard().all(|p| p.last_sign() <= since) && heard().count() + self.retired.doubts().count() > 2
     }
 
     /// Changes this node's opinion of a peer, and reports it.

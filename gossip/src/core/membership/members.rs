@@ -184,7 +184,11 @@ impl Members {
     /// Why a record is rejected, or `None` if it is accepted.
     fn rejection(&self, key: Key, record: &Record) -> Option<Merged> {
         let incarnation = record.identity.incarnation;
-        if self.unreachable.tombstone(key).is_some_and(|forgotten| incarnation <= forgotten.incarnation) {
+        if self
+            .unreachable
+            .tombstone(key)
+            .is_some_and(|forgotten| forgotten.instance == record.identity.instance_id())
+        {
             return Some(if record.status == Status::Left { Merged::Known } else { Merged::Forgotten });
         }
         if let Some(known) = self.record(key) {

@@ -142,7 +142,7 @@ fn exchange(from: &mut (Context, Membership), to: &mut (Context, Membership)) ->
         match decode(&cx.config, bytes, &mut items).expect("well formed").head {
             Head::Summary { bucket, sums } => anti_entropy::on_summary(cx, table, back, bucket, &sums),
             Head::Versions { first, last } => {
-                anti_entropy::on_versions(cx, table, back, (first, last), &items)
+                anti_entropy::on_versions(cx, table, back, (first, last), &items);
             }
             Head::Want => anti_entropy::on_want(cx, table, back, &items),
             Head::Delta => {

@@ -135,7 +135,7 @@ impl Node {
                     }
                 }
                 Item::Opinions(opinions) if opinions.observer == self.cx.key => {
-                    self.on_own_opinions(opinions)
+                    self.on_own_opinions(opinions);
                 }
                 Item::Opinions(opinions) => {
                     if self.membership.learn_opinions(&mut self.cx, opinions, disseminate) {

@@ -247,7 +247,8 @@ impl Node {
         }
         if self.mark_of(key).is_some() && self.membership.members.by_instance(instance).is_none() {
             // The member was forgotten, or another process runs at its address, which may be its next incarnation.
-            if instance == expected {
+            if instance == expected && sender != instance {
+                // Only the relay reaches the member, so anti-entropy has to bring its record back.
                 self.membership.members.lift_tombstone(key);
             }
             self.detection.pass_check(&self.cx, key);

@@ -121,7 +121,9 @@ impl Node {
         let Some(view) = self.quorum.view().filter(|_| self.is_voter()) else { return Vec::new() };
         let absent =
             view.electorate.voters.iter().filter(|(id, name)| !self.membership.runs_from(name.key(), **id));
-        absent.filter_map(|(id, name)| Some((self.membership.voter_addrs.of(*id)?, name.key()))).collect()
+        let last_record = |key| self.membership.members.leave_record(key).map(|record| record.addr);
+        let addr = |id, key| self.membership.voter_addrs.of(id).or_else(|| last_record(key));
+        absent.filter_map(|(id, name)| Some((addr(*id, name.key())?, name.key()))).collect()
     }
 
     /// Sends join requests to the absent voters, so that one that has lost its storage finds this cluster before it bootstraps another.

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::epoch::GenesisId;
 use super::lease_length::VouchFor;
-use super::view::View;
+use super::state::View;
 use super::voters::Voters;
 use crate::core::types::identity::{NodeId, StorageId};
 use crate::hash;

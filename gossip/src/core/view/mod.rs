@@ -8,14 +8,14 @@ mod delta;
 mod epoch;
 mod initial_voters;
 mod lease_length;
+mod state;
 mod table;
-mod view;
 mod voters;
 
 pub use delta::{Delta, LeaseName, Subject, Subjects};
 pub use epoch::{Epoch, GenesisId};
 pub use initial_voters::Founders;
 pub use lease_length::VouchFor;
+pub use state::{Cause, GONE_MAX, Gone, Grant, Inapplicable, LEASES_MAX, SUSPENDED_MAX, Suspension, View};
 pub use table::Table;
-pub use view::{Cause, GONE_MAX, Gone, Grant, Inapplicable, LEASES_MAX, SUSPENDED_MAX, Suspension, View};
 pub use voters::{Electorate, Names, VOTERS_MAX, Voters, majority};

@@ -37,7 +37,10 @@ impl Task {
         Some(Handover(Box::new(Parts {
             cluster: self.config.cluster().to_owned(),
             core,
-            counts: self.encryption.as_ref().map(Encryption::counts).unwrap_or_default(),
+            counts: self
+                .encryption
+                .as_ref()
+                .map_or_else(|| self.inherited_counts.clone(), Encryption::counts),
             origin: [origin.boot, origin.raw],
             written: [now.boot, now.wall?],
             until: [until.boot, until.raw],

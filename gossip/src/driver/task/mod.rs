@@ -39,7 +39,7 @@ use crate::driver::storage_writer::{Failed, Opened, StorageWriter};
 use crate::driver::timer::Alarm;
 use crate::driver::wakeups::Wakeups;
 use crate::output::log_problem;
-use crate::seal::Keys;
+use crate::seal::{Counts, Keys};
 use crate::{Config, DATAGRAM_MAX, Event, GenesisId, Identity, Incarnation, LeaseState, Metadata, Refusal};
 
 /// The most datagrams received per iteration, whatever the buffer size. This bounds how long a flood delays timers.
@@ -150,6 +150,8 @@ pub(crate) fn start(
         durable: writer.durable(),
         rng_seed,
     };
+    let inherited_counts =
+        launch.handover.as_ref().map(|Handover(parts)| parts.counts.clone()).unwrap_or_default();
     let core = match launch.handover {
         Some(Handover(parts)) => {
             encryption.iter_mut().for_each(|encryption| encryption.continue_after(parts.counts.clone()));
@@ -168,6 +170,7 @@ pub(crate) fn start(
         clocks,
         link,
         encryption,
+        inherited_counts,
         core,
         config: launch.config,
         seeds: launch.seeds,
@@ -205,6 +208,8 @@ struct Task {
     link: Link,
     /// Present if the cluster has keys.
     encryption: Option<Encryption>,
+    /// The nonce counts of a previous process. A process without keys passes them on, because its successor may have keys again.
+    inherited_counts: Counts,
     core: Core,
     config: Config,
     seeds: Seeds,

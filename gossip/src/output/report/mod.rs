@@ -1,6 +1,6 @@
 //! The JSON lines of a node: what the `node` example prints, and what scripts and other programs read.
 //!
-//! A line is one [`Line`]: a time and a [`Report`], which is an event or the answer to a command. `docs/node-events.md` in the
+//! A line is one [`Line`]: a time and a [`Report`], which is an event or the answer to a command. `docs/events.md` in the
 //! repository describes them for people. The types implement the traits of `serde`, so any JSON library works:
 //!
 //! ```
