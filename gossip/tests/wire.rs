@@ -163,7 +163,7 @@ fn decoded(bytes: &[u8]) -> Result<(Frame, Vec<Item>), Reject> {
 fn every_message_has_the_bytes_it_always_had() {
     for (name, head, items) in samples() {
         let bytes = encode(&config(), &head, &items);
-        golden::check(name, &bytes);
+        golden::check(&config(), name, &bytes);
         assert_eq!(gossip::wire::looks_like_heartbeat(&bytes), matches!(head, Head::Heartbeat(_)), "{name}");
         let (frame, found) = decoded(&bytes).expect(name);
         assert_eq!((frame.head, found), (head, items), "{name}");

@@ -18,12 +18,12 @@ pub(crate) fn encode(config: &Config, head: &Head, items: &[Item]) -> Vec<u8> {
 }
 
 /// Compares the bytes with the golden file of this name, or writes that file if `BLESS` is set.
-pub(crate) fn check(name: &str, bytes: &[u8]) {
+pub(crate) fn check(config: &Config, name: &str, bytes: &[u8]) {
     let mut bytes = bytes.to_vec();
     // Only the minor version that a datagram announces changes between releases, so the files keep that of 0.2.0.
     if bytes.starts_with("φ".as_bytes()) {
         assert_eq!(std::mem::replace(&mut bytes[2], 0x11), 0x10 | Minor::OURS.get(), "{name}");
-        reseal(&Config::builder("golden").build().expect("valid"), &mut bytes);
+        reseal(config, &mut bytes);
     }
     let mut hex = String::new();
     for line in bytes.chunks(32) {
