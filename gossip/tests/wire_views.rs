@@ -52,7 +52,7 @@ fn decoded(bytes: &[u8]) -> Result<Frame, Reject> {
 fn every_message_has_the_bytes_it_always_had() {
     for (name, head) in samples() {
         let bytes = encode(&head, &[]);
-        golden::check(&fixture::config(), &name, &bytes);
+        golden::check(&config(), &name, &bytes);
         assert_eq!(decoded(&bytes).map(|frame| frame.head), Ok(head), "{name}");
     }
 }
@@ -74,10 +74,10 @@ fn samples_of(name: &str) -> Message {
 
 #[test]
 fn what_is_stored_has_the_bytes_it_always_had() {
-    golden::check(&fixture::config(), "view_genesis", &pack(&fixture::view()));
-    golden::check(&fixture::config(), "view", &pack(&full_view()));
-    golden::check(&fixture::config(), "durable_new", &pack(&Durable::default()));
-    golden::check(&fixture::config(), "durable", &pack(&full_durable()));
+    golden::check(&config(), "view_genesis", &pack(&fixture::view()));
+    golden::check(&config(), "view", &pack(&full_view()));
+    golden::check(&config(), "durable_new", &pack(&Durable::default()));
+    golden::check(&config(), "durable", &pack(&full_durable()));
     assert_eq!(unpack(&pack(&full_view())), Ok(full_view()));
     assert_eq!(unpack(&pack(&full_durable())), Ok(full_durable()));
     // The hash by which nodes compare views. This value was computed in Python, with FNV-1a and SplitMix64 over these bytes.
