@@ -159,8 +159,9 @@ pub use crate::core::status::cluster_version::{ViewLevel, ViewLevel as ClusterVe
 pub use crate::core::types::identity::{
     BootId, Identity, Incarnation, InstanceId, NodeId, StorageId, Version,
 };
+pub use crate::core::types::metadata::{Metadata, MetadataChange};
 pub use crate::core::types::opinion::{Opinion, Suspicion};
-pub use crate::core::types::record::{Metadata, MetadataChange, Pause, Record, Status};
+pub use crate::core::types::record::{Pause, Record, Status};
 pub use crate::core::types::time::Now;
 pub use crate::core::{Link, Member};
 pub use crate::wire::DATAGRAM_MAX;

@@ -3,7 +3,7 @@
 use serde::ser::SerializeTuple as _;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
-use super::limits::Age;
+use super::heartbeat::{Pace, Time};
 use super::membership::{Caller, Reachability};
 use crate::core::view::GenesisId;
 use crate::wire::broadcast::Hint;
@@ -60,76 +60,6 @@ impl History {
         let (genesis, rest) = bytes.split_first_chunk()?;
         let genesis = Some(GenesisId(u64::from_le_bytes(*genesis))).filter(|genesis| genesis.0 != 0);
         Some(Self { genesis, unknown: rest.first()? & 1 == 1 })
-    }
-}
-
-/// The sender's bounds on the cluster time at which it encoded the heartbeat.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Time {
-    /// The lower bound, in microseconds since the Unix epoch.
-    pub earliest: i64,
-    /// The distance from `earliest` to the upper bound, in microseconds.
-    pub width: u32,
-    /// The age of the newest readings of the voters' clocks.
-    pub age: Age,
-}
-
-impl Time {
-    const KIND: u16 = 3;
-    const LEN: usize = 13;
-
-    fn to_bytes(self) -> [u8; Self::LEN] {
-        let mut bytes = [0; Self::LEN];
-        bytes[..8].copy_from_slice(&self.earliest.to_le_bytes());
-        bytes[8..12].copy_from_slice(&self.width.to_le_bytes());
-        bytes[12] = self.age.to_byte();
-        bytes
-    }
-
-    fn of_bytes(bytes: &[u8]) -> Option<Self> {
-        let (earliest, rest) = bytes.split_first_chunk()?;
-        let (width, rest) = rest.split_first_chunk()?;
-        Some(Self {
-            earliest: i64::from_le_bytes(*earliest),
-            width: u32::from_le_bytes(*width),
-            age: Age::of_byte(*rest.first()?),
-        })
-    }
-}
-
-/// The reduced heartbeat rate between two neighbours. A node that omits this item sends and receives every heartbeat.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Pace {
-    skips: u8,
-    spares: u8,
-}
-
-impl Pace {
-    const KIND: u16 = 4;
-    /// The most heartbeats that may be skipped in a row, because every fourth carries a survey.
-    pub const SKIPS_MAX: u8 = 3;
-
-    /// Clamps both numbers to [`SKIPS_MAX`](Self::SKIPS_MAX).
-    pub fn new(skips: u8, spares: u8) -> Self {
-        Self { skips: skips.min(Self::SKIPS_MAX), spares: spares.min(Self::SKIPS_MAX) }
-    }
-
-    /// How many heartbeats the sender skips after this one, at most.
-    pub fn skips(self) -> u8 {
-        self.skips
-    }
-
-    /// How many heartbeats in a row the receiver may skip.
-    pub fn spares(self) -> u8 {
-        self.spares
-    }
-
-    fn to_bytes(self) -> [u8; 1] {
-        [self.spares << 4 | self.skips]
-    }
-
-    fn of_bytes(bytes: &[u8]) -> Option<Self> {
-        bytes.first().map(|byte| Self::new(byte & 0x0f, byte >> 4))
     }
 }
 

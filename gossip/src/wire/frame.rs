@@ -6,7 +6,7 @@ use bincode::serde::{borrow_decode_from_slice, encode_into_slice};
 use serde::Deserialize;
 
 use super::DATAGRAM_MAX;
-use super::limits::Tag;
+use super::bounded::Tag;
 use super::message::{Head, Item};
 use super::minor::Minor;
 use crate::config::{Cluster, Config};

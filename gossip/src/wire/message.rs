@@ -5,10 +5,11 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::limits::{Age, Count, HeartbeatInterval, Micros, Padding, Tag};
+use super::bounded::{Padding, Tag};
+use super::heartbeat::Heartbeat;
 use super::membership::Refusal;
 use super::minor::Minor;
-use crate::core::quorum::{Envelope, Epoch, Standing, VOTERS_MAX, VouchFor};
+use crate::core::quorum::Envelope;
 use crate::core::types::identity::{Incarnation, InstanceId, Key, Version};
 use crate::core::types::opinion::Opinions;
 use crate::core::types::record::Record;
@@ -88,72 +89,6 @@ pub enum Head {
     },
     /// A message about views, which a majority of voters decides.
     Quorum(Box<Envelope>),
-}
-
-/// A heartbeat to one neighbour.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct Heartbeat {
-    /// The sequence number, which counts the sender's intervals in this incarnation.
-    pub seq: Count,
-    /// When it was sent, on the sender's `boot` clock.
-    pub sent: Micros,
-    /// The time until the next heartbeat is due, unless that is [skipped](super::Pace).
-    pub interval: HeartbeatInterval,
-    /// Acknowledges the newest heartbeat that the sender has from the receiver.
-    pub ack: Option<Ack>,
-    /// How many intervals ago the sender sent the newest heartbeat that it knows the receiver has acknowledged. 65,535
-    /// means that many or more, or none yet.
-    pub ack_lag: u16,
-    /// The sender's quorum status.
-    pub standing: Standing,
-    /// The epoch of the sender's stored view, if any.
-    pub epoch: Option<Epoch>,
-    /// Whether the sender only answers the receiver's heartbeats, and requests none.
-    pub returning: bool,
-    /// A voter's voucher for the receiver.
-    pub voucher: Option<Voucher>,
-    /// Data that only some heartbeats carry.
-    pub survey: Option<Survey>,
-}
-
-/// The acknowledgement of a heartbeat.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Ack {
-    /// The heartbeat that is acknowledged.
-    pub seq: Count,
-    /// The time between the receipt of that heartbeat and this acknowledgement, in microseconds, saturating.
-    pub held: u32,
-}
-
-/// A liveness lease that a voter gives to the receiver, timed on the voter's clock.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Voucher {
-    /// A hash of the cluster id and the instance ids of the voter and the receiver.
-    pub bond: Key,
-    /// The epoch of the voter configuration in the voter's stored view.
-    pub electorate: Epoch,
-    /// The lease length, counted from the receipt of the heartbeat that the same message acknowledges.
-    pub length: VouchFor,
-}
-
-/// Slowly changing data, sent once in four intervals.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Survey {
-    /// The digest of the sender's member table.
-    pub digest: Tag,
-    /// The sender's wall clock, in microseconds since the Unix epoch. It may be wrong by any amount.
-    pub wall: Option<u64>,
-    /// How recently the voters are known to have been alive. Sent only beyond a full mesh, by nodes that have a view.
-    pub contact: Option<Contact>,
-}
-
-/// An upper bound for each voter on the time since it was last known to be alive.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Contact {
-    /// The epoch at which the voter configuration began.
-    pub electorate: Epoch,
-    /// In the order of the voters' storage ids. Unknown beyond the last voter.
-    pub ages: [Age; VOTERS_MAX],
 }
 
 /// One of 64 parts of the key space, by the top six bits of a key.

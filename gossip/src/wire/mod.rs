@@ -18,23 +18,25 @@
 //! The module is public for dissectors, fuzzers and simulators. Its types are as stable as the rest of the API: only
 //! those that are `#[non_exhaustive]` grow.
 
+mod bounded;
 mod broadcast;
 pub(crate) mod classify;
 mod extensions;
 pub(crate) mod frame;
-mod limits;
+mod heartbeat;
 pub(crate) mod membership;
 mod message;
 mod minor;
 mod pack;
 
+pub use bounded::{Age, Bytes, Count, HeartbeatInterval, Micros, Padding, Tag};
 pub use broadcast::Hint;
 pub use classify::looks_like_heartbeat;
-pub use extensions::{History, More, Pace, Time};
+pub use extensions::{History, More};
 pub use frame::{Encoder, Frame, Reject, decode, reseal};
-pub use limits::{Age, Bytes, Count, HeartbeatInterval, Micros, Padding, Tag};
+pub use heartbeat::{Ack, Contact, Heartbeat, Pace, Survey, Time, Voucher};
 pub use membership::{Caller, Reach, Reachability};
-pub use message::{Ack, Bucket, Contact, Head, Heartbeat, Item, Stamp, Sums, Survey, Voucher};
+pub use message::{Bucket, Head, Item, Stamp, Sums};
 pub use minor::Minor;
 pub use pack::{UnpackError, pack, unpack};
 

@@ -113,7 +113,8 @@ pub(crate) mod tests {
 
     use super::*;
     use crate::core::types::identity::{BootId, Incarnation, NodeId, StorageId, Version};
-    use crate::core::types::record::{Metadata, Record, Status};
+    use crate::core::types::metadata::Metadata;
+    use crate::core::types::record::{Record, Status};
 
     /// The first incarnation of node `n<number>`, with its own storage id.
     pub(crate) fn identity(number: u8) -> Identity {

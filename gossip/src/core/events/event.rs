@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use super::votes::Votes;
 use crate::core::types::identity::{BootId, Incarnation, NodeId, StorageId};
+use crate::core::types::metadata::MetadataChange;
 use crate::core::types::opinion::Opinion;
-use crate::core::types::record::MetadataChange;
 use crate::core::types::standing::{Denial, LeaseState, Standing};
 use crate::core::types::time::Ahead;
 use crate::core::view::{Epoch, GenesisId, LeaseName, View};

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::Membership;
 use super::members::Merged;
-use super::update_queue::{Kind, Topic};
+use super::retransmit_queue::{Kind, Topic};
 use crate::core::context::Context;
 use crate::core::events::event::Event;
 use crate::core::types::identity::Key;

@@ -12,6 +12,7 @@ pub(crate) mod members;
 mod merge;
 mod name_conflicts;
 mod reachability;
+pub(crate) mod retransmit_queue;
 mod rings;
 pub(crate) mod roster;
 pub(crate) mod slot;
@@ -19,7 +20,6 @@ pub(crate) mod storage_rollback;
 pub(crate) mod table;
 mod trie;
 pub(crate) mod unreachable;
-pub(crate) mod update_queue;
 mod voter_addrs;
 
 use std::sync::Arc;
@@ -27,9 +27,9 @@ use std::time::Duration;
 
 use self::anti_entropy::AntiEntropy;
 use self::members::{Members, Merged};
+use self::retransmit_queue::{Kind, Topic, UpdateQueue};
 use self::rings::Rings;
 use self::storage_rollback::Rollbacks;
-use self::update_queue::{Kind, Topic, UpdateQueue};
 use self::voter_addrs::VoterAddrs;
 use super::context::Context;
 use crate::core::types::identity::{Identity, Key, StorageId};
@@ -106,12 +106,10 @@ impl Membership {
         self.members.of(self.own).and_then(|slot| slot.opinions.clone())
     }
 
-    /// Piggybacks updates on a heartbeat. Each is sent `retransmit` × ⌈log₂(members + 1)⌉ times, to reach all members.
+    /// Piggybacks updates on a heartbeat.
     pub(crate) fn piggyback(&mut self, encoder: &mut Encoder<'_>, retransmit: u32, peers: usize) {
         if !self.updates.is_empty() {
-            let rounds = (self.members.len() + 1).next_power_of_two().trailing_zeros();
-            let limit = (retransmit * rounds.max(1)) as usize;
-            self.updates.fill(encoder, &self.members, limit, peers);
+            self.updates.fill(encoder, &self.members, retransmit, peers);
         }
     }
 

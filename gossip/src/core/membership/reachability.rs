@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 
 use super::Membership;
-use super::update_queue::{Kind, Topic};
+use super::retransmit_queue::{Kind, Topic};
 use crate::core::context::Context;
 use crate::core::events::event::Event;
 use crate::core::types::identity::{Identity, Key, Version};

@@ -2,6 +2,7 @@
 
 mod commands;
 mod datagrams;
+mod end_of_incarnation;
 pub(crate) mod handover;
 mod heartbeats;
 mod join;
@@ -11,7 +12,6 @@ mod observations;
 mod queries;
 mod quorum;
 mod reachability;
-mod step_down;
 mod transmit;
 mod views;
 mod vouchers;
@@ -38,7 +38,8 @@ use crate::core::status::cluster_version::VersionUpgrade;
 use crate::core::status::verdicts::Verdicts;
 use crate::core::status::voter_health::{HealthSources, VoterHealth};
 use crate::core::types::identity::{Identity, Version};
-use crate::core::types::record::{Metadata, Record, Status};
+use crate::core::types::metadata::Metadata;
+use crate::core::types::record::{Record, Status};
 use crate::core::types::time::{Moment, Now};
 use crate::core::view::View;
 use crate::wire::{self, Heartbeat, Item, Minor, More};

@@ -1,6 +1,7 @@
 //! Plain data types that all modules of a node share.
 
 pub(crate) mod identity;
+pub(crate) mod metadata;
 pub(crate) mod opinion;
 pub(crate) mod record;
 pub(crate) mod standing;

@@ -9,7 +9,7 @@ use crate::core::context::rng::Rng;
 use crate::core::quorum::{Durable, Epoch, LeaseName, Message};
 use crate::core::register::{Ballot, RegisterMessage};
 use crate::core::types::identity::{BootId, Identity, Incarnation, NodeId, StorageId};
-use crate::core::types::record::Metadata;
+use crate::core::types::metadata::Metadata;
 use crate::core::types::time::Now;
 use crate::core::{Handover, Node, Setup};
 use crate::wire::{self, DATAGRAM_MAX, Head, Minor};

@@ -8,7 +8,7 @@ use crate::core::context::tests::{addr, identity};
 use crate::core::events::event::{Event, Refusal};
 use crate::core::quorum::Durable;
 use crate::core::types::identity::{BootId, Identity, Incarnation, StorageId};
-use crate::core::types::record::Metadata;
+use crate::core::types::metadata::Metadata;
 use crate::core::types::time::Now;
 use crate::core::view::{Founders, GenesisId, Voters, VouchFor};
 use crate::core::{Node, Setup};

@@ -7,7 +7,8 @@ use std::time::Duration;
 use crate::config::Config;
 use crate::core::quorum::Durable;
 use crate::core::types::identity::{BootId, Identity, Incarnation, Key, NodeId, StorageId, Version};
-use crate::core::types::record::{Metadata, Record, Status};
+use crate::core::types::metadata::Metadata;
+use crate::core::types::record::{Record, Status};
 use crate::core::types::time::Now;
 use crate::core::{Node, Roster, Setup};
 

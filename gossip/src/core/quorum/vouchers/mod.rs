@@ -1,9 +1,10 @@
 //! Vouchers, which are the voters' liveness leases, and the quorum status that follows from them by this node's own
-//! clocks. A holder steps down in [`Vouchers::update_standing`].
+//! clocks.
 
 pub(super) mod given;
 mod lifecycle;
 pub(super) mod received;
+mod step_down;
 
 use std::hash::{Hash, Hasher};
 use std::time::Duration;
@@ -12,11 +13,10 @@ use self::{given::Vouching, lifecycle::Lifecycle, received::Vouched};
 use super::context::Context;
 use super::leases::holder::Leases;
 use super::settings::lease_of;
-use crate::core::events::event::Event;
 use crate::core::types::identity::{Identity, StorageId};
 use crate::core::types::standing::Standing;
 use crate::core::types::time::Moment;
-use crate::core::view::{Cause, Epoch, View, VouchFor};
+use crate::core::view::{Epoch, View, VouchFor};
 use crate::wire::Minor;
 
 #[derive(Debug, Clone)]
@@ -163,48 +163,6 @@ impl Vouchers {
         self.on_refused(cx, leases);
         self.lifecycle.below_floor |= !self.lifecycle.ended;
         !self.lifecycle.ended
-    }
-
-    /// Recomputes the quorum status. Reports a change, and ends this node's leases if it is no longer in quorum.
-    pub(super) fn update_standing(&mut self, cx: &mut Context, leases: &mut Leases) {
-        let (now, standing) = (Moment::from(cx.now), self.current_standing(cx, leases));
-        if standing != self.standing {
-            (self.standing, self.since, self.warned) = (standing, now, false);
-            self.lifecycle.was_in_quorum |= standing == Standing::InQuorum;
-            leases.on_standing(cx, standing);
-            cx.emit(Event::Standing { standing, epoch: cx.view().map_or(Epoch::GENESIS, |view| view.epoch) });
-        }
-        self.due = None;
-        if standing == Standing::InQuorum {
-            // Just after the lease length was increased, the length of the vouchers at hand is what counts.
-            let decided = cx.view().map_or(Duration::ZERO, |view| usable_length(cx, view.vouch_for));
-            let until = self.received.until().boot;
-            let warn_at = until.saturating_sub(decided.min(self.received.length()) / 3);
-            let endangered = now.boot >= warn_at;
-            if std::mem::replace(&mut self.warned, endangered) != endangered {
-                leases.report_danger(cx, endangered.then(|| until.saturating_sub(now.boot)));
-            }
-            self.due = Some(if endangered { until } else { warn_at });
-        }
-    }
-
-    fn current_standing(&self, cx: &Context, leases: &Leases) -> Standing {
-        let Some(view) = cx.view().filter(|_| !self.lifecycle.below_floor) else { return Standing::Unvoted };
-        if self.lifecycle.ended {
-            return Standing::Evicted;
-        }
-        let Identity { id, incarnation, .. } = &cx.identity;
-        if let Some(gone) = view.gone.get(id).filter(|gone| *incarnation <= gone.incarnation) {
-            return if gone.cause == Cause::Dead { Standing::Evicted } else { Standing::Unvoted };
-        }
-        // The vouchers of a suspended node stay valid: it is not evicted, and its leases are not freed, before a
-        // majority has seen them expire (V5).
-        if !self.received.until().passed_on_either(cx.now.into()) {
-            return Standing::InQuorum;
-        }
-        // A lack of vouchers means nothing if none are expected.
-        let lost = self.are_expected(leases) && self.standing != Standing::Unvoted;
-        if lost { Standing::Isolated } else { Standing::Unvoted }
     }
 
     pub(super) fn hash_state(&self, cx: &Context, into: &mut impl Hasher) {

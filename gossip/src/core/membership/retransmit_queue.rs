@@ -87,8 +87,10 @@ impl UpdateQueue {
         }
     }
 
-    /// Adds updates to a datagram, each at most once, and `limit` times in total (opinions in a flood: `peers` times).
-    pub(crate) fn fill(&mut self, to: &mut Encoder<'_>, members: &Members, limit: usize, peers: usize) {
+    /// Adds updates to a datagram, each at most once. In total each is sent `retransmit` × ⌈log₂(members + 1)⌉ times, to reach all
+    /// members; in a flood, opinions are sent at most `peers` times.
+    pub(crate) fn fill(&mut self, to: &mut Encoder<'_>, members: &Members, retransmit: u32, peers: usize) {
+        let limit = (retransmit * (members.len() + 1).next_power_of_two().trailing_zeros().max(1)) as usize;
         let of_opinions = if self.is_flood() { limit.min(peers) } else { limit };
         let mut waiting = self.by_transmits.first().map_or(0, VecDeque::len);
         for transmits in 0..self.by_transmits.len() {
