@@ -532,7 +532,7 @@ fn mutants_are_caught_by_the_checker_they_are_meant_for() {
         (&mutant::answers_answers, "storm", "answers answers"),
         (&mutant::speaks_another_version, "refused", "speaks another version"),
         (&mutant::passes_no_change_on, "old record", "passes no change on"),
-        (&mutant::stays_cut, "doubt", "stays cut"),
+        (&mutant::stays_cut, "published suspicion", "stays cut"),
         (&mutant::stays_deaf, "does not trust", "stays deaf"),
         (&mutant::stutters, "S8", "stutters"),
     ];
