@@ -57,6 +57,38 @@ fn a_node_at_the_address_of_another_clusters_member_joins_its_own_seeds() {
     }
 }
 
+/// Two clusters without voters use the same names. The second one's n4 gets the address of the first one's crashed n3.
+#[test]
+fn clusters_with_the_same_member_names_do_not_disturb_each_other() {
+    for (seed, pause_ms) in (0..6).zip([0, 300, 3_000].into_iter().cycle()) {
+        let config = Config::builder("sim").build().expect("valid");
+        let mut world = World::new(config.clone(), 9, seed);
+        (0..5).for_each(|host| start(&mut world, host, &config, &[0, 1, 2]));
+        let start_second = |world: &mut World, host: usize, name: usize| {
+            world.hosts[host].id = world.hosts[name].id.clone();
+            let seeds = world.hosts[5..8].iter().map(|host| host.addr).collect();
+            world.hosts[host].start(world.now, &config, seeds, 7, &mut world.rng);
+            world.drain(host);
+        };
+        (0..3).for_each(|name| start_second(&mut world, 5 + name, name));
+        world.run_for(Duration::from_secs(5));
+        (3..5).for_each(|host| world.crash(host));
+        world.run_for(Duration::from_millis(pause_ms));
+        world.displace(8, world.hosts[3].addr);
+        start_second(&mut world, 8, 4);
+        let said = events(&mut world, 60 * SECOND);
+        let is_alarm = |event: &Event| {
+            matches!(event, Event::NameConflict { .. } | Event::Refused { .. } | Event::Superseded { .. })
+        };
+        assert_eq!(said.iter().find(|(_, event)| is_alarm(event)), None, "seed {seed}");
+        assert_eq!(
+            [0, 1, 2, 5, 8].map(|host| pool(&world.hosts[host]).len()),
+            [3, 3, 3, 4, 4],
+            "seed {seed}"
+        );
+    }
+}
+
 /// The seed has lost its state, and its own seeds are gone for good.
 #[test]
 fn a_seed_whose_own_seeds_are_silent_is_taken_in_after_a_while() {

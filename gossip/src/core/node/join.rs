@@ -75,7 +75,7 @@ impl Node {
 
     /// Whether a join request is for this node, and not for an earlier owner of its address in another cluster of the same name.
     fn is_for_this_node(&self, from: SocketAddr, sender: &Record, items: &[Item]) -> bool {
-        if self.seeds.has(from) || self.membership.members.listed(sender.identity.id.key()).is_some() {
+        if self.seeds.has(from) || !self.is_stranger(sender.identity.instance_id()) {
             return true;
         }
         let has_history = history(items).is_some_and(|history| history.genesis.is_some());
@@ -228,7 +228,7 @@ impl Node {
     ) {
         let Some(record) = self.sender_record(frame, items) else { return };
         let (key, cluster) = (record.identity.id.key(), history(items));
-        let is_stranger = self.membership.members.listed(key).is_none();
+        let is_stranger = self.is_stranger(frame.from);
         let expected = self.seeds.expected_at(from);
         if (is_stranger && expected.is_some_and(|expected| expected != key))
             || self.is_foreign(from, frame, record, cluster)
@@ -316,12 +316,24 @@ impl Node {
         if let Refusal::OtherCluster { genesis } = reason {
             return self.report_foreign(by, frame.from, genesis);
         }
+        if reason == Refusal::NameConflict
+            && self.seeds.expected_at(by).is_some()
+            && self.is_stranger(frame.from)
+        {
+            // A lost member's address may have gone to another cluster, in which this node's name is used too.
+            return;
+        }
         let once = reason == Refusal::NameConflict && frame.reads >= Minor::MORE;
         if once && self.lifecycle.refusers.is_new(frame.from) {
             // The request may have been a replay. Repeat it to the refuser's incarnation, which then reports the conflict.
             self.membership.answer(&mut self.cx, by, (frame.from, frame.reads));
         }
         self.handle_refusal(by, reason);
+    }
+
+    /// Whether no member has this instance id. A known name is not enough, because installations of one manifest share their names.
+    fn is_stranger(&self, instance: InstanceId) -> bool {
+        self.membership.members.by_instance(instance).is_none()
     }
 
     /// Acts on a refusal. No node talks to an evicted one, so the view with this node's eviction may never arrive.
