@@ -13,7 +13,7 @@ use gossip_sim::host::Host;
 use gossip_sim::mutant::forge;
 use gossip_sim::network::Rule;
 use gossip_sim::pools::{pool, pools_are_exact};
-use gossip_sim::run::env;
+use gossip_sim::run::{env, run};
 use gossip_sim::world::{World, config};
 use gossip_sim::{MS, Nanos, SECOND};
 
@@ -283,6 +283,16 @@ fn a_partition_heals_after_both_sides_have_forgotten_each_other() {
     world.network.rules.clear();
     world.run_for(Duration::from_secs(10));
     assert_eq!(pools_are_exact(&world), Ok(()));
+}
+
+/// The end of the run checks that no node lists the member any more.
+#[test]
+fn a_leave_during_a_partition_reaches_the_other_side_afterwards() {
+    let scenario = Scenario::calm(1, 24, 100)
+        .with(50, 150, Fault::Net(Rule::Partition((0..12).collect())))
+        .with(80, 81, Fault::Leave(1));
+    let world = run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
+    assert!(world.hosts[1].left);
 }
 
 /// A node that hears nothing finds everybody unreachable. Neither while that lasts nor afterwards do the others lose each other.

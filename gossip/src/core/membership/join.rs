@@ -121,6 +121,14 @@ impl Membership {
             cx.send(to, Tag::default(), &Head::Delta, &[Item::Record(tombstone.clone())]);
         }
     }
+
+    /// Sends a peer the last records of those `wanted` members that have left.
+    pub(crate) fn send_leave_records(&self, cx: &mut Context, (to, tag): (SocketAddr, Tag), wanted: &[Item]) {
+        let keys =
+            wanted.iter().filter_map(|item| if let Item::Want(key) = item { Some(*key) } else { None });
+        let records = keys.filter_map(|key| self.members.leave_record(key).cloned().map(Item::Record));
+        cx.send_all(to, tag, &Head::Delta, &Vec::from_iter(records), 1);
+    }
 }
 
 /// The cluster id item of a join request or reply, if it has one.

@@ -54,7 +54,12 @@ impl Node {
                     .into_iter()
                     .for_each(|to| anti_entropy::on_versions(cx, members, to, (*first, *last), items));
             }
-            Head::Want => peer().into_iter().for_each(|to| anti_entropy::on_want(cx, members, to, items)),
+            Head::Want => {
+                if let Some(to) = peer() {
+                    anti_entropy::on_want(cx, members, to, items);
+                    self.membership.send_leave_records(cx, to, items);
+                }
+            }
             Head::Delta => self.on_delta(from, frame, items),
             Head::Leave => self.on_leave(from, frame, items),
             Head::LeaveAck { version } => self.lifecycle.on_leave_ack(frame.from, *version),
@@ -114,7 +119,13 @@ impl Node {
                 self.on_reachability(frame.from, *report, false);
             }
             let own = matches!(item, Item::Opinions(opinions) if opinions.observer == key);
-            self.on_items(from, std::slice::from_ref(item), own);
+            // Other nodes that list the member as unreachable have missed its leave too.
+            let missed = matches!(item, Item::Record(record) if record.status == Status::Left);
+            self.on_items(
+                from,
+                std::slice::from_ref(item),
+                own || (missed && self.membership.members.unreachable().len() > 0),
+            );
             if let Item::Opinions(opinions) = item {
                 self.detection.note_sent_by(key, opinions);
             }

@@ -145,10 +145,15 @@ impl Node {
         if turn < RETRYING_NODES * count {
             // Recent failures are the likeliest to end, so each doubling of the rank gets the same share of the probes.
             let ranks = 1 << self.cx.rng.below(count.next_power_of_two().trailing_zeros() as usize + 1);
-            let target = unreachable
-                .by_rank(self.cx.rng.below(count.min(ranks)))
-                .map(|mark| target(mark, Cause::Retry));
-            target.into_iter().for_each(|target| self.detection.check(&mut self.cx, target));
+            if let Some(mark) = unreachable.by_rank(self.cx.rng.below(count.min(ranks))) {
+                self.detection.check(&mut self.cx, target(mark, Cause::Retry));
+                // The member may have left while it was out of reach, and anti-entropy does not cover it.
+                let asked =
+                    self.detection.trusted().nth(self.cx.rng.below(self.detection.trusted().count().max(1)));
+                if let Some(peer) = asked.filter(|_| unreachable.mark(mark.key).is_some()) {
+                    self.cx.send(peer.addr, peer.instance.tag(), &Head::Want, &[Item::Want(mark.key)]);
+                }
+            }
         }
         if turn < RETRYING_NODES * unreachable.len() && self.has_majority() {
             self.report_to_voter();
