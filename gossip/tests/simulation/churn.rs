@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use gossip::core::Node;
 use gossip::wire::{Item, More};
-use gossip::{CommandError, Config, ConfigBuilder, Event, NodeId};
+use gossip::{CommandError, Config, ConfigBuilder, Event, NodeId, Opinion};
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::host::Host;
 use gossip_sim::mutant::forge;
@@ -152,6 +152,45 @@ fn rolling_replacements_leave_no_dead_member_on_offer() {
         }
         assert!(node(&world, newcomer).is_ready());
     }
+}
+
+/// In the economy profile, a member's accusers are themselves replaced before they have finished their checks.
+#[test]
+fn a_suspected_member_is_not_offered_again_when_its_accusers_go() {
+    let mut world = cluster(config(800).economy(), 8, Voters::None, 1);
+    world.run_for(Duration::from_secs(60));
+    let mut suspected = BTreeSet::new();
+    for victim in 1..22 {
+        world.crash(victim);
+        add_node(&mut world);
+        for _ in 0..25 {
+            world.run_for(Duration::from_millis(100));
+            for host in running(&world) {
+                for member in node(&world, host)
+                    .members()
+                    .filter(|member| member.record.identity.id != world.hosts[host].id)
+                {
+                    let seen = (host, member.record.identity.id.clone());
+                    let is_dead = world.host_called(&seen.1).is_some_and(|host| !host.is_up());
+                    let since = suspected.iter().find(|(known, _)| *known == seen).map(|(_, since)| *since);
+                    // The node takes note once an interval.
+                    assert!(
+                        !member.takes_work() || since.is_none_or(|since| world.now <= since + 900 * MS),
+                        "{seen:?}"
+                    );
+                    if member.takes_work() {
+                        suspected.retain(|(known, _)| *known != seen);
+                    } else if is_dead
+                        && since.is_none()
+                        && (member.accusers >= 2 || member.opinion == Some(Opinion::Suspect))
+                    {
+                        suspected.insert((seen, world.now));
+                    }
+                }
+            }
+        }
+    }
+    assert!(suspected.len() > 50, "{}", suspected.len());
 }
 
 #[test]

@@ -8,6 +8,8 @@ use crate::adversity::observe::Offers;
 const RUNNING: usize = 8;
 /// How often each of them is replaced.
 const ROUNDS: usize = 3;
+/// The time between the starts of the first nodes.
+const START_GAP_S: f64 = 1.0;
 /// The time between two replacements.
 const STEP_S: f64 = 2.5;
 /// How long to wait for the first nodes to offer each other, and for the last ones to stop offering the dead.
@@ -34,6 +36,8 @@ fn churn(stage: &mut Stage) -> anyhow::Result<()> {
     stage.watch_offers();
     for node in 0..RUNNING {
         stage.start(node)?;
+        // Some systems try their seeds only once, so a seed has to listen before the next node starts.
+        stage.wait(START_GAP_S);
     }
     anyhow::ensure!(settle(stage), "the first nodes do not all offer each other after {SETTLE_MAX_S} s");
     stage.wait(stage.young_s());

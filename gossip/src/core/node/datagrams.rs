@@ -184,6 +184,7 @@ impl Node {
                 }
                 self.detection.peers.remove(key);
                 self.detection.cancel_check(key);
+                self.retries.unconfirmed.remove(&key);
                 self.seeds.forget_dead(record.addr);
                 self.update_neighbours();
                 self.detection.peers.by_key(key).into_iter().for_each(|peer| peer.presumed = false);

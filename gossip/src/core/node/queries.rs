@@ -71,6 +71,7 @@ impl Node {
             _ if self.membership.members.unreachable().mark(key).is_some() => Some(Opinion::Suspect),
             // If no gossip reaches this node, the absence of suspicions means nothing.
             None if key != self.cx.key && self.detection.is_cut_off() => Some(Opinion::Unsure),
+            None if self.retries.unconfirmed.contains(&key) => Some(Opinion::Unsure),
             peer => peer.map(|p| p.opinion),
         };
         Member {

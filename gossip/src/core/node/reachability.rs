@@ -9,6 +9,7 @@
 //!
 //! Each node keeps these states for itself. `docs/membership.md` has the reasons.
 
+use std::collections::BTreeSet;
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
@@ -19,7 +20,7 @@ use crate::core::detection::reachability_check::{CHECKS_MAX, Cause, Target};
 use crate::core::membership::members::Merged;
 use crate::core::membership::unreachable::Mark;
 use crate::core::types::identity::{InstanceId, Key, NodeId};
-use crate::core::types::opinion::Doubt;
+use crate::core::types::opinion::{Doubt, Opinion};
 use crate::core::types::record::{Record, Status};
 use crate::core::types::time::Now;
 use crate::error::CommandError;
@@ -38,12 +39,14 @@ const RETRYING_NODES: usize = 8;
 /// The most unreachable members in one report to the voters.
 const REPORTED_MAX: usize = 8;
 
-/// Timers of the periodic work.
+/// The state of the periodic work.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Retries {
     last: Duration,
     /// Where the next sweep of the member list goes on.
     sweep_from: Option<Key>,
+    /// Reachable members that were suspected, and have not been heard since. They take no work, even if their accusers have gone.
+    pub(super) unconfirmed: BTreeSet<Key>,
 }
 
 /// Periodic work.
@@ -61,6 +64,7 @@ impl Node {
         }
         self.check_silent_neighbours();
         self.check_doubted_by_legacy();
+        self.check_formerly_suspected();
         self.retry_unreachable();
         while let Some(key) = self.membership.due_to_forget(&self.cx, false) {
             self.membership.forget(&mut self.cx, key, false);
@@ -99,6 +103,29 @@ impl Node {
         if !has_majority && !self.membership.is_full_mesh() && self.detection.sees_mass_failure() {
             self.sweep();
         }
+    }
+
+    /// A suspicion also ends when its observer crashes or gets other neighbours. So without a majority, a suspected member has to answer a
+    /// check before it takes work again.
+    fn check_formerly_suspected(&mut self) {
+        let members = &self.membership.members;
+        if self.retries.unconfirmed.is_empty() && members.doubt_targets().len() == 0 {
+            return;
+        }
+        let has_majority = self.has_majority();
+        let is_suspected = |key: &Key| match self.detection.neighbour(*key) {
+            Some(peer) => peer.opinion == Opinion::Suspect,
+            None => self.is_accused(*key),
+        };
+        let is_trusted = |key: Key| self.detection.neighbour(key).is_some_and(Peer::listens);
+        let is_open = |key: &Key| !has_majority && members.of(*key).is_some() && !is_trusted(*key);
+        let mut unconfirmed: BTreeSet<Key> =
+            self.retries.unconfirmed.iter().copied().filter(is_open).collect();
+        let lapsed: Vec<Key> = unconfirmed.iter().copied().filter(|key| !is_suspected(key)).collect();
+        unconfirmed.extend(members.doubt_targets().filter(|key| !has_majority && is_suspected(key)));
+        self.cx.revision += u64::from(unconfirmed != self.retries.unconfirmed);
+        self.retries.unconfirmed = unconfirmed;
+        lapsed.into_iter().for_each(|key| self.check_reachable(key, Cause::Silent));
     }
 
     /// A legacy observer publishes its doubt and does nothing more, so this node makes the check for it.
@@ -245,6 +272,7 @@ impl Node {
         };
         if instance == expected {
             self.detection.pass_check(&self.cx, key);
+            self.cx.revision += u64::from(self.retries.unconfirmed.remove(&key));
             self.mark_reachable(key, addr);
             if sender != instance {
                 self.detection.note_relay(key, (from, sender.tag()));
