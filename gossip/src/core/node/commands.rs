@@ -117,6 +117,7 @@ impl Node {
             }
         }
         self.update_neighbours();
+        self.detection.peers.iter_mut().for_each(|peer| peer.presumed = false);
         self.cx.revision += 1;
     }
 
@@ -131,6 +132,7 @@ impl Node {
             self.verdicts.start_over(key);
         }
         self.update_neighbours();
+        self.detection.peers.iter_mut().for_each(|peer| peer.presumed = false);
         self.cx.revision += 1;
     }
 
