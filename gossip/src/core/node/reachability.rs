@@ -260,7 +260,7 @@ impl Node {
         marked
     }
 
-    /// Handles the answer of `life` to a probe. It has come from `sender`, which is either the member or a relay.
+    /// Handles the answer of `instance` to a probe. It has come from `sender`, which is either the member or a relay.
     pub(super) fn on_check_answer(
         &mut self,
         nonce: Tag,
