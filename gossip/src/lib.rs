@@ -119,6 +119,7 @@ pub mod pool;
 mod range;
 #[cfg(feature = "seal")]
 pub mod seal;
+pub mod store;
 pub mod wire;
 
 /// An alias of [`seal`]: authenticated encryption of datagrams.

@@ -5,4 +5,5 @@ pub(crate) mod metadata;
 pub(crate) mod opinion;
 pub(crate) mod record;
 pub(crate) mod standing;
+pub(crate) mod store;
 pub(crate) mod time;
