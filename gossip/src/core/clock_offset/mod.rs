@@ -113,7 +113,7 @@ impl Clocks {
     }
 
     /// The wall clock reading to send to neighbours, or `None` while this host's clocks are not steady.
-    pub(crate) fn shown(&self, now: Now) -> Option<u64> {
+    pub(crate) fn wall_to_send(&self, now: Now) -> Option<u64> {
         let wall = now.wall.filter(|_| self.local.is_steady())?;
         u64::try_from(wall.as_micros()).ok()
     }
@@ -122,7 +122,7 @@ impl Clocks {
 /// Heartbeats. This path must not allocate.
 impl Clocks {
     /// Processes the clock readings in a neighbour's heartbeat, which acknowledges one that this node sent at `acked`.
-    pub(crate) fn hear(
+    pub(crate) fn on_heartbeat(
         &mut self,
         cx: &mut Context,
         peer: &mut Peer,
@@ -186,7 +186,7 @@ impl Clocks {
     }
 
     /// The cluster time to relay to a neighbour that does not hear the voters.
-    pub(crate) fn tell(&self, cx: &Context) -> Option<Time> {
+    pub(crate) fn time_to_relay(&self, cx: &Context) -> Option<Time> {
         let now = cx.now;
         let ahead = self.clock.raw_offset(now).filter(|_| self.local.is_steady())?;
         let raw = offset::micros(now.raw);
@@ -240,7 +240,7 @@ impl Clocks {
     }
 
     /// Updates the cluster clock, once per interval. With `surveys`, at every fourth heartbeat, it also checks for wrong clocks.
-    pub(crate) fn look(
+    pub(crate) fn on_tick(
         &mut self,
         cx: &mut Context,
         sources: (&Membership, &Detection),

@@ -9,20 +9,27 @@ pub(crate) enum Timer {
     /// When the next neighbour's silence requires action.
     Detection = 1,
     /// When to send join requests to seeds or lost members.
-    Call = 2,
+    Join = 2,
     /// When this node's announced pause ends.
     Resume = 3,
     /// When the quorum state machine's next timeout is due.
     Quorum = 4,
     /// When to send heartbeats to the next peers of this interval.
-    Turn = 5,
+    Heartbeats = 5,
     /// When to send pending suspicion broadcasts.
-    Warn = 6,
+    Suspicions = 6,
 }
 
 impl Timer {
-    const ALL: [Self; 7] =
-        [Self::Tick, Self::Detection, Self::Call, Self::Resume, Self::Quorum, Self::Turn, Self::Warn];
+    const ALL: [Self; 7] = [
+        Self::Tick,
+        Self::Detection,
+        Self::Join,
+        Self::Resume,
+        Self::Quorum,
+        Self::Heartbeats,
+        Self::Suspicions,
+    ];
 }
 
 #[derive(Debug, Clone, Default)]

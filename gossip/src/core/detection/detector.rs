@@ -83,12 +83,12 @@ impl Detector {
     }
 
     /// Records that a probe was sent.
-    pub(crate) fn asked(&mut self, now: Duration) {
+    pub(crate) fn on_probe_sent(&mut self, now: Duration) {
         self.phi.asked(self.clock(now));
     }
 
     /// Records a probe that another observer's suspicion caused, and the level that this suspicion is worth.
-    pub(crate) fn asked_on_suspicion(&mut self, now: Duration, level: f64) {
+    pub(crate) fn on_probe_after_suspicion(&mut self, now: Duration, level: f64) {
         self.phi.asked_on_suspicion(self.clock(now), level);
     }
 

@@ -32,7 +32,7 @@ impl Detection {
             peer.returned = Some(cx.now.boot);
         }
         self.lateness.note(cx.now.boot, peer.late_by(cx.arrived), cx.config.interval);
-        peer.beat(beat, pace.map_or(0, Pace::skips), cx.arrived, cx.now.into());
+        peer.on_heartbeat(beat, pace.map_or(0, Pace::skips), cx.arrived, cx.now.into());
         peer.slew = self.schedule.slew(cx.now.into());
         let lost = peer.rate.record(pace, steps);
         if lost > 0 {
@@ -75,7 +75,7 @@ impl Detection {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         self.peers.at(at).probe = None;
         // The next turn checks the new silence.
-        let look_at = std::mem::replace(&mut self.peers.at(at).look_at, Duration::MAX);
+        let look_at = std::mem::replace(&mut self.peers.at(at).check_at, Duration::MAX);
         if cx.timers.at(Timer::Detection) == Some(look_at) {
             // The timer was set for this peer.
             self.arm(cx);
@@ -89,7 +89,7 @@ impl Detection {
         }
         peer.recovery_beats += 1;
         // The more often a peer was suspected recently, the more heartbeats it needs: 1, 2, 4, … 32.
-        let wanted = 1 << peer.lapses_lately(now, interval).saturating_sub(1).min(5);
+        let wanted = 1 << peer.recent_suspicions(now, interval).saturating_sub(1).min(5);
         let trusted = peer.recovery_beats >= wanted;
         if trusted {
             self.form_opinion(cx, at, Opinion::Trust);

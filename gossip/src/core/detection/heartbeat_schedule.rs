@@ -163,7 +163,7 @@ impl Schedule {
     }
 
     /// Uses up one of this interval's identity requests, if one is left. A node gets only one, so replays cannot exhaust them.
-    pub(crate) fn may_ask(&mut self, stranger: InstanceId) -> bool {
+    pub(crate) fn may_request_identity(&mut self, stranger: InstanceId) -> bool {
         let new = self.asked_count < Self::WHO_MAX && !self.asked[..self.asked_count].contains(&stranger);
         if new {
             self.asked[self.asked_count] = stranger;

@@ -44,7 +44,7 @@ impl LocalHealth {
     }
 
     /// The factor by which poor local health raises the threshold.
-    pub(super) fn caution(&self) -> f64 {
+    pub(super) fn threshold_factor(&self) -> f64 {
         1.0 + f64::from(self.score) / f64::from(2 * Self::SCORE_MAX)
     }
 

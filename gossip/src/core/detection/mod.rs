@@ -53,7 +53,7 @@ use crate::wire::Tag;
 pub(crate) struct Detection {
     pub(crate) peers: Peers,
     pub(crate) schedule: Schedule,
-    pub(crate) pauses: LocalHealth,
+    pub(crate) local_health: LocalHealth,
     lateness: RecentLateness,
     loss: LossRate,
     budget: ProbeBudget,
@@ -103,15 +103,15 @@ impl Detection {
             }
         }
         match self.schedule.next_turn(interval) {
-            Some(due) => cx.timers.set(Timer::Turn, due),
-            None => cx.timers.unset(Timer::Turn),
+            Some(due) => cx.timers.set(Timer::Heartbeats, due),
+            None => cx.timers.unset(Timer::Heartbeats),
         }
         self.find_late_peers(cx);
     }
 
     /// Runs once per interval, after the heartbeats have been queued.
     pub(crate) fn tick(&mut self, cx: &mut Context) {
-        self.pauses.recover();
+        self.local_health.recover();
         self.budget.renew(self.peers.len());
         self.expire_guests(cx);
         self.probe_claimed_names(cx);
@@ -123,7 +123,8 @@ impl Detection {
     /// Removes guests that have stopped sending, so that this node stops answering them.
     fn expire_guests(&mut self, cx: &Context) {
         let limit = 10 * cx.config.interval;
-        let expired = |p: &Peer| !p.neighbour && cx.now.boot.saturating_sub(p.skip_end().max(p.met)) > limit;
+        let expired =
+            |p: &Peer| !p.neighbour && cx.now.boot.saturating_sub(p.skip_end().max(p.added_at)) > limit;
         while let Some(key) = self.peers.iter().find(|p| expired(p)).map(|p| p.key) {
             self.peers.remove(key);
         }
@@ -131,7 +132,7 @@ impl Detection {
 
     /// Subtracts a local pause from every peer's silence.
     pub(crate) fn handle_local_pause(&mut self, cx: &mut Context, late: Duration) {
-        self.pauses.handle_local_pause(cx.now.boot, late, cx.config.interval);
+        self.local_health.handle_local_pause(cx.now.boot, late, cx.config.interval);
         cx.counters.pauses += 1;
         let late_us = u64::try_from(late.as_micros()).unwrap_or(u64::MAX);
         cx.counters.paused_us = cx.counters.paused_us.saturating_add(late_us);

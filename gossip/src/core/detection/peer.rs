@@ -58,7 +58,7 @@ pub(crate) struct Peer {
     /// The newest view that the peer has sent to this node. The peer may not have stored it yet.
     pub(crate) offered: Option<Epoch>,
     pub(crate) rtt: Option<Duration>,
-    pub(crate) met: Duration,
+    pub(crate) added_at: Duration,
     pub(crate) opinion: Opinion,
     pub(crate) level: Level,
     /// When the peer was first heard, or when it was heard again after it had been doubted or away.
@@ -71,9 +71,9 @@ pub(crate) struct Peer {
     pub(crate) recovery_beats: u32,
     pub(crate) probe: Option<Probe>,
     /// The end of the peer's announced pause.
-    pub(crate) excused: Option<Duration>,
+    pub(crate) paused_until: Option<Duration>,
     /// When to check the peer's current silence.
-    pub(crate) look_at: Duration,
+    pub(crate) check_at: Duration,
     /// Since when the peer's digest has differed from this node's.
     pub(crate) differs_since: Option<Duration>,
     /// The number of consecutive surveys in which the peer's address differed from its record.
@@ -114,7 +114,7 @@ impl Peer {
             epoch: None,
             offered: None,
             rtt: None,
-            met: now,
+            added_at: now,
             opinion: Opinion::Unsure,
             level: Level::of(0.0),
             returned: None,
@@ -123,8 +123,8 @@ impl Peer {
             suspected_at: Duration::ZERO,
             recovery_beats: 0,
             probe: None,
-            excused: None,
-            look_at: Duration::MAX,
+            paused_until: None,
+            check_at: Duration::MAX,
             differs_since: None,
             addr_mismatches: 0,
             clock: PeerClock::default(),
@@ -132,13 +132,13 @@ impl Peer {
     }
 
     /// Records the newest heartbeat, which `arrived` at this host and was read at `now`. The peer skips the next `skips` heartbeats.
-    pub(crate) fn beat(&mut self, beat: &Heartbeat, skips: u8, arrived: Duration, now: Moment) {
+    pub(crate) fn on_heartbeat(&mut self, beat: &Heartbeat, skips: u8, arrived: Duration, now: Moment) {
         let (seq, interval) = (beat.seq.get(), beat.interval.get());
         if interval != self.detector.interval() {
             self.detector = Detector::new(interval, None);
         }
         // A heartbeat never counts as having arrived before the peer was added or last heard.
-        let arrived = arrived.max(self.last_sign());
+        let arrived = arrived.max(self.last_contact());
         self.detector.heartbeat(seq, beat.sent.get(), arrived, interval * skips.into());
         self.heard = Some((seq, arrived));
         self.heard_at = Some(now);
@@ -161,13 +161,13 @@ impl Peer {
     /// Makes the peer a neighbour or a guest, and returns whether that is a change. Its silence as a guest does not count.
     pub(crate) fn set_neighbour(&mut self, neighbour: bool, now: Duration) -> bool {
         if neighbour && !self.neighbour {
-            self.stall(now.saturating_sub(self.last_sign()));
-            (self.met, self.presumed) = (now, true);
+            self.stall(now.saturating_sub(self.last_contact()));
+            (self.added_at, self.presumed) = (now, true);
             if self.heard.is_none() {
                 // The silence of a peer that was never heard begins now.
                 self.stalled = Duration::ZERO;
             }
-            self.look_at = Duration::MAX;
+            self.check_at = Duration::MAX;
             if self.opinion != Opinion::Trust {
                 // The old opinion is out of date.
                 self.opinion = Opinion::Unsure;
@@ -178,7 +178,7 @@ impl Peer {
     }
 
     pub(crate) fn is_pausing(&self, now: Duration) -> bool {
-        self.excused.is_some_and(|until| now < until)
+        self.paused_until.is_some_and(|until| now < until)
     }
 
     /// Records a restoration. Without vouchers, the peer is isolated or deaf for a while; each repeat doubles the time allowed for that.
@@ -245,7 +245,7 @@ impl Peer {
     /// Ends the peer's skip with a heartbeat whose number is `steps` higher. Urgent updates can end a skip early.
     pub(super) fn end_skip(&mut self, steps: u64, arrived: Duration) {
         let skipped = self.detector.interval().saturating_mul(u32::try_from(steps - 1).unwrap_or(u32::MAX));
-        self.detector.shorten_skip(skipped.min(arrived.saturating_sub(self.last_sign())));
+        self.detector.shorten_skip(skipped.min(arrived.saturating_sub(self.last_contact())));
         self.skip_cut = self.skip_cut.min(skipped - self.detector.skip());
         self.restore_skip();
     }
@@ -258,7 +258,7 @@ impl Peer {
 
     /// When the last skipped heartbeat would have arrived. The peer's silence begins then.
     pub(super) fn skip_end(&self) -> Duration {
-        self.last_sign() + self.detector.skip()
+        self.last_contact() + self.detector.skip()
     }
 
     /// When the peer will have been silent for `length`, not counting subtracted time.
@@ -268,7 +268,7 @@ impl Peer {
 
     /// Since when the peer has been silent, not counting local and announced pauses.
     pub(crate) fn silent_since(&self, now: Duration) -> Duration {
-        let excused = self.excused.map_or(Duration::ZERO, |until| until.min(now));
+        let excused = self.paused_until.map_or(Duration::ZERO, |until| until.min(now));
         self.silent_for(Duration::ZERO).max(excused)
     }
 
@@ -279,8 +279,8 @@ impl Peer {
     }
 
     /// When the peer was last heard or, if it never was, added.
-    pub(crate) fn last_sign(&self) -> Duration {
-        self.heard.map_or(self.met, |(_, at)| at)
+    pub(crate) fn last_contact(&self) -> Duration {
+        self.heard.map_or(self.added_at, |(_, at)| at)
     }
 
     /// When the peer is next due: one interval after the end of its skip or after its last reply, whichever is later.
@@ -291,7 +291,7 @@ impl Peer {
 
     /// The lateness of a heartbeat or reply. Zero if the peer is suspected or pausing, since it then says nothing about the network.
     pub(crate) fn late_by(&self, arrived: Duration) -> Duration {
-        let expected = self.neighbour && self.heard.is_some() && self.excused.is_none();
+        let expected = self.neighbour && self.heard.is_some() && self.paused_until.is_none();
         match expected && self.opinion != Opinion::Suspect {
             true => arrived.saturating_sub(self.next_due()),
             false => Duration::ZERO,
@@ -299,7 +299,7 @@ impl Peer {
     }
 
     /// The number of recent suspicions of the peer.
-    pub(crate) fn lapses_lately(&self, now: Duration, interval: Duration) -> u32 {
+    pub(crate) fn recent_suspicions(&self, now: Duration, interval: Duration) -> u32 {
         if now.saturating_sub(self.suspected_at) < Self::STREAK_INTERVALS * interval {
             self.suspicions
         } else {
@@ -314,7 +314,7 @@ impl Peer {
         }
         if before.status != record.status {
             self.end_pause(now);
-            self.look_at = Duration::MAX;
+            self.check_at = Duration::MAX;
             self.start_pause(record, pause_max, now);
         }
     }
@@ -322,14 +322,14 @@ impl Peer {
     /// Starts the pause that the peer's record announces, if any.
     pub(crate) fn start_pause(&mut self, record: &Record, pause_max: Duration, now: Duration) {
         if let Status::Pausing { max } = record.status {
-            self.excused = Some(now + max.get().min(pause_max));
+            self.paused_until = Some(now + max.get().min(pause_max));
         }
     }
 
     /// Ends an announced pause. Its elapsed part does not count as silence.
     pub(crate) fn end_pause(&mut self, now: Duration) {
-        if let Some(until) = self.excused.take() {
-            self.stall(now.min(until).saturating_sub(self.last_sign()));
+        if let Some(until) = self.paused_until.take() {
+            self.stall(now.min(until).saturating_sub(self.last_contact()));
         }
     }
 }

@@ -20,11 +20,11 @@ pub(super) struct ProbeBudget {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Whom {
-    /// The silent node itself.
-    Silent,
-    /// A relay. Indirect probes are dropped first when the budget runs low.
-    Relay,
+pub(super) enum ProbeKind {
+    /// A probe of the silent node itself.
+    Direct,
+    /// A probe through a relay. These are dropped first when the budget runs low.
+    Indirect,
 }
 
 impl ProbeBudget {
@@ -39,8 +39,8 @@ impl ProbeBudget {
     }
 
     /// Uses up one probe, if one is left. `heartbeats` is the number that this node sends per interval.
-    pub(super) fn may_ask(&mut self, whom: Whom, heartbeats: usize) -> bool {
-        let reserved = usize::from(whom == Whom::Relay);
+    pub(super) fn try_spend(&mut self, kind: ProbeKind, heartbeats: usize) -> bool {
+        let reserved = usize::from(kind == ProbeKind::Indirect);
         add_one(&mut self.sent, (BURST_INTERVALS - reserved) * PROBES_PER_PEER * heartbeats)
     }
 
@@ -74,14 +74,14 @@ mod tests {
     #[test]
     fn the_budget_refills_after_a_burst() {
         let (mut budget, heartbeats) = (ProbeBudget::default(), 6);
-        let ask_all = |budget: &mut ProbeBudget, whom| {
-            std::iter::repeat_with(|| budget.may_ask(whom, heartbeats)).take_while(|may| *may).count()
+        let ask_all = |budget: &mut ProbeBudget, kind| {
+            std::iter::repeat_with(|| budget.may_ask(kind, heartbeats)).take_while(|may| *may).count()
         };
-        assert_eq!(ask_all(&mut budget, Whom::Relay), 7 * 2 * 6);
-        assert_eq!(ask_all(&mut budget, Whom::Silent), 2 * 6, "reserved for direct probes");
+        assert_eq!(ask_all(&mut budget, ProbeKind::Indirect), 7 * 2 * 6);
+        assert_eq!(ask_all(&mut budget, ProbeKind::Direct), 2 * 6, "reserved for direct probes");
         budget.renew(heartbeats);
-        assert_eq!(ask_all(&mut budget, Whom::Silent), 2 * 6);
+        assert_eq!(ask_all(&mut budget, ProbeKind::Direct), 2 * 6);
         (0..8).for_each(|_| budget.renew(heartbeats));
-        assert_eq!(ask_all(&mut budget, Whom::Silent), 8 * 2 * 6);
+        assert_eq!(ask_all(&mut budget, ProbeKind::Direct), 8 * 2 * 6);
     }
 }

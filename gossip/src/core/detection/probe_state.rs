@@ -57,7 +57,7 @@ impl Probe {
     }
 
     /// Records indirect probes through `relays` out of `of` candidates.
-    pub(super) fn ask_relays(&mut self, now: Duration, relays: usize, of: usize) {
+    pub(super) fn on_indirect_probes(&mut self, now: Duration, relays: usize, of: usize) {
         (self.relays.asked, self.relays.pending) = (now, relays as u32);
         self.relays.required = EVIDENCE_REQUIRED.min(of as f64);
     }

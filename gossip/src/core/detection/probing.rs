@@ -8,7 +8,7 @@ use std::time::Duration;
 use super::Detection;
 use super::local_health::between_looks;
 use super::peer::Peer;
-use super::probe_budget::Whom;
+use super::probe_budget::ProbeKind;
 use super::probe_state::Probe;
 use crate::core::context::Context;
 use crate::core::types::identity::InstanceId;
@@ -70,24 +70,25 @@ impl Detection {
             return look_at(probe, probe.last_round() + gap);
         }
         // When many peers are silent at once, the budget runs out, and only heartbeats decide about the rest.
-        if !self.budget.may_ask(Whom::Silent, peers) {
+        if !self.budget.try_spend(ProbeKind::Direct, peers) {
             return look_at(probe, now + gap);
         }
         let nonce = probe.start_round(now, fresh);
         let indirect = indirect && probe.relays_due(wait).is_none();
-        peer.detector.asked(now);
+        peer.detector.on_probe_sent(now);
         let (addr, instance, target) = (peer.addr, peer.instance, peer.key);
         cx.counters.probes += 1;
         cx.send(addr, instance.tag(), &Head::Ping { nonce, origin: cx.key }, &[]);
         if indirect {
             let (relays, of) = self.pick_relays(cx, instance);
             let relays = relays.into_iter();
-            let asked: Vec<_> = relays.take_while(|_| self.budget.may_ask(Whom::Relay, peers)).collect();
+            let asked: Vec<_> =
+                relays.take_while(|_| self.budget.try_spend(ProbeKind::Indirect, peers)).collect();
             for (addr, tag) in &asked {
                 cx.send(*addr, *tag, &Head::Probe { nonce, target }, &[]);
             }
             let probe = self.peers.at(at).probe.get_or_insert_default();
-            probe.ask_relays(now, asked.len(), of);
+            probe.on_indirect_probes(now, asked.len(), of);
         }
         self.peers.at(at).probe.as_ref().map_or(now + gap, |probe| look_at(probe, now + gap))
     }
@@ -120,13 +121,13 @@ impl Detection {
             let Some(at) = self.peers.iter().position(suspect) else { continue };
             let peer = self.peers.at(at);
             let judged = peer.neighbour && peer.heard.is_some() && !peer.is_pausing(now);
-            if judged && peer.opinion == Opinion::Trust && now >= self.pauses.quiet_until {
+            if judged && peer.opinion == Opinion::Trust && now >= self.local_health.quiet_until {
                 // The other observer has missed a heartbeat, probed and broadcast. The peer was silent that long, even if it skips here.
                 let delay = cx.config.interval + (ROUNDS_MIN + 2) * between_looks(cx.config.interval);
                 let missed = now.saturating_sub(delay);
-                peer.skip_cut += peer.detector.shorten_skip(missed.saturating_sub(peer.last_sign()));
-                peer.detector.asked_on_suspicion(now, SUSPICION_WEIGHT * cx.config.threshold);
-                peer.look_at = now;
+                peer.skip_cut += peer.detector.shorten_skip(missed.saturating_sub(peer.last_contact()));
+                peer.detector.on_probe_after_suspicion(now, SUSPICION_WEIGHT * cx.config.threshold);
+                peer.check_at = now;
                 self.arm(cx);
             }
         }
@@ -142,7 +143,7 @@ impl Detection {
             self.lateness.note(cx.now.boot, late, cx.config.interval);
             if peer.opinion == Opinion::Suspect {
                 // A process that was only paused sends heartbeats in a moment. If none comes, the link is at fault.
-                peer.look_at = peer.look_at.min(cx.now.boot + between_looks(cx.config.interval));
+                peer.check_at = peer.check_at.min(cx.now.boot + between_looks(cx.config.interval));
                 self.arm(cx);
             }
         }

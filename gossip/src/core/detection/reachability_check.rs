@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use super::Detection;
 use super::peer::Peer;
-use super::probe_budget::Whom;
+use super::probe_budget::ProbeKind;
 use crate::core::context::Context;
 use crate::core::types::identity::{InstanceId, Key};
 use crate::wire::{Head, Tag};
@@ -32,7 +32,7 @@ pub(super) struct Checks {
 /// The address and tag of a node that is asked to probe.
 type Relay = (SocketAddr, Tag);
 
-/// Whom to probe, and why.
+/// ProbeKind to probe, and why.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Target {
     pub(crate) key: Key,
@@ -113,7 +113,7 @@ impl Detection {
         let first = (nonce.0 as usize).wrapping_add(rounds as usize * count) % others.len().max(1);
         let in_turn = others.iter().copied().cycle().skip(first).take(others.len());
         for (addr, tag) in promising.into_iter().chain(in_turn).take(count) {
-            if self.budget.may_ask(Whom::Relay, self.peers.len()) {
+            if self.budget.try_spend(ProbeKind::Indirect, self.peers.len()) {
                 cx.send(addr, tag, &Head::Probe { nonce, target: key }, &[]);
             }
         }
@@ -133,7 +133,7 @@ impl Detection {
     pub(crate) fn advance_checks(&mut self, cx: &mut Context) -> Vec<Target> {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         self.checks.answered.retain(|_, until| now < *until);
-        if self.checks.open.is_empty() || now < self.pauses.quiet_until {
+        if self.checks.open.is_empty() || now < self.local_health.quiet_until {
             return Vec::new();
         }
         // An indirect probe takes two round trips.
@@ -172,7 +172,7 @@ impl Detection {
     /// The neighbours that have sent neither a heartbeat nor an answer for `silence`, and are not trusted. Those count too whose suspicion
     /// level is above the threshold, and that are only trusted because there is no relay left to ask.
     pub(crate) fn silent_neighbours(&self, cx: &Context, silence: Duration) -> impl Iterator<Item = &Peer> {
-        let (now, threshold) = (cx.now.boot, cx.config.threshold * self.pauses.caution());
+        let (now, threshold) = (cx.now.boot, cx.config.threshold * self.local_health.threshold_factor());
         let is_doubtful = move |peer: &Peer| !peer.listens() || peer.detector.phi(now) >= threshold;
         self.peers
             .iter()

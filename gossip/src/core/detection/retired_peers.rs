@@ -30,12 +30,13 @@ impl Retired {
         let at = self.0.iter().position(|(peer, _)| peer.instance == record.identity.instance_id())?;
         let (former, _) = self.0.remove(at)?;
         let (now, opinion) = (cx.now.boot, former.opinion);
-        let mut peer = Peer { addr: record.addr, neighbour: false, probe: None, excused: None, ..former };
+        let mut peer =
+            Peer { addr: record.addr, neighbour: false, probe: None, paused_until: None, ..former };
         peer.stall(now.saturating_sub(peer.silent_for(Duration::ZERO)));
         // A member that fails again and again stays suspected until it has shown enough heartbeats.
-        let flaps = opinion == Opinion::Suspect && peer.lapses_lately(now, cx.config.interval) > 1;
+        let flaps = opinion == Opinion::Suspect && peer.recent_suspicions(now, cx.config.interval) > 1;
         peer.opinion = if flaps { Opinion::Suspect } else { Opinion::Unsure };
-        Some(Peer { neighbour, published: flaps, met: now, look_at: Duration::MAX, ..peer })
+        Some(Peer { neighbour, published: flaps, added_at: now, check_at: Duration::MAX, ..peer })
     }
 }
 

@@ -33,18 +33,18 @@ impl Detection {
     pub(super) fn find_late_peers(&mut self, cx: &mut Context) {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         let horizon = now + interval;
-        for peer in self.peers.iter_mut().filter(|peer| peer.neighbour && peer.look_at == Duration::MAX) {
-            let excused = peer.excused.unwrap_or_default();
+        for peer in self.peers.iter_mut().filter(|peer| peer.neighbour && peer.check_at == Duration::MAX) {
+            let excused = peer.paused_until.unwrap_or_default();
             if peer.heard.is_none() {
-                peer.look_at = peer.silent_for(UNHEARD_INTERVALS * interval).max(excused);
+                peer.check_at = peer.silent_for(UNHEARD_INTERVALS * interval).max(excused);
             } else if excused > Duration::ZERO {
-                peer.look_at = excused;
+                peer.check_at = excused;
             } else {
                 let overdue = peer.silent_for(cx.config.silence_max);
                 if now >= first_probe_at(peer, interval) {
-                    peer.look_at = peer.detector.deadline(LATE_PHI).min(overdue);
+                    peer.check_at = peer.detector.deadline(LATE_PHI).min(overdue);
                 } else if overdue <= horizon {
-                    peer.look_at = overdue;
+                    peer.check_at = overdue;
                 }
             }
         }
@@ -53,10 +53,10 @@ impl Detection {
 
     /// Sets the timer for the earliest check.
     pub(super) fn arm(&self, cx: &mut Context) {
-        let first = self.peers.iter().filter(|peer| peer.neighbour).map(|peer| peer.look_at).min();
+        let first = self.peers.iter().filter(|peer| peer.neighbour).map(|peer| peer.check_at).min();
         match first.filter(|&first| first < Duration::MAX) {
             Some(first) => {
-                cx.timers.set(Timer::Detection, first.max(self.pauses.quiet_until).max(cx.now.boot));
+                cx.timers.set(Timer::Detection, first.max(self.local_health.quiet_until).max(cx.now.boot));
             }
             None => cx.timers.unset(Timer::Detection),
         }
@@ -65,12 +65,12 @@ impl Detection {
     /// Runs the checks that are due.
     pub(crate) fn on_timeout(&mut self, cx: &mut Context) {
         let now = cx.now.boot;
-        if now >= self.pauses.quiet_until {
+        if now >= self.local_health.quiet_until {
             for at in 0..self.peers.len() {
-                if self.peers.at(at).neighbour && self.peers.at(at).look_at <= now {
+                if self.peers.at(at).neighbour && self.peers.at(at).check_at <= now {
                     let next = self.check_peer(cx, at);
                     // Time must advance between two checks.
-                    self.peers.at(at).look_at = next.max(now + cx.config.interval / 16);
+                    self.peers.at(at).check_at = next.max(now + cx.config.interval / 16);
                 }
             }
         }
@@ -81,7 +81,7 @@ impl Detection {
     fn check_peer(&mut self, cx: &mut Context, at: usize) -> Duration {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         let peer = self.peers.at(at);
-        if let Some(until) = peer.excused {
+        if let Some(until) = peer.paused_until {
             if now < until {
                 return until;
             }
@@ -118,7 +118,7 @@ impl Detection {
             true => self.probe_peer(cx, at, indirect),
             false => peer.detector.deadline(LATE_PHI),
         };
-        let threshold = cx.config.threshold * self.pauses.caution();
+        let threshold = cx.config.threshold * self.local_health.threshold_factor();
         let allowance = self.lateness.allows(now);
         let peer = self.peers.at(at);
         let (probe, round) = (peer.probe.as_ref(), reply_timeout(peer, interval));
@@ -176,7 +176,7 @@ impl Detection {
     /// Whether all neighbours have been silent `since` then, so that this node may be cut off itself. One or two are too few to tell.
     pub(super) fn seems_cut_off(&self, since: Duration) -> bool {
         let heard = || self.peers.iter().filter(|p| p.neighbour && p.heard.is_some());
-        heard().all(|p| p.last_sign() <= since) && heard().count() + self.retired.doubts().count() > 2
+        heard().all(|p| p.last_contact() <= since) && heard().count() + self.retired.doubts().count() > 2
     }
 
     /// Changes this node's opinion of a peer, and reports it.
@@ -193,7 +193,7 @@ impl Detection {
         cx.revision += 1;
         let peer = self.peers.at(at);
         if opinion == Opinion::Suspect {
-            peer.suspicions = peer.lapses_lately(now, interval).saturating_add(1);
+            peer.suspicions = peer.recent_suspicions(now, interval).saturating_add(1);
             peer.suspected_at = now;
             peer.recovery_beats = 0;
         }

@@ -39,7 +39,7 @@ impl Detection {
         }
         // A stopped node has no timers, and must not get one.
         if cx.timers.next().is_some() {
-            cx.timers.set(Timer::Warn, self.suspicions.not_before.max(cx.now.boot));
+            cx.timers.set(Timer::Suspicions, self.suspicions.not_before.max(cx.now.boot));
         }
     }
 

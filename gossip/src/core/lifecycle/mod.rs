@@ -91,7 +91,7 @@ struct LeaveNotice {
 pub(crate) struct Lifecycle {
     phase: Phase,
     /// The refusal that names the highest incarnation, kept in case events are lost.
-    objection: Option<Over>,
+    refusal: Option<Over>,
     rewound: bool,
     /// Processes that claimed a name in use.
     conflicts: Reported<BootId>,
@@ -225,11 +225,11 @@ impl Lifecycle {
         let evicted = Why::Evicted { epoch };
         if standing == Standing::Evicted {
             // The tombstone may name a much later incarnation, of which this node's storage knows nothing.
-            let known = [gone.map(|gone| gone.incarnation), self.objection.map(|over| over.highest)];
+            let known = [gone.map(|gone| gone.incarnation), self.refusal.map(|over| over.highest)];
             let highest = known.into_iter().flatten().fold(own.incarnation, Incarnation::max);
             return Some(Over { highest, why: evicted });
         }
-        self.objection.map(|over| match over.why {
+        self.refusal.map(|over| match over.why {
             // The view with the eviction may have arrived since the refusal.
             Why::Evicted { .. } => Over { why: evicted, ..over },
             _ => over,
@@ -237,13 +237,13 @@ impl Lifecycle {
     }
 
     /// Whether other nodes have detected that this node's storage was rolled back.
-    pub(crate) fn is_rewound(&self) -> bool {
+    pub(crate) fn is_rolled_back(&self) -> bool {
         self.rewound
     }
 
     /// The highest incarnation that a refusal has named.
-    pub(crate) fn objected_up_to(&self) -> Option<Incarnation> {
-        self.objection.map(|over| over.highest)
+    pub(crate) fn refused_up_to(&self) -> Option<Incarnation> {
+        self.refusal.map(|over| over.highest)
     }
 
     /// Records a member's refusal, unless it concerns only earlier incarnations.
@@ -256,13 +256,13 @@ impl Lifecycle {
             _ if was_ready && highest == own => Why::Evicted { epoch: None },
             _ => Why::TooLow,
         };
-        self.object(highest, why);
+        self.record_refusal(highest, why);
     }
 
-    pub(crate) fn object(&mut self, highest: Incarnation, why: Why) {
+    pub(crate) fn record_refusal(&mut self, highest: Incarnation, why: Why) {
         self.rewound |= why == Why::Rewound;
-        if self.objection.is_none_or(|known| known.highest < highest) {
-            self.objection = Some(Over { highest, why });
+        if self.refusal.is_none_or(|known| known.highest < highest) {
+            self.refusal = Some(Over { highest, why });
         }
     }
 

@@ -29,7 +29,7 @@ impl OwnAddress {
 
     /// Records the address at which a peer sees this node, and returns it as the new address if most of the `hearing`
     /// live neighbours agree. On a host with several addresses, each neighbour sees one of them.
-    pub(crate) fn hear(
+    pub(crate) fn on_observed(
         &mut self,
         (by, observed): (InstanceId, SocketAddr),
         own: SocketAddr,

@@ -97,7 +97,7 @@ impl Seeds {
     }
 
     /// Sends a join request to a member's last address. Only that member may answer: another cluster may use it now.
-    pub(crate) fn call_member(
+    pub(crate) fn contact_member(
         &mut self,
         cx: &mut Context,
         membership: &Membership,
@@ -108,7 +108,7 @@ impl Seeds {
             self.expected.pop_front();
         }
         self.expected.push_back((addr, key));
-        membership.call(cx, addr);
+        membership.request_join(cx, addr);
     }
 
     /// The member that this node expects at `addr`, unless that is a seed's address.
@@ -131,7 +131,7 @@ impl Seeds {
 
     /// Contacts all seeds until one answers. Later rounds are slower and never end: each contacts one seed, one missing
     /// member and occasionally an evicted node. They are more frequent while a voter is absent.
-    pub(crate) fn call(
+    pub(crate) fn contact(
         &mut self,
         cx: &mut Context,
         membership: &Membership,
@@ -143,16 +143,19 @@ impl Seeds {
         let delay = cx.config.seed_retry_max.min(cap);
         if let Some(member) = self.next_dead() {
             self.outdated = true;
-            self.call_member(cx, membership, member);
+            self.contact_member(cx, membership, member);
         }
         let (reachable, unreachable) = (membership.members.len(), membership.members.unreachable());
         let has_lost_any = unreachable.newest().is_some();
         if (reachable > 1 && is_alone(detection)) || (reachable == 1 && unreachable.len() > 0) {
             // All other members have moved or are gone, or this node has moved. Any seed may know more.
             self.outdated = true;
-            self.addrs.iter().filter(|addr| **addr != own).for_each(|addr| membership.call(cx, *addr));
+            self.addrs
+                .iter()
+                .filter(|addr| **addr != own)
+                .for_each(|addr| membership.request_join(cx, *addr));
             if let Some(member) = pick_doubted(cx, membership, detection).filter(|(addr, _)| *addr != own) {
-                self.call_member(cx, membership, member);
+                self.contact_member(cx, membership, member);
             }
             schedule_round(cx, delay.min(ALONE_RETRY_INTERVALS * cx.config.interval));
             return;
@@ -162,15 +165,15 @@ impl Seeds {
             let doubted = pick_doubted(cx, membership, detection);
             self.outdated |= doubted.is_some() || unreachable.len() > 0;
             let due = doubted.is_some() || is_chosen(cx, membership);
-            seed.filter(|_| due).into_iter().for_each(|addr| membership.call(cx, addr));
-            doubted.into_iter().for_each(|member| self.call_member(cx, membership, member));
+            seed.filter(|_| due).into_iter().for_each(|addr| membership.request_join(cx, addr));
+            doubted.into_iter().for_each(|member| self.contact_member(cx, membership, member));
             let asked = ask_own_addr(cx, membership, detection);
             schedule_round(cx, if asked { delay.min(4 * cx.config.interval) } else { delay });
             return;
         }
         for addr in self.addrs.clone() {
             if addr != own {
-                membership.call(cx, addr);
+                membership.request_join(cx, addr);
             }
         }
         if !std::mem::take(&mut self.refused) && self.rounds > 0 && !self.addrs.is_empty() {
@@ -212,7 +215,7 @@ fn is_alone(detection: &Detection) -> bool {
 /// Schedules the next round with jitter, so that nodes that started together do not stay synchronized.
 fn schedule_round(cx: &mut Context, delay: Duration) {
     let delay = delay.mul_f64(0.75 + 0.5 * cx.rng.unit());
-    cx.timers.set(Timer::Call, cx.now.boot + delay);
+    cx.timers.set(Timer::Join, cx.now.boot + delay);
 }
 
 /// If this node's address is unknown, asks a peer for it and returns true. Other nodes cannot pass the address on until
@@ -222,7 +225,7 @@ fn ask_own_addr(cx: &mut Context, membership: &Membership, detection: &Detection
     if unknown && detection.peers.len() > 0 {
         let index = cx.rng.below(detection.peers.len());
         let addr = detection.peers.iter().nth(index).map(|peer| peer.addr);
-        addr.into_iter().for_each(|addr| membership.call(cx, addr));
+        addr.into_iter().for_each(|addr| membership.request_join(cx, addr));
     }
     unknown
 }
@@ -244,6 +247,6 @@ fn pick_doubted(
         let start = Key(cx.rng.word());
         let (key, slot) = membership.members.at_or_after(start)?;
         let doubted = detection.peers.iter().any(|p| p.key == key && p.opinion != Opinion::Trust);
-        (key != cx.key && (doubted || slot.accusers > 0)).then_some((slot.record.addr, key))
+        (key != cx.key && (doubted || slot.suspected_by > 0)).then_some((slot.record.addr, key))
     })
 }

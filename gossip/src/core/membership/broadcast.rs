@@ -46,7 +46,7 @@ struct SeenWindow {
 }
 
 impl Broadcasts {
-    pub(crate) fn begin(
+    pub(crate) fn originate(
         &mut self,
         now: Duration,
         instance: InstanceId,
@@ -67,7 +67,7 @@ impl Broadcasts {
     }
 
     /// Handles a message that the member `from` originated. Returns whether it is new.
-    pub(crate) fn hear(&mut self, now: Duration, from: Key, message: &Hint, members: &Members) -> bool {
+    pub(crate) fn on_message(&mut self, now: Duration, from: Key, message: &Hint, members: &Members) -> bool {
         if self.seen.len() > 64 + 2 * members.len() {
             // Forget former members. If one returns in the same incarnation, its old messages have expired by then.
             self.seen.retain(|key, _| members.of(*key).is_some());
@@ -98,7 +98,7 @@ impl Broadcasts {
     }
 
     /// Whether any message is queued.
-    pub(crate) fn is_passing(&self) -> bool {
+    pub(crate) fn has_queued(&self) -> bool {
         !self.queued.is_empty()
     }
 

@@ -11,7 +11,7 @@ use crate::wire::{Caller, DATAGRAM_MAX, Encoder, Head, History, Item, Minor, Mor
 
 impl Membership {
     /// Sends a join request, padded to the size of the largest reply so that a forged source address amplifies nothing.
-    pub(crate) fn call(&self, cx: &mut Context, to: SocketAddr) {
+    pub(crate) fn request_join(&self, cx: &mut Context, to: SocketAddr) {
         let record = Item::Record(self.own().clone());
         cx.write(to, Tag::default(), Minor::FIRST, &Head::Hello { reply: true }, |encoder| {
             encoder.push(&record);
@@ -132,7 +132,7 @@ impl Membership {
 }
 
 /// The cluster id item of a join request or reply, if it has one.
-pub(crate) fn history(items: &[Item]) -> Option<History> {
+pub(crate) fn cluster_id_item(items: &[Item]) -> Option<History> {
     items.iter().find_map(|item| match item {
         Item::More(More::History(history)) => Some(*history),
         _ => None,

@@ -53,7 +53,7 @@ pub(crate) enum Merged {
     /// An unknown name.
     New,
     /// A new incarnation of a known member, with the previous record.
-    Reborn(Arc<Record>),
+    NewIncarnation(Arc<Record>),
     /// A newer version, with the previous record.
     Newer(Arc<Record>),
     /// A known member has left, with its previous record.
@@ -63,7 +63,7 @@ pub(crate) enum Merged {
     /// Older than the known record.
     Older,
     /// From an incarnation that has ended. The next one must be above `highest`.
-    Over { highest: Incarnation },
+    Ended { highest: Incarnation },
     /// Another process with the same name and incarnation is known.
     Conflict { known: BootId },
     /// The incarnation has been forgotten, and a forwarded record does not restore it.
@@ -178,7 +178,7 @@ impl Members {
         self.unreachable.lift(key);
         self.instances.insert(record.identity.instance_id().0, key);
         self.put(key, Slot::new(record));
-        known.map_or(Merged::New, Merged::Reborn)
+        known.map_or(Merged::New, Merged::NewIncarnation)
     }
 
     /// Why a record is rejected, or `None` if it is accepted.
@@ -196,14 +196,14 @@ impl Members {
                 return Some(Merged::Collision);
             }
             if incarnation < known.identity.incarnation {
-                return Some(Merged::Over { highest: known.identity.incarnation });
+                return Some(Merged::Ended { highest: known.identity.incarnation });
             }
             if incarnation == known.identity.incarnation {
                 if known.identity.boot != record.identity.boot {
                     // If the known incarnation has left, this is no conflict: the new one is merely too low.
                     let over = known.status == Status::Left;
                     let (highest, known) = (incarnation, known.identity.boot);
-                    return Some(if over { Merged::Over { highest } } else { Merged::Conflict { known } });
+                    return Some(if over { Merged::Ended { highest } } else { Merged::Conflict { known } });
                 }
                 if record.version < known.version {
                     return Some(Merged::Older);
@@ -299,7 +299,7 @@ impl Members {
             accusers += u16::from(doubt.opinion == Opinion::Suspect);
         }
         if let Some(slot) = self.slots.get_mut(key.0) {
-            (slot.accusers, slot.doubters) = (accusers, doubters);
+            (slot.suspected_by, slot.doubted_by) = (accusers, doubters);
         }
         self.dirty.note(key, self.max);
         self.note_doubted(key, doubters);
@@ -312,12 +312,12 @@ impl Members {
             return;
         };
         self.dirty.note(doubt.target, self.max);
-        let before = slot.doubters;
-        slot.doubters = change(before);
+        let before = slot.doubted_by;
+        slot.doubted_by = change(before);
         if doubt.opinion == Opinion::Suspect {
-            slot.accusers = change(slot.accusers);
+            slot.suspected_by = change(slot.suspected_by);
         }
-        let doubters = slot.doubters;
+        let doubters = slot.doubted_by;
         if (before > 0) != (doubters > 0) {
             self.note_doubted(doubt.target, doubters);
         }
@@ -339,9 +339,9 @@ impl Members {
     }
 
     /// Whether newly merged `opinions` contain the only suspicion of some member, and `before` did not contain it.
-    pub(crate) fn accuses_first(&self, before: Option<&Opinions>, opinions: &Opinions) -> bool {
+    pub(crate) fn has_first_suspicion(&self, before: Option<&Opinions>, opinions: &Opinions) -> bool {
         let repeated = |target| before.and_then(|before| before.of(target)).is_some_and(Doubt::is_suspicion);
-        let alone = |target: Key| self.slots.get(target.0).is_some_and(|slot| slot.accusers == 1);
+        let alone = |target: Key| self.slots.get(target.0).is_some_and(|slot| slot.suspected_by == 1);
         let accused = opinions.doubts.iter().filter(|doubt| doubt.is_suspicion());
         accused.into_iter().any(|doubt| alone(doubt.target) && !repeated(doubt.target))
     }
@@ -363,7 +363,7 @@ impl Members {
     }
 
     /// For each member, how many `counted` observers suspect its current incarnation. Zero counts are omitted.
-    pub(crate) fn accusers(&self, counted: impl Fn(Key) -> bool) -> BTreeMap<Key, usize> {
+    pub(crate) fn suspicion_counts(&self, counted: impl Fn(Key) -> bool) -> BTreeMap<Key, usize> {
         self.tally(counted, |doubt| doubt.opinion == Opinion::Suspect)
     }
 

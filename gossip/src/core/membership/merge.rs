@@ -23,7 +23,7 @@ impl Membership {
         }
         match &merged {
             Merged::New => self.on_joined(cx, key, record),
-            Merged::Reborn(previous) => {
+            Merged::NewIncarnation(previous) => {
                 self.note_voter_storage(view, &previous.identity);
                 self.note_superseded(view, &previous.identity);
                 self.on_joined(cx, key, record);
@@ -41,7 +41,7 @@ impl Membership {
             | Merged::Forgotten
             | Merged::Known
             | Merged::Older
-            | Merged::Over { .. } => {}
+            | Merged::Ended { .. } => {}
         }
         merged
     }
@@ -86,7 +86,7 @@ impl Membership {
         for target in targets {
             self.report_opinion(cx, before.as_deref(), opinions, target);
         }
-        self.members.accuses_first(before.as_deref(), opinions)
+        self.members.has_first_suspicion(before.as_deref(), opinions)
     }
 
     /// Reports a change in another observer's opinion of one target.

@@ -48,7 +48,7 @@ pub(crate) struct Membership {
     pub(crate) anti_entropy: AntiEntropy,
     pub(crate) rollbacks: Rollbacks,
     /// Previous incarnations of restarted nodes, until a view has their tombstones.
-    pub(crate) outlived: Vec<Subject>,
+    pub(crate) superseded: Vec<Subject>,
     pub(crate) voter_addrs: VoterAddrs,
     /// This node's cluster id, which it may have adopted from the first member that it met.
     pub(crate) history: Option<GenesisId>,
@@ -69,7 +69,7 @@ impl Membership {
             updates: UpdateQueue::new(2 * cx.config.members_max),
             anti_entropy: AntiEntropy::default(),
             rollbacks: Rollbacks::default(),
-            outlived: Vec::new(),
+            superseded: Vec::new(),
             voter_addrs: VoterAddrs::default(),
             history: None,
             seeds_awaited_until: Duration::ZERO,
@@ -99,7 +99,7 @@ impl Membership {
         let before = self.members.learn_opinions(opinions).flatten();
         self.updates.push(Topic { key: self.own, kind: Kind::Opinions, stamp: opinions.stamp() });
         self.changed(cx);
-        self.members.accuses_first(before.as_deref(), opinions)
+        self.members.has_first_suspicion(before.as_deref(), opinions)
     }
 
     pub(crate) fn own_opinions(&self) -> Option<Arc<Opinions>> {
@@ -179,9 +179,9 @@ impl Membership {
         let Identity { id, incarnation, .. } = previous;
         let unrecorded = view.is_some_and(|view| !view.is_gone(id, *incarnation));
         // The latest previous incarnation covers all earlier ones.
-        self.outlived.retain(|previous| previous.id != *id);
-        if unrecorded && self.outlived.len() < SUPERSEDED_MAX {
-            self.outlived.push(Subject { id: id.clone(), incarnation: *incarnation });
+        self.superseded.retain(|previous| previous.id != *id);
+        if unrecorded && self.superseded.len() < SUPERSEDED_MAX {
+            self.superseded.push(Subject { id: id.clone(), incarnation: *incarnation });
         }
     }
 }

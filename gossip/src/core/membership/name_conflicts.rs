@@ -49,7 +49,7 @@ impl Membership {
 
     /// The member with the same name, if it is another process (I2). Unless that one has ended, one of the two is
     /// misnamed. A process with the same storage id does not count, because a running node locks its data directory.
-    pub(crate) fn namesake(&self, record: &Record) -> Option<&Arc<Record>> {
+    pub(crate) fn conflicting_record(&self, record: &Record) -> Option<&Arc<Record>> {
         let Identity { id, storage, boot, .. } = &record.identity;
         let known = self.members.listed(id.key()).map(|slot| &slot.record)?;
         let same_storage = *storage != StorageId::default() && known.identity.storage == *storage;
@@ -59,7 +59,7 @@ impl Membership {
 
     /// The highest known incarnation with `claimed`'s storage id, if that storage was rolled back. Stores the evidence.
     /// A replayed join request looks the same, so only a `fresh` one may displace entries about voters.
-    pub(crate) fn rewound(
+    pub(crate) fn rolled_back_from(
         &mut self,
         view: Option<&View>,
         claimed: &Identity,
@@ -68,16 +68,16 @@ impl Membership {
         let member = self.members.record(claimed.id.key()).map(|known| &known.identity);
         let owner = view.and_then(|view| view.outranks(claimed));
         let known = member.into_iter().chain(owner);
-        let known = known.filter(|known| storage_rollback::rewound(known, claimed).is_some());
+        let known = known.filter(|known| storage_rollback::rolled_back_from(known, claimed).is_some());
         let known = Vec::from_iter(known.cloned());
         if !fresh && !view.is_some_and(|view| view.electorate.vouches(&claimed.storage)) {
             let highest = known.iter().map(|known| known.incarnation).max();
-            return highest.max(self.rollbacks.rewound(claimed));
+            return highest.max(self.rollbacks.rolled_back_from(claimed));
         }
         for last in known {
             self.rollbacks.note(&last);
         }
-        let highest = self.rollbacks.rewound(claimed)?;
+        let highest = self.rollbacks.rolled_back_from(claimed)?;
         let rolled_back = Some((claimed.boot, claimed.instance_id()));
         self.rollbacks.keep(KnownStorage { last: claimed.clone(), rolled_back });
         Some(highest)

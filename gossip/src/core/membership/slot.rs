@@ -14,14 +14,14 @@ pub(crate) struct Slot {
     pub(crate) record: Arc<Record>,
     pub(crate) opinions: Option<Arc<Opinions>>,
     /// How many observers publish that they suspect this incarnation.
-    pub(crate) accusers: u16,
+    pub(crate) suspected_by: u16,
     /// How many observers suspect it or are unsure of it, for instance because they have never heard from it.
-    pub(crate) doubters: u16,
+    pub(crate) doubted_by: u16,
 }
 
 impl Slot {
     pub(super) fn new(record: Arc<Record>) -> Self {
-        Self { record, opinions: None, accusers: 0, doubters: 0 }
+        Self { record, opinions: None, suspected_by: 0, doubted_by: 0 }
     }
 
     /// Whether the member's release keeps unreachable members in its digest, and never forgets them.

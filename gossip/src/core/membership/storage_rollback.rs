@@ -43,10 +43,11 @@ impl Rollbacks {
     }
 
     /// The highest known incarnation with `claimed`'s storage id, if that storage was rolled back.
-    pub(crate) fn rewound(&self, claimed: &Identity) -> Option<Incarnation> {
+    pub(crate) fn rolled_back_from(&self, claimed: &Identity) -> Option<Incarnation> {
         let entry = self.0.iter().find(|known| known.last.storage == claimed.storage)?;
         let again = entry.rolled_back.is_some_and(|(boot, _)| boot == claimed.boot);
-        rewound(&entry.last, claimed).or(again.then(|| entry.last.incarnation.max(claimed.incarnation)))
+        rolled_back_from(&entry.last, claimed)
+            .or(again.then(|| entry.last.incarnation.max(claimed.incarnation)))
     }
 
     /// Whether this instance was refused for rolled-back storage.
@@ -56,7 +57,7 @@ impl Rollbacks {
 }
 
 /// The incarnation of `known`, if `claimed` must be running on an older state of the same storage.
-pub(crate) fn rewound(known: &Identity, claimed: &Identity) -> Option<Incarnation> {
+pub(crate) fn rolled_back_from(known: &Identity, claimed: &Identity) -> Option<Incarnation> {
     let same = known.storage == claimed.storage && known.storage != StorageId::default();
     // One process may have several incarnations, and a message from an earlier one may arrive late.
     let other = known.boot != claimed.boot;

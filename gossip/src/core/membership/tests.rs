@@ -87,7 +87,7 @@ fn a_restart_drops_the_opinions_of_the_previous_incarnation() {
 
     let mut again = Record::clone(&record(2));
     (again.identity.incarnation, again.identity.boot) = (Incarnation::FIRST.next(), BootId([99; 16]));
-    assert!(matches!(membership.learn(&mut cx, None, &again.into()), Merged::Reborn(_)));
+    assert!(matches!(membership.learn(&mut cx, None, &again.into()), Merged::NewIncarnation(_)));
     assert_eq!(membership.members.of(identity(3).id.key()).map(|slot| slot.accusers), Some(0));
 }
 

@@ -57,7 +57,7 @@ impl Node {
     pub fn broadcast(&mut self, now: Now, topic: &str, body: &[u8]) -> Result<(), TellError> {
         self.advance(now);
         self.check_running()?;
-        self.broadcasts.begin(self.cx.now.boot, self.cx.instance, topic, body)
+        self.broadcasts.originate(self.cx.now.boot, self.cx.instance, topic, body)
     }
 
     /// The older name of [`broadcast`](Self::broadcast), with the same errors.
@@ -113,7 +113,7 @@ impl Node {
                 && !over
                 && self.membership.introduce(&self.cx, record)
             {
-                self.verdicts.start_over(key);
+                self.verdicts.reset_estimate(key);
             }
         }
         self.update_neighbours();
@@ -129,7 +129,7 @@ impl Node {
             return self.introduce(now, roster.records());
         }
         for key in self.membership.members.keys().filter(|&key| key != self.cx.key) {
-            self.verdicts.start_over(key);
+            self.verdicts.reset_estimate(key);
         }
         self.update_neighbours();
         self.detection.peers.iter_mut().for_each(|peer| peer.presumed = false);

@@ -141,7 +141,7 @@ impl Node {
             match item {
                 Item::Record(record) => {
                     let learnt = self.learn_record(record, disseminate);
-                    if matches!(learnt, Merged::Older | Merged::Over { .. }) {
+                    if matches!(learnt, Merged::Older | Merged::Ended { .. }) {
                         self.membership.answer_stale(&mut self.cx, from, record);
                     }
                 }
@@ -166,21 +166,21 @@ impl Node {
         }
         let view = self.quorum.view().map(|view| &**view);
         if let Some(highest) = self.membership.gone_up_to(view, record) {
-            return Merged::Over { highest };
+            return Merged::Ended { highest };
         }
         if record.status != Status::Left
-            && let Some(highest) = self.membership.rollbacks.rewound(&record.identity)
+            && let Some(highest) = self.membership.rollbacks.rolled_back_from(&record.identity)
         {
             // The sender did not know that the record's storage was rolled back. That process may never join here, so refuse it now.
             let refused = Head::Refused(Refusal::Rewound { highest });
             self.cx.send(record.addr, record.identity.instance_id().tag(), &refused, &[]);
-            return Merged::Over { highest };
+            return Merged::Ended { highest };
         }
         let learnt = self.membership.learn(&mut self.cx, view, record);
         match &learnt {
-            Merged::New | Merged::Reborn(_) => {
+            Merged::New | Merged::NewIncarnation(_) => {
                 if matches!(learnt, Merged::New) {
-                    self.verdicts.start_over(key);
+                    self.verdicts.reset_estimate(key);
                 }
                 self.detection.peers.remove(key);
                 self.detection.cancel_check(key);
@@ -222,7 +222,7 @@ impl Node {
             return Merged::Known;
         }
         if other.incarnation < own.incarnation {
-            return Merged::Over { highest: own.incarnation };
+            return Merged::Ended { highest: own.incarnation };
         }
         if other.boot != own.boot {
             let known = own.boot;

@@ -30,15 +30,15 @@ impl Node {
     pub(super) fn check_lease_owners(&mut self, view: &View) {
         let Some(owner) = view.outranks(&self.cx.identity) else { return };
         let (by, highest) = (self.record().addr, owner.incarnation);
-        if self.lifecycle.objected_up_to().is_some_and(|known| known >= highest) {
+        if self.lifecycle.refused_up_to().is_some_and(|known| known >= highest) {
             return;
         }
-        let (reason, why) = match storage_rollback::rewound(owner, &self.cx.identity) {
+        let (reason, why) = match storage_rollback::rolled_back_from(owner, &self.cx.identity) {
             Some(highest) => (Refusal::Rewound { highest }, Why::Rewound),
             None => (Refusal::Incarnation { highest }, Why::TooLow),
         };
         self.step_down(reason);
-        self.lifecycle.object(highest, why);
+        self.lifecycle.record_refusal(highest, why);
         self.cx.events.push(Event::Refused { by, reason });
     }
 }

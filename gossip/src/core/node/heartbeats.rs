@@ -30,7 +30,7 @@ impl Node {
         }
         if frame.to != self.cx.instance.tag() {
             // A heartbeat for another incarnation or node may be a replay. It proves no liveness or address, but gets a limited reply.
-            if self.detection.schedule.may_ask(frame.from) {
+            if self.detection.schedule.may_request_identity(frame.from) {
                 self.membership.answer(&mut self.cx, from, (frame.from, frame.reads));
             }
             return;
@@ -97,7 +97,7 @@ impl Node {
             else {
                 continue;
             };
-            if self.broadcasts.hear(self.cx.now.boot, from, hint, members)
+            if self.broadcasts.on_message(self.cx.now.boot, from, hint, members)
                 && let Some(record) = members.record(from)
             {
                 let (topic, body) = (hint.topic().into(), hint.body().into());
@@ -129,7 +129,7 @@ impl Node {
         let key = members.by_instance(instance).filter(|_| !beat.returning && !self.is_stopped())?;
         let record = self.membership.members.listed(key).map(|slot| &slot.record);
         let record = record.filter(|record| is_same_addr(record.addr, from))?.clone();
-        if self.membership.rollbacks.rewound(&record.identity).is_some() {
+        if self.membership.rollbacks.rolled_back_from(&record.identity).is_some() {
             // The sender is refused when it sends a join request.
             return None;
         }
@@ -140,7 +140,7 @@ impl Node {
     /// Asks an unknown sender to identify itself, rate-limited.
     fn request_identity(&mut self, from: SocketAddr, instance: InstanceId) {
         self.cx.counters.strangers += 1;
-        if self.detection.schedule.may_ask(instance) {
+        if self.detection.schedule.may_request_identity(instance) {
             self.cx.send(from, instance.tag(), &Head::Who, &[]);
         }
     }

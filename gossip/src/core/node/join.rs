@@ -7,7 +7,7 @@ use std::time::Duration;
 use super::Node;
 use crate::core::detection::Liveness;
 use crate::core::events::event::{Event, Refusal};
-use crate::core::membership::join::{caller, history};
+use crate::core::membership::join::{caller, cluster_id_item};
 use crate::core::membership::members::Merged;
 use crate::core::quorum::Recipient;
 use crate::core::types::identity::{Identity, InstanceId};
@@ -29,7 +29,7 @@ impl Node {
         len: usize,
     ) {
         let Some(record) = self.sender_record(frame, items) else { return };
-        let (sender, cluster) = ((frame.from, frame.reads), history(items));
+        let (sender, cluster) = ((frame.from, frame.reads), cluster_id_item(items));
         // A sender that can state its cluster id must do so to this incarnation. Otherwise the request may be a dead node's replay.
         let unknown = frame.reads >= Minor::MORE && (cluster.is_none() || frame.to != self.cx.instance.tag());
         if !unknown && !self.is_for_this_node(from, record, items) {
@@ -78,7 +78,7 @@ impl Node {
         if self.seeds.has(from) || !self.is_stranger(sender.identity.instance_id()) {
             return true;
         }
-        let has_history = history(items).is_some_and(|history| history.genesis.is_some());
+        let has_history = cluster_id_item(items).is_some_and(|history| history.genesis.is_some());
         let Caller { joined, addressee } =
             caller(items).unwrap_or(Caller { joined: has_history, addressee: None });
         addressee.is_none_or(|key| key == self.cx.key) && !(joined && self.membership.awaits_seeds(&self.cx))
@@ -86,7 +86,7 @@ impl Node {
 
     /// Whether another process runs under the name in `claim`. Trust is no proof: a process can restart before its observers miss it.
     fn name_liveness(&mut self, from: SocketAddr, claim: &Record) -> Liveness {
-        let Some(known) = self.membership.namesake(claim) else { return Liveness::Ended };
+        let Some(known) = self.membership.conflicting_record(claim) else { return Liveness::Ended };
         let (key, instance) = (known.identity.id.key(), known.identity.instance_id());
         let peer = self.detection.neighbour(key).filter(|peer| peer.heard.is_some());
         let addr = peer.map_or(known.addr, |peer| peer.addr);
@@ -153,7 +153,7 @@ impl Node {
             self.cx.events.push(foreign_seeds);
         }
         let answered = reason == Reject::Cluster && bytes.len() > ANSWERED_MIN;
-        if answered && self.detection.schedule.may_ask(wire::frame::sender(bytes)) {
+        if answered && self.detection.schedule.may_request_identity(wire::frame::sender(bytes)) {
             self.cx.send(from, Tag::default(), &Head::Who, &[]);
         }
     }
@@ -162,10 +162,10 @@ impl Node {
     /// reported: the refused node repeats any other to this incarnation.
     fn refusal_for(&mut self, record: &Record, liveness: Liveness, fresh: bool) -> Option<Refusal> {
         let view = self.quorum.view().map(|view| &**view);
-        if let Some(highest) = self.membership.rewound(view, &record.identity, fresh) {
+        if let Some(highest) = self.membership.rolled_back_from(view, &record.identity, fresh) {
             return Some(Refusal::Rewound { highest });
         }
-        if let Some(known) = self.membership.namesake(record) {
+        if let Some(known) = self.membership.conflicting_record(record) {
             let Identity { incarnation, boot, .. } = &known.identity;
             if liveness == Liveness::Alive {
                 if fresh {
@@ -189,7 +189,7 @@ impl Node {
     fn admit(&mut self, record: &Arc<Record>) -> Option<Refusal> {
         self.membership.members.lift_tombstone(record.identity.id.key());
         match self.learn_record(record, true) {
-            Merged::Over { highest } => Some(Refusal::Incarnation { highest }),
+            Merged::Ended { highest } => Some(Refusal::Incarnation { highest }),
             Merged::Conflict { .. } | Merged::Collision => Some(Refusal::NameConflict),
             Merged::Full => Some(Refusal::Full),
             _ => None,
@@ -227,7 +227,7 @@ impl Node {
         items: &[Item],
     ) {
         let Some(record) = self.sender_record(frame, items) else { return };
-        let (key, cluster) = (record.identity.id.key(), history(items));
+        let (key, cluster) = (record.identity.id.key(), cluster_id_item(items));
         let is_stranger = self.is_stranger(frame.from);
         let expected = self.seeds.expected_at(from);
         if (is_stranger && expected.is_some_and(|expected| expected != key))
@@ -260,7 +260,7 @@ impl Node {
     fn handle_observed_addr(&mut self, from: SocketAddr, frame: &Frame, observed: SocketAddr) {
         let (own, trusted) = (self.record().addr, self.detection.trusted().count());
         let time = (self.cx.now.boot, self.cx.config.interval);
-        if let Some(addr) = self.own_address.hear((frame.from, observed), own, trusted, time) {
+        if let Some(addr) = self.own_address.on_observed((frame.from, observed), own, trusted, time) {
             self.membership.rewrite(&mut self.cx, |record| record.addr = addr);
             self.membership.answer(&mut self.cx, from, (frame.from, frame.reads));
         }

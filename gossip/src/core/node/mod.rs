@@ -199,7 +199,7 @@ impl Node {
         // A random phase keeps nodes that start together from sending their heartbeats together.
         let phase = self.cx.config.interval.mul_f64(self.cx.rng.unit());
         self.cx.timers.set(Timer::Tick, now + phase);
-        self.cx.timers.set(Timer::Call, now);
+        self.cx.timers.set(Timer::Join, now);
         if self.seeds.is_empty() {
             self.become_ready();
         } else {
@@ -221,7 +221,7 @@ impl Node {
         self.advance(now);
         // Arrival times within a local pause do not matter, because the pause is subtracted from all silences.
         let arrived = self.clocks.arrived(&self.cx, arrived);
-        self.cx.arrived = arrived.min(self.cx.now.boot).max(self.detection.pauses.accounted());
+        self.cx.arrived = arrived.min(self.cx.now.boot).max(self.detection.local_health.accounted());
         self.cx.counters.received += 1;
         self.cx.counters.received_bytes += bytes.len() as u64;
         let mut items = std::mem::take(&mut self.scratch);
@@ -246,15 +246,15 @@ impl Node {
         while let Some(timer) = self.cx.timers.expire(now) {
             match timer {
                 Timer::Tick => self.on_tick(),
-                Timer::Turn => self.send_heartbeats(),
+                Timer::Heartbeats => self.send_heartbeats(),
                 Timer::Detection => {
                     self.detection.on_timeout(&mut self.cx);
                     self.publish_opinions();
                 }
-                Timer::Warn => self.detection.flush_suspicions(&mut self.cx),
-                Timer::Call => {
+                Timer::Suspicions => self.detection.flush_suspicions(&mut self.cx),
+                Timer::Join => {
                     let absent = !self.absent_voters().is_empty();
-                    self.seeds.call(&mut self.cx, &self.membership, &self.detection, absent);
+                    self.seeds.contact(&mut self.cx, &self.membership, &self.detection, absent);
                 }
                 Timer::Resume => self.end_pause(),
                 Timer::Quorum => self.run_quorum(),
@@ -269,7 +269,7 @@ impl Node {
         // An expired lease must end before the new input is handled.
         self.quorum.advance(self.cx.now);
         let due = self.cx.timers.next();
-        let late = |due| self.detection.pauses.lateness(due, self.cx.now.boot, self.cx.config.interval);
+        let late = |due| self.detection.local_health.lateness(due, self.cx.now.boot, self.cx.config.interval);
         let Some(length) = due.and_then(late) else { return };
         self.detection.handle_local_pause(&mut self.cx, length);
         self.quorum.stalled(length);
@@ -288,7 +288,7 @@ impl Node {
         let next = self.detection.schedule.next(self.cx.now.into(), self.cx.config.interval);
         self.cx.timers.set(Timer::Tick, next);
         if self.lifecycle.is_announcing_leave() {
-            self.cx.timers.unset(Timer::Turn);
+            self.cx.timers.unset(Timer::Heartbeats);
             self.announce_leave();
             return;
         }
@@ -325,7 +325,7 @@ impl Node {
 
     fn send_heartbeats(&mut self) {
         let urgent =
-            self.membership.updates.is_urgent(self.detection.peers.len()) || self.broadcasts.is_passing();
+            self.membership.updates.is_urgent(self.detection.peers.len()) || self.broadcasts.has_queued();
         self.detection.send_heartbeats(&mut self.cx, urgent);
     }
 
@@ -338,13 +338,13 @@ impl Node {
         let (members, peer) = (&self.membership.members, self.detection.peers.at(at));
         let key = peer.key;
         let name = || members.record(key).map(|record| record.identity.id.clone());
-        self.clocks.hear(&mut self.cx, peer, beat, asked, time, name);
+        self.clocks.on_heartbeat(&mut self.cx, peer, beat, asked, time, name);
     }
 
     fn update_clocks(&mut self) {
         let surveys = self.detection.schedule.surveys(self.cx.instance, 0);
         let view = self.quorum.view().map(|view| &**view);
-        self.clocks.look(&mut self.cx, (&self.membership, &self.detection), view, surveys);
+        self.clocks.on_tick(&mut self.cx, (&self.membership, &self.detection), view, surveys);
     }
 
     /// Reports outdated neighbours, and proposes the next cluster version when it is due.

@@ -10,7 +10,7 @@ impl Node {
     /// Whether an observer's opinions may be current: neither this node nor two others doubt the observer.
     pub(super) fn is_credible(&self, observer: Key) -> bool {
         let slot = self.membership.members.of(observer);
-        slot.is_some_and(|slot| slot.doubters < 2) && !self.detection.doubts(observer)
+        slot.is_some_and(|slot| slot.doubted_by < 2) && !self.detection.doubts(observer)
     }
 
     /// Whether at least half of a member's credible observers trust it. For a full mesh, where every node knows all opinions.
@@ -45,7 +45,7 @@ impl Node {
     /// Marks the links that carry vouchers, which need the full heartbeat rate.
     pub(super) fn assign_rates(&mut self) {
         let to_all = self.membership.is_full_mesh() && self.is_voter();
-        let voters = if self.quorum.relies_on_vouchers() { self.electorate() } else { Vec::new() };
+        let voters = if self.quorum.relies_on_vouchers() { self.voter_keys() } else { Vec::new() };
         self.detection.assign_rates(&self.cx, |key| to_all || voters.contains(&key));
         self.quorum.drop_unused_vouchers();
     }

@@ -97,7 +97,7 @@ impl Witness for LocalObservations<'_> {
             0
         }));
         let mut suspects: Vec<Subject> = own.chain(others).filter_map(subject).collect();
-        suspects.extend_from_slice(&self.membership.outlived);
+        suspects.extend_from_slice(&self.membership.superseded);
         suspects
     }
 

@@ -46,13 +46,13 @@ impl Node {
 
     /// All members, this node included, in an order that is the same on all nodes.
     pub fn members(&self) -> impl Iterator<Item = Member> {
-        let accusers = self.credible_accusers();
+        let accusers = self.credible_suspicions();
         self.membership.members.iter_listed().map(move |(key, slot)| self.member_of(key, slot, &accusers))
     }
 
     /// Like [`members`](Self::members), without the [unreachable](crate::Event::Unreachable) ones, which add nothing to the cost.
     pub fn reachable_members(&self) -> impl Iterator<Item = Member> {
-        let accusers = self.credible_accusers();
+        let accusers = self.credible_suspicions();
         self.membership.members.iter().map(move |(key, slot)| self.member_of(key, slot, &accusers))
     }
 
@@ -60,8 +60,8 @@ impl Node {
     pub fn member(&self, id: &NodeId) -> Option<Member> {
         let key = id.key();
         let slot = self.membership.members.listed(key).filter(|slot| slot.record.identity.id == *id)?;
-        let accused = slot.accusers > 0 || self.membership.members.of(key).is_none();
-        let accusers = if accused { self.credible_accusers() } else { BTreeMap::new() };
+        let accused = slot.suspected_by > 0 || self.membership.members.of(key).is_none();
+        let accusers = if accused { self.credible_suspicions() } else { BTreeMap::new() };
         Some(self.member_of(key, slot, &accusers))
     }
 
@@ -84,8 +84,8 @@ impl Node {
     }
 
     /// The number of credible observers that suspect each member.
-    fn credible_accusers(&self) -> BTreeMap<Key, usize> {
-        self.membership.members.accusers(|observer| self.is_credible(observer))
+    fn credible_suspicions(&self) -> BTreeMap<Key, usize> {
+        self.membership.members.suspicion_counts(|observer| self.is_credible(observer))
     }
 
     /// Every observer's opinion of a node, sorted by observer. Empty if it is not a member. The cost grows with the cluster.
@@ -257,7 +257,7 @@ impl Node {
     /// Whether this node's storage was rolled back: other nodes have seen a later state of it. If so, however this incarnation ends,
     /// no later process may use the storage under its old storage id.
     pub fn is_rewound(&self) -> bool {
-        self.lifecycle.is_rewound()
+        self.lifecycle.is_rolled_back()
     }
 
     /// Whether this node is leaving, has left or has stopped. It then rejects commands.

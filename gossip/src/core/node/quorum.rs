@@ -195,7 +195,7 @@ impl Node {
     pub(super) fn warn_foreign_voter(&mut self, to: Recipient, name: &NodeId) {
         let mut names = Names::default();
         if self.quorum.view().is_some()
-            && self.electorate().contains(&name.key())
+            && self.voter_keys().contains(&name.key())
             && names.insert(name.clone(), ())
         {
             self.send_quorum(to, Message::Misfounded { names });

@@ -115,7 +115,7 @@ impl Node {
         let has_majority = self.has_majority();
         let is_suspected = |key: &Key| match self.detection.neighbour(*key) {
             Some(peer) => peer.opinion == Opinion::Suspect,
-            None => self.is_accused(*key),
+            None => self.is_suspected_by_two(*key),
         };
         let is_trusted = |key: Key| self.detection.neighbour(key).is_some_and(Peer::listens);
         let is_open = |key: &Key| !has_majority && members.of(*key).is_some() && !is_trusted(*key);
@@ -190,7 +190,7 @@ impl Node {
     /// Sends a voter the records of the members that have been unreachable longest. It may have started after they failed, and
     /// anti-entropy does not bring it unreachable members.
     fn report_to_voter(&mut self) {
-        let (members, voters) = (&self.membership.members, self.electorate());
+        let (members, voters) = (&self.membership.members, self.voter_keys());
         let voter = voters.get(self.cx.rng.below(voters.len().max(1))).filter(|voter| **voter != self.cx.key);
         let Some(voter) = voter.and_then(|voter| members.of(*voter)).map(|slot| &slot.record) else { return };
         let overdue = |mark: &&Mark| self.cx.now.boot >= mark.since + self.cx.deaf_after;
@@ -207,7 +207,7 @@ impl Node {
         let Some(view) = self.quorum.view() else { return false };
         let is_well = |key: Key| {
             key == self.cx.key
-                || self.membership.members.of(key).is_some_and(|slot| slot.accusers < 2)
+                || self.membership.members.of(key).is_some_and(|slot| slot.suspected_by < 2)
                     && !self.detection.doubts(key)
         };
         let voters = &view.electorate.voters;
@@ -285,7 +285,7 @@ impl Node {
                 self.membership.members.lift_tombstone(key);
             }
             self.detection.pass_check(&self.cx, key);
-            self.seeds.call_member(&mut self.cx, &self.membership, (addr, key));
+            self.seeds.contact_member(&mut self.cx, &self.membership, (addr, key));
         }
     }
 
@@ -310,7 +310,7 @@ impl Node {
             self.detection.pass_check(&self.cx, key);
             self.detection
                 .withdraw_doubts(|instance, _| self.membership.members.by_instance(instance) != Some(key));
-            self.verdicts.start_over(key);
+            self.verdicts.reset_estimate(key);
             self.update_neighbours();
             self.detection.peers.by_key(key).into_iter().for_each(|peer| peer.addr = addr);
         }
@@ -363,7 +363,7 @@ impl Node {
             (Reach::Forgotten, None) => self.forget_on_request(key),
             (Reach::Forgotten, Some(_)) => self.check_reachable(key, Cause::ReportedForgotten),
             // Two observers have probed the member in vain. If every node did so again, a crash would cost probes from all of them.
-            (Reach::Unreachable, _) if recent && self.is_accused(key) && !self.has_majority() => {
+            (Reach::Unreachable, _) if recent && self.is_suspected_by_two(key) && !self.has_majority() => {
                 self.mark_unreachable(key);
                 self.update_neighbours();
             }
@@ -372,7 +372,7 @@ impl Node {
     }
 
     /// Whether two credible observers suspect another member, which this node does not observe itself.
-    fn is_accused(&self, key: Key) -> bool {
+    fn is_suspected_by_two(&self, key: Key) -> bool {
         let accuses = |(observer, doubt): &(Key, &Doubt)| doubt.is_suspicion() && self.is_credible(*observer);
         key != self.cx.key
             && self.membership.members.of(key).is_some()

@@ -45,7 +45,7 @@ impl Node {
         let reads = self.detection.peers.at(at).reads;
         let survey = surveys.then(|| Survey {
             digest: Tag(self.membership.members.table_for(reads).digest()),
-            wall: self.clocks.shown(self.cx.now),
+            wall: self.clocks.wall_to_send(self.cx.now),
             contact: if mesh { None } else { self.verdicts.contacts.report(interval.get(), now) },
         });
         let voucher = self.write_voucher(at);
@@ -75,7 +75,7 @@ impl Node {
         }
         if surveys
             && !mesh
-            && let Some(time) = self.clocks.tell(&self.cx)
+            && let Some(time) = self.clocks.time_to_relay(&self.cx)
         {
             // Updates have priority. If the time does not fit, the next survey carries it.
             encoder.push(&Item::More(More::Time(time)));

@@ -29,7 +29,7 @@ impl Node {
             self.remove_ended(key, left);
         }
         self.forget_outranked(view);
-        self.membership.outlived.retain(|former| !view.is_gone(&former.id, former.incarnation));
+        self.membership.superseded.retain(|former| !view.is_gone(&former.id, former.incarnation));
         self.note_restored(view, before);
         self.disseminate_view(view, decided_here);
         let electorate = |view: &View| view.electorate.since;
@@ -130,7 +130,7 @@ impl Node {
     pub(super) fn join_absent_voters(&mut self) {
         if self.detection.schedule.seq().is_multiple_of(ABSENT_VOTER_INTERVALS) {
             for voter in self.absent_voters() {
-                self.seeds.call_member(&mut self.cx, &self.membership, voter);
+                self.seeds.contact_member(&mut self.cx, &self.membership, voter);
             }
         }
     }
@@ -140,7 +140,7 @@ impl Node {
     }
 
     /// The current and next voters or, before bootstrap, the initial voters.
-    pub(super) fn electorate(&self) -> Vec<Key> {
+    pub(super) fn voter_keys(&self) -> Vec<Key> {
         let Some(view) = self.quorum.view() else {
             return self.cx.config.founders.iter().map(NodeId::key).collect();
         };
@@ -155,7 +155,7 @@ impl Node {
             None => self.cx.config.founders.contains(&self.cx.identity.id),
             Some(_) => self.is_voter() || self.quorum.wants_vouchers(),
         };
-        let keys = if needs { self.electorate() } else { Vec::new() };
+        let keys = if needs { self.voter_keys() } else { Vec::new() };
         let others = keys.into_iter().filter(|&key| key != self.cx.key);
         others.filter(|&key| self.membership.members.listed(key).is_some()).collect()
     }

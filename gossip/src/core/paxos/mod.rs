@@ -11,4 +11,4 @@ mod proposer;
 pub use acceptor::Ballots;
 pub use ballot::{Ballot, RegisterMessage, Round};
 pub use proposer::Paxos;
-pub(crate) use proposer::Turn;
+pub(crate) use proposer::PaxosContext;

@@ -12,7 +12,7 @@ use crate::core::view::{Delta, View, majority};
 
 /// The context of one call into the engine.
 #[derive(Debug)]
-pub(crate) struct Turn<'a> {
+pub(crate) struct PaxosContext<'a> {
     /// The time, on the clock that timers use.
     pub(crate) now: Duration,
     /// This voter's stored view, whose successor is being decided.
@@ -29,7 +29,7 @@ pub(crate) struct Turn<'a> {
     pub(crate) rng: &'a mut Rng,
 }
 
-impl Turn<'_> {
+impl PaxosContext<'_> {
     fn send_all(&mut self, message: &RegisterMessage, wanted: impl Fn(&StorageId) -> bool) {
         let voters = self.view.electorate.voters.keys().filter(|&voter| wanted(voter));
         self.messages.extend(voters.map(|&voter| (voter, message.clone())));
@@ -91,17 +91,17 @@ impl Paxos {
     /// How often the length of a phase may be doubled. Voters reply only after an fsync, which takes long on a slow disk.
     const PHASE_DOUBLINGS_MAX: u32 = 3;
 
-    fn start_ballot(&mut self, turn: &mut Turn<'_>, proposal: Option<Delta>) {
-        let Some(round) = self.highest_round(turn).next() else { return };
+    fn start_ballot(&mut self, cx: &mut PaxosContext<'_>, proposal: Option<Delta>) {
+        let Some(round) = self.highest_round(cx).next() else { return };
         self.round = round;
-        let ballot = Ballot { round: self.round, proposer: turn.own, incarnation: turn.incarnation };
-        self.enter_phase(turn, Phase::Preparing { ballot, proposal, promises: BTreeMap::new() });
+        let ballot = Ballot { round: self.round, proposer: cx.own, incarnation: cx.incarnation };
+        self.enter_phase(cx, Phase::Preparing { ballot, proposal, promises: BTreeMap::new() });
     }
 
-    fn enter_phase(&mut self, turn: &mut Turn<'_>, phase: Phase) {
+    fn enter_phase(&mut self, cx: &mut PaxosContext<'_>, phase: Phase) {
         self.phase = phase;
         self.retransmits_left = Self::SENDS_PER_TIMEOUT - 1 + self.extra_timeouts();
-        self.send_request(turn);
+        self.send_request(cx);
     }
 
     /// How many timeouts a phase lasts beyond the first. The request is sent once in each.
@@ -110,22 +110,22 @@ impl Paxos {
     }
 
     /// Sends this phase's request to the voters that have not replied to it.
-    fn send_request(&mut self, turn: &mut Turn<'_>) {
+    fn send_request(&mut self, cx: &mut PaxosContext<'_>) {
         let retry_after = if self.retransmits_left < self.extra_timeouts() {
             self.timeout
         } else {
             self.timeout / Self::SENDS_PER_TIMEOUT
         };
-        self.due = Some(turn.now + retry_after);
+        self.due = Some(cx.now + retry_after);
         match &self.phase {
             Phase::Idle => {}
             Phase::Preparing { ballot, promises, .. } => {
                 let request = RegisterMessage::Prepare { ballot: *ballot };
-                turn.send_all(&request, |voter| !promises.contains_key(voter));
+                cx.send_all(&request, |voter| !promises.contains_key(voter));
             }
             Phase::Accepting { ballot, value, accepted } => {
                 let request = RegisterMessage::Accept { ballot: *ballot, delta: value.clone() };
-                turn.send_all(&request, |voter| !accepted.contains(voter));
+                cx.send_all(&request, |voter| !accepted.contains(voter));
             }
         }
     }
@@ -133,7 +133,7 @@ impl Paxos {
     /// Counts a promise. With a majority, proposes the accepted value with the highest ballot, or else this voter's own value (P3).
     fn on_promise(
         &mut self,
-        turn: &mut Turn<'_>,
+        cx: &mut PaxosContext<'_>,
         from: StorageId,
         replied_to: Ballot,
         previously_accepted: Option<&(Ballot, Delta)>,
@@ -143,7 +143,7 @@ impl Paxos {
             return;
         }
         promises.insert(from, previously_accepted.cloned());
-        if !majority(&turn.view.electorate.voters, |voter| promises.contains_key(voter)) {
+        if !majority(&cx.view.electorate.voters, |voter| promises.contains_key(voter)) {
             return;
         }
         let ballot = *ballot;
@@ -153,35 +153,35 @@ impl Paxos {
             self.abandon_ballot();
             return;
         };
-        self.enter_phase(turn, Phase::Accepting { ballot, value, accepted: BTreeSet::new() });
+        self.enter_phase(cx, Phase::Accepting { ballot, value, accepted: BTreeSet::new() });
     }
 
-    fn on_accepted(&mut self, turn: &Turn<'_>, from: StorageId, replied_to: Ballot) -> Option<Delta> {
+    fn on_accepted(&mut self, cx: &PaxosContext<'_>, from: StorageId, replied_to: Ballot) -> Option<Delta> {
         let Phase::Accepting { ballot, value, accepted } = &mut self.phase else { return None };
         if replied_to != *ballot {
             return None;
         }
         accepted.insert(from);
-        majority(&turn.view.electorate.voters, |voter| accepted.contains(voter)).then(|| value.clone())
+        majority(&cx.view.electorate.voters, |voter| accepted.contains(voter)).then(|| value.clone())
     }
 
-    fn on_nack(&mut self, turn: &mut Turn<'_>, replied_to: Ballot) {
+    fn on_nack(&mut self, cx: &mut PaxosContext<'_>, replied_to: Ballot) {
         let own = match &self.phase {
             Phase::Preparing { ballot, .. } | Phase::Accepting { ballot, .. } => *ballot,
             Phase::Idle => return,
         };
         if replied_to == own {
-            self.back_off(turn);
+            self.back_off(cx);
         }
     }
 
     /// Abandons a failed ballot. The backoff is random and grows with each failure, so that two proposers do not duel forever.
-    fn back_off(&mut self, turn: &mut Turn<'_>) {
+    fn back_off(&mut self, cx: &mut PaxosContext<'_>) {
         self.failed_ballots = (self.failed_ballots + 1).min(6);
         let longest = self.timeout * (1 << self.failed_ballots);
-        self.not_before = turn.now + longest.mul_f64(0.1 + 0.4 * turn.rng.unit());
+        self.not_before = cx.now + longest.mul_f64(0.1 + 0.4 * cx.rng.unit());
         self.abandon_ballot();
-        self.schedule_recovery(turn);
+        self.schedule_recovery(cx);
     }
 
     fn abandon_ballot(&mut self) {
@@ -190,118 +190,118 @@ impl Paxos {
     }
 
     /// If this voter has accepted a value, schedules a ballot to finish it in case no decision has arrived by then (P4).
-    fn schedule_recovery(&mut self, turn: &mut Turn<'_>) {
-        if turn.ballots.accepted.is_some() && self.due.is_none() {
-            let delay = self.timeout.mul_f64(1.0 + turn.rng.unit());
-            self.due = Some((turn.now + delay).max(self.not_before));
+    fn schedule_recovery(&mut self, cx: &mut PaxosContext<'_>) {
+        if cx.ballots.accepted.is_some() && self.due.is_none() {
+            let delay = self.timeout.mul_f64(1.0 + cx.rng.unit());
+            self.due = Some((cx.now + delay).max(self.not_before));
         }
     }
 
     /// The highest round that this voter has seen or promised.
-    fn highest_round(&self, turn: &Turn<'_>) -> Round {
-        let promised = turn.ballots.promised.map(|promised| promised.round);
+    fn highest_round(&self, cx: &PaxosContext<'_>) -> Round {
+        let promised = cx.ballots.promised.map(|promised| promised.round);
         self.round.max(promised.unwrap_or_default())
     }
 
     fn reply(
         &mut self,
-        turn: &mut Turn<'_>,
+        cx: &mut PaxosContext<'_>,
         to: StorageId,
         act: impl FnOnce(&mut Ballots) -> RegisterMessage,
     ) {
-        let message = act(turn.ballots.to_mut());
-        turn.messages.push((to, message));
-        self.schedule_recovery(turn);
+        let message = act(cx.ballots.to_mut());
+        cx.messages.push((to, message));
+        self.schedule_recovery(cx);
     }
 }
 
 /// The interface to the rest of a voter.
 impl Paxos {
     /// Resets the engine after a new view has been stored.
-    pub(crate) fn start_over(&mut self, now: Duration) {
+    pub(crate) fn reset(&mut self, now: Duration) {
         *self = Self { not_before: now, ..Self::new(self.timeout) };
     }
 
     /// Starts a ballot for `delta`, unless a ballot or a backoff is in progress.
-    pub(crate) fn try_for(&mut self, turn: &mut Turn<'_>, delta: Delta) {
-        if !self.is_trying(turn.now) {
-            self.start_ballot(turn, Some(delta));
+    pub(crate) fn try_propose(&mut self, cx: &mut PaxosContext<'_>, delta: Delta) {
+        if !self.in_progress(cx.now) {
+            self.start_ballot(cx, Some(delta));
         }
     }
 
     /// Handles a message from any voter, including this one. Returns the decided delta, if the message completes a majority.
-    pub(crate) fn hear(
+    pub(crate) fn on_message(
         &mut self,
-        turn: &mut Turn<'_>,
+        cx: &mut PaxosContext<'_>,
         from: StorageId,
         message: &RegisterMessage,
     ) -> Option<Delta> {
-        if !turn.view.electorate.votes(&from) {
+        if !cx.view.electorate.votes(&from) {
             return None;
         }
         match message {
             RegisterMessage::Prepare { ballot } | RegisterMessage::Accept { ballot, .. }
-                if ballot.round.is_absurd_after(self.highest_round(turn)) =>
+                if ballot.round.is_absurd_after(self.highest_round(cx)) =>
             {
                 // Promise nothing, but move the round closer, so that this voter can reply later if the others really are that far ahead.
-                self.round = self.highest_round(turn).towards(ballot.round);
+                self.round = self.highest_round(cx).towards(ballot.round);
             }
             // Never accept a delta that is invalid for the view. All voters check it against the same view.
-            RegisterMessage::Accept { delta, .. } if turn.view.after(delta).is_err() => {}
+            RegisterMessage::Accept { delta, .. } if cx.view.after(delta).is_err() => {}
             RegisterMessage::Prepare { ballot } => {
                 self.round = self.round.max(ballot.round);
-                self.reply(turn, from, |ballots| ballots.prepare(*ballot));
+                self.reply(cx, from, |ballots| ballots.prepare(*ballot));
             }
             RegisterMessage::Accept { ballot, delta } => {
                 self.round = self.round.max(ballot.round);
-                self.reply(turn, from, |ballots| ballots.accept(*ballot, delta));
+                self.reply(cx, from, |ballots| ballots.accept(*ballot, delta));
             }
             RegisterMessage::Promise { ballot, accepted } => {
-                self.on_promise(turn, from, *ballot, accepted.as_ref());
+                self.on_promise(cx, from, *ballot, accepted.as_ref());
             }
-            RegisterMessage::Accepted { ballot } => return self.on_accepted(turn, from, *ballot),
+            RegisterMessage::Accepted { ballot } => return self.on_accepted(cx, from, *ballot),
             RegisterMessage::Beaten { ballot, promised } => {
                 self.round = self.round.towards(promised.round);
-                self.on_nack(turn, *ballot);
+                self.on_nack(cx, *ballot);
             }
         }
         None
     }
 
     /// Handles the timer: retransmits a request, abandons a ballot, or finishes an accepted value (P4).
-    pub(crate) fn wake(&mut self, turn: &mut Turn<'_>) {
+    pub(crate) fn on_timeout(&mut self, cx: &mut PaxosContext<'_>) {
         if self.phase == Phase::Idle {
             // The value may also have been accepted before a restart.
-            self.schedule_recovery(turn);
+            self.schedule_recovery(cx);
         }
-        if self.due.is_none_or(|due| due > turn.now) {
+        if self.due.is_none_or(|due| due > cx.now) {
             return;
         }
         self.due = None;
         match self.phase {
             // This voter has accepted a value, and never saw it decided.
             Phase::Idle => {
-                let proposal = turn.ballots.accepted.clone().map(|(_, delta)| delta);
-                self.start_ballot(turn, proposal);
+                let proposal = cx.ballots.accepted.clone().map(|(_, delta)| delta);
+                self.start_ballot(cx, proposal);
             }
             _ if self.retransmits_left > 0 => {
                 self.retransmits_left -= 1;
-                self.send_request(turn);
+                self.send_request(cx);
             }
             _ => {
                 self.timed_out_ballots = (self.timed_out_ballots + 1).min(Self::PHASE_DOUBLINGS_MAX);
-                self.back_off(turn);
+                self.back_off(cx);
             }
         }
     }
 
     /// When the timer fires next.
-    pub(crate) fn due(&self) -> Option<Duration> {
+    pub(crate) fn next_timeout(&self) -> Option<Duration> {
         self.due
     }
 
     /// Whether a ballot or a backoff is in progress.
-    pub(crate) fn is_trying(&self, now: Duration) -> bool {
+    pub(crate) fn in_progress(&self, now: Duration) -> bool {
         self.phase != Phase::Idle || now < self.not_before
     }
 }

@@ -141,7 +141,7 @@ impl<R: Register> Quorum<R> {
 
     /// Drops all received vouchers, unless this node relies on them.
     pub(crate) fn drop_unused_vouchers(&mut self) {
-        self.vouchers.waive(&mut self.cx, &mut self.leases);
+        self.vouchers.drop_unrenewed(&mut self.cx, &mut self.leases);
     }
 
     /// Whether this node has long been in quorum, but has no valid voucher from this voter.

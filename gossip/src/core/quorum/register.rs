@@ -8,7 +8,7 @@ use super::hard_state::Journal;
 use super::message::{Message, Recipient};
 use super::output::{Output, Outputs};
 use crate::core::context::rng::Rng;
-use crate::core::paxos::{Paxos, RegisterMessage, Turn};
+use crate::core::paxos::{Paxos, PaxosContext, RegisterMessage};
 use crate::core::types::identity::{Incarnation, StorageId};
 use crate::core::view::{Delta, View};
 
@@ -65,8 +65,8 @@ pub struct Desk<'a> {
 
 impl Desk<'_> {
     /// Runs one step of the embedded engine. Its messages are held back until its ballots are persisted.
-    fn turn<T>(&mut self, act: impl FnOnce(&mut Turn<'_>) -> T) -> T {
-        let mut turn = Turn {
+    fn with_context<T>(&mut self, act: impl FnOnce(&mut PaxosContext<'_>) -> T) -> T {
+        let mut cx = PaxosContext {
             now: self.now,
             view: self.view,
             own: self.own,
@@ -75,8 +75,8 @@ impl Desk<'_> {
             messages: Vec::new(),
             rng: self.rng,
         };
-        let result = act(&mut turn);
-        let Turn { ballots, messages, .. } = turn;
+        let result = act(&mut cx);
+        let PaxosContext { ballots, messages, .. } = cx;
         if let Cow::Owned(ballots) = ballots {
             self.journal.change(|durable| durable.ballots = ballots);
         }
@@ -90,11 +90,11 @@ impl Desk<'_> {
 
 impl Register for Paxos {
     fn rebase(&mut self, now: Duration) {
-        self.start_over(now);
+        self.reset(now);
     }
 
     fn propose(&mut self, cx: &mut Desk<'_>, delta: Delta) -> Option<Delta> {
-        cx.turn(|turn| self.try_for(turn, delta));
+        cx.with_context(|cx| self.try_propose(cx, delta));
         None
     }
 
@@ -104,19 +104,19 @@ impl Register for Paxos {
         from: StorageId,
         message: &RegisterMessage,
     ) -> Option<Delta> {
-        cx.turn(|turn| self.hear(turn, from, message))
+        cx.with_context(|cx| self.on_message(cx, from, message))
     }
 
     fn handle_timeout(&mut self, cx: &mut Desk<'_>) -> Option<Delta> {
-        cx.turn(|turn| self.wake(turn));
+        cx.with_context(|cx| self.on_timeout(cx));
         None
     }
 
     fn poll_timeout(&self) -> Option<Duration> {
-        self.due()
+        self.next_timeout()
     }
 
     fn is_busy(&self, now: Duration) -> bool {
-        self.is_trying(now)
+        self.in_progress(now)
     }
 }

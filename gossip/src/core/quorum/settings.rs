@@ -36,7 +36,7 @@ impl Settings {
     /// [`ConfigError`] if they are not. It names the setting that does not fit.
     pub fn check_vouch(&self, length: Duration) -> Result<(), ConfigError> {
         // W grows with the lease length.
-        let demands = self.demands();
+        let demands = self.lease_constraints();
         LeaseConstraints { deaf_after: demands.deaf_after.max(length), ..demands }.check(length)
     }
 
@@ -49,7 +49,7 @@ impl Settings {
         self.check_vouch(length)
     }
 
-    fn demands(&self) -> LeaseConstraints {
+    fn lease_constraints(&self) -> LeaseConstraints {
         let &Self { rho: drift, margin, interval, deaf_after, .. } = self;
         LeaseConstraints { interval, drift, margin, deaf_after }
     }

@@ -168,7 +168,7 @@ impl HealthSources<'_> {
             () if actual.is_some_and(|actual| actual != *storage) => VoterCondition::DiskLost,
             () if !heard || !takes_part || self.detection.doubts(key) => VoterCondition::Silent,
             () if self.quorum.lacks_voucher_from(storage) => {
-                let suspected = slot.is_some_and(|slot| slot.accusers > 0);
+                let suspected = slot.is_some_and(|slot| slot.suspected_by > 0);
                 if suspected { VoterCondition::Silent } else { VoterCondition::DiskFailed }
             }
             () => VoterCondition::Well,

@@ -139,7 +139,7 @@ fn a_life_that_an_owner_of_its_name_outranks_is_not_let_in() {
     let mut record = Record::clone(node.record());
     record.identity = Identity { storage: StorageId([2; 16]), ..first };
     let merged = node.learn_record(&record.clone().into(), true);
-    assert!(matches!(merged, Merged::Over { highest } if highest == incarnation(5)));
+    assert!(matches!(merged, Merged::Ended { highest } if highest == incarnation(5)));
     // This member let the process in before it knew of the lease.
     let mut early = self::node(&[], Some(view_with(None)));
     assert!(matches!(early.learn_record(&record.clone().into(), true), Merged::New));
@@ -153,7 +153,7 @@ fn a_life_that_an_owner_of_its_name_outranks_is_not_let_in() {
     let conflict = node.learn_record(&record.clone().into(), true);
     assert!(matches!(conflict, Merged::Conflict { known } if known == owner.boot), "{conflict:?}");
     record.identity.incarnation = incarnation(6);
-    assert!(matches!(node.learn_record(&record.into(), true), Merged::Reborn(_)));
+    assert!(matches!(node.learn_record(&record.into(), true), Merged::NewIncarnation(_)));
 }
 
 /// A view in which `owner` owns a lease.

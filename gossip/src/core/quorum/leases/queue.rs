@@ -74,7 +74,7 @@ impl RequestQueue {
         }
         match kind {
             Wish::Change { voters, .. } => return reconfig.on_request(cx, &view, (*from, *number), voters),
-            Wish::Acquire { lease } => self.waiters.ask(lease, owner, *number, cx.now.boot),
+            Wish::Acquire { lease } => self.waiters.enqueue(lease, owner, *number, cx.now.boot),
             _ => {}
         }
         let known =

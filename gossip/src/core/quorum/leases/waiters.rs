@@ -31,7 +31,7 @@ impl Waiters {
     const MAX: usize = 256;
 
     /// Records a request for a lease. A new request of the same node goes to the end of the queue.
-    pub(super) fn ask(&mut self, lease: &LeaseName, owner: &Identity, number: u64, now: Duration) {
+    pub(super) fn enqueue(&mut self, lease: &LeaseName, owner: &Identity, number: u64, now: Duration) {
         let new = Waiter { request: (owner.incarnation, number), first: now, last: now };
         let known = self.asked.entry((lease.clone(), owner.id.clone())).or_insert(new);
         *known = if new.request > known.request { new } else { Waiter { last: now, ..*known } };

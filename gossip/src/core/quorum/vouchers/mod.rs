@@ -125,7 +125,7 @@ impl Vouchers {
     }
 
     /// Drops vouchers that will not be renewed. A lease granted on the basis of them could expire at once.
-    pub(super) fn waive(&mut self, cx: &mut Context, leases: &mut Leases) {
+    pub(super) fn drop_unrenewed(&mut self, cx: &mut Context, leases: &mut Leases) {
         if !self.are_expected(leases) {
             self.drop_received(cx, leases);
         }

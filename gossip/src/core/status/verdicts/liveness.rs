@@ -79,7 +79,7 @@ impl Estimates {
     }
 
     /// Forgets the estimate for a member, so that the next one is reported.
-    pub(super) fn start_over(&mut self, key: Key) {
+    pub(super) fn reset_estimate(&mut self, key: Key) {
         if self.common.is_some() {
             self.exceptions.insert(key, None);
             self.dirty.insert(key);

@@ -67,8 +67,8 @@ impl Verdicts {
     }
 
     /// Forgets the estimate for a member, so that the next one is reported.
-    pub(crate) fn start_over(&mut self, key: Key) {
-        self.estimates.start_over(key);
+    pub(crate) fn reset_estimate(&mut self, key: Key) {
+        self.estimates.reset_estimate(key);
     }
 
     /// Reports the verdicts that are new in `view`.
@@ -83,7 +83,7 @@ impl Verdicts {
         }
         decided.sort_by_key(|(epoch, ..)| *epoch);
         for (_, id, incarnation, verdict) in decided {
-            self.estimates.start_over(id.key());
+            self.estimates.reset_estimate(id.key());
             cx.events.push(Event::Verdict { id, incarnation, verdict });
         }
     }

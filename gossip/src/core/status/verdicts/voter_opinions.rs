@@ -46,7 +46,7 @@ impl<'a> VoterOpinions<'a> {
 
     /// Whether a majority of all voters is in touch and trusts a member. A voter in touch counts as trusting itself.
     pub(super) fn trust(&self, member: Key, slot: &Slot) -> bool {
-        if self.accusers.is_some_and(|enough| usize::from(slot.accusers) >= enough) {
+        if self.accusers.is_some_and(|enough| usize::from(slot.suspected_by) >= enough) {
             return false;
         }
         if self.doubted.binary_search(&member).is_err() {
