@@ -102,6 +102,7 @@
 //! Nodes are assumed to be honest. A corrupt datagram, or one from another cluster, is counted and ignored. A forged one is
 //! accepted unless the cluster has keys ([`seal`]). Constants or [`Config`] bound all names, metadata, members and queues.
 
+mod codec;
 mod config;
 pub mod core;
 #[cfg(feature = "tokio")]

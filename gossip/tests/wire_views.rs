@@ -269,7 +269,7 @@ fn a_view_at_all_its_limits_can_be_stored_and_passed_on() {
     );
     assert_eq!(view.electorate.voters.len(), VOTERS_MAX);
     let whole = pack(&view);
-    assert!(whole.len() < (1 << 18) / 3, "{}: see LEN_MAX of wire/pack.rs", whole.len());
+    assert!(whole.len() < (1 << 18) / 3, "{}: see LEN_MAX of codec/pack.rs", whole.len());
     assert_eq!(unpack(&whole), Ok(view.clone()));
     let durable = Durable {
         founders: Some(Founders { voters: large_voters(), vouch_for: longest_vouch() }),

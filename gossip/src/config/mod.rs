@@ -11,12 +11,12 @@ mod text;
 use std::time::Duration;
 
 pub use self::settings::{Config, ConfigBuilder};
+use crate::codec::limits::{DATAGRAM_MAX, SEAL_LEN, SKIPS_MAX};
 use crate::core::quorum::Settings;
 use crate::core::types::identity::NodeId;
 use crate::core::view::VouchFor;
 use crate::error::ConfigError;
 use crate::hash;
-use crate::wire::{DATAGRAM_MAX, Pace, SEAL_LEN};
 
 /// The name of a cluster and what is derived from it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -60,7 +60,7 @@ impl Config {
     /// How many consecutive heartbeats a link at the reduced rate skips. Enough remain that no node seems deaf.
     pub(crate) fn heartbeats_spared(&self) -> u8 {
         let period = self.watch_interval.min(self.deaf_after / 10);
-        (1..=Pace::SKIPS_MAX).rfind(|skips| self.interval * u32::from(skips + 1) <= period).unwrap_or(0)
+        (1..=SKIPS_MAX).rfind(|skips| self.interval * u32::from(skips + 1) <= period).unwrap_or(0)
     }
 
     /// The names of the initial voters, sorted. Empty if this node was given none.

@@ -14,7 +14,7 @@
 //! | `quorum` | bootstrap, eviction, vouchers, leases, reconfiguration and catch-up |
 //! | `view`, `paxos` | the decided state, and the consensus on each change to it |
 //! | `status` | verdicts, the health of the voters and the cluster version |
-//! | `clock_offset` | clock offsets and cluster time |
+//! | `peer_clock`, `clock_offset` | bounds on one neighbour's clock; offsets between all clocks, and cluster time |
 //! | `context` | what all components share: identity, time, timers and output queues |
 //! | `types`, `events` | plain data, events and counters |
 
@@ -26,6 +26,7 @@ mod lifecycle;
 mod membership;
 mod node;
 pub(crate) mod paxos;
+pub(crate) mod peer_clock;
 pub mod quorum;
 pub(crate) mod status;
 pub(crate) mod types;

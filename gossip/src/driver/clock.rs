@@ -6,7 +6,7 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use rustix::time::{ClockId, clock_gettime};
 
 use crate::Now;
-use crate::core::clock_offset;
+use crate::core::peer_clock::offset::READ_TIME_MAX_US;
 use crate::core::types::time::Moment;
 
 /// The CPU time that this thread has used. `None` except on Linux.
@@ -124,7 +124,7 @@ fn shifted(wall: SystemTime, by: i64) -> SystemTime {
 }
 
 /// The longest that reading the clocks may take.
-const READ_TIME_MAX: Duration = Duration::from_micros(clock_offset::READING as u64);
+const READ_TIME_MAX: Duration = Duration::from_micros(READ_TIME_MAX_US as u64);
 
 #[derive(Debug, Clone, Copy)]
 struct Reading {

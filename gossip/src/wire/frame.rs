@@ -6,9 +6,9 @@ use bincode::serde::{borrow_decode_from_slice, encode_into_slice};
 use serde::Deserialize;
 
 use super::DATAGRAM_MAX;
-use super::bounded::Tag;
 use super::message::{Head, Item};
-use super::minor::Minor;
+use crate::codec::bounded::Tag;
+use crate::codec::minor::Minor;
 use crate::config::{Cluster, Config};
 use crate::core::types::identity::InstanceId;
 

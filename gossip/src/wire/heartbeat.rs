@@ -4,7 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::bounded::{Age, Count, HeartbeatInterval, Micros, Tag};
+use crate::codec::bounded::{Age, Count, HeartbeatInterval, Micros, Tag};
 use crate::core::types::{identity::Key, standing::Standing};
 use crate::core::view::{Epoch, VOTERS_MAX, VouchFor};
 
@@ -118,7 +118,7 @@ pub struct Pace {
 impl Pace {
     pub(super) const KIND: u16 = 4;
     /// The most heartbeats that may be skipped in a row, because every fourth carries a survey.
-    pub const SKIPS_MAX: u8 = 3;
+    pub const SKIPS_MAX: u8 = crate::codec::limits::SKIPS_MAX;
 
     /// Clamps both numbers to [`SKIPS_MAX`](Self::SKIPS_MAX).
     pub fn new(skips: u8, spares: u8) -> Self {

@@ -5,10 +5,10 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::bounded::{Padding, Tag};
 use super::heartbeat::Heartbeat;
 use super::membership::Refusal;
-use super::minor::Minor;
+use crate::codec::bounded::{Padding, Tag};
+use crate::codec::minor::Minor;
 use crate::core::quorum::Envelope;
 use crate::core::types::identity::{Incarnation, InstanceId, Key, Version};
 use crate::core::types::opinion::Opinions;

@@ -1,6 +1,6 @@
 //! The wire format: encodes and decodes datagrams, and enforces all limits on them.
 //!
-//! Decoding turns untrusted bytes into validated values or a [`Reject`]. No other module uses `bincode`.
+//! Decoding turns untrusted bytes into validated values or a [`Reject`]. Only this module and `codec` use `bincode`.
 //!
 //! ```text
 //!  0      2         3       4             8                n−4       n ≤ 1,200
@@ -18,7 +18,6 @@
 //! The module is public for dissectors, fuzzers and simulators. Its types are as stable as the rest of the API: only
 //! those that are `#[non_exhaustive]` grow.
 
-mod bounded;
 mod broadcast;
 pub(crate) mod classify;
 mod extensions;
@@ -26,10 +25,10 @@ pub(crate) mod frame;
 mod heartbeat;
 pub(crate) mod membership;
 mod message;
-mod minor;
-mod pack;
 
-pub use bounded::{Age, Bytes, Count, HeartbeatInterval, Micros, Padding, Tag};
+pub use crate::codec::bounded::{Age, Bytes, Count, HeartbeatInterval, Micros, Padding, Tag};
+pub use crate::codec::minor::Minor;
+pub use crate::codec::pack::{UnpackError, pack, unpack};
 pub use broadcast::Hint;
 pub use classify::looks_like_heartbeat;
 pub use extensions::{History, More};
@@ -37,16 +36,10 @@ pub use frame::{Encoder, Frame, Reject, decode, reseal};
 pub use heartbeat::{Ack, Contact, Heartbeat, Pace, Survey, Time, Voucher};
 pub use membership::{Caller, Reach, Reachability};
 pub use message::{Bucket, Head, Item, Stamp, Sums};
-pub use minor::Minor;
-pub use pack::{UnpackError, pack, unpack};
 
+pub use crate::codec::limits::DATAGRAM_MAX;
+pub(crate) use crate::codec::limits::SEAL_LEN;
 pub use crate::core::paxos::{Ballot, RegisterMessage, Round};
 pub use crate::core::quorum::{Envelope, Message, Standing};
 pub use crate::core::types::identity::{InstanceId, Key, Life};
 pub use crate::core::types::opinion::{Doubt, Doubts, Level, Opinions};
-
-/// The largest datagram, in bytes. It fits the minimum IPv6 MTU, with a margin for tunnels.
-pub const DATAGRAM_MAX: usize = 1200;
-
-/// The most bytes that encryption adds to a datagram.
-pub(crate) const SEAL_LEN: usize = 22;

@@ -5,7 +5,7 @@ use std::time::Duration;
 use super::bounds::Bounds;
 use super::local::wall_raw_offset;
 use super::median::Middle;
-use super::offset::{Ahead, max_drift, micros};
+use crate::core::peer_clock::offset::{Ahead, STEP_MIN_US, max_drift, micros};
 use crate::core::types::time::{Moment, Now};
 
 /// The cluster time as one node knows it: the median of the voters' wall clocks.
@@ -50,7 +50,7 @@ impl Clock {
     pub(super) fn raw_offset(&self, now: Now) -> Option<Ahead> {
         let (boot, raw) = (now.boot.saturating_sub(self.at.boot), now.raw.saturating_sub(self.at.raw));
         // While the host is suspended, `boot` advances and `raw` does not.
-        let slept = micros(boot) - micros(raw) > micros(raw) / 8 + super::STEP_MIN_US;
+        let slept = micros(boot) - micros(raw) > micros(raw) / 8 + STEP_MIN_US;
         if slept || boot > self.good_for {
             return None;
         }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::offset::{Ahead, max_drift, micros};
+use crate::core::peer_clock::offset::{Ahead, READ_TIME_MAX_US, STEP_MIN_US, max_drift, micros};
 use crate::core::types::time::{Moment, Now};
 
 /// The state of this host's clocks, from their latest readings.
@@ -44,17 +44,17 @@ impl LocalClocks {
         let (boot, raw) = (now.boot.saturating_sub(before.boot), now.raw.saturating_sub(before.raw));
         let (boot, raw) = (micros(boot), micros(raw));
         // Time daemons slew clocks by up to a twelfth.
-        let slept = boot - raw > raw / 8 + super::STEP_MIN_US;
+        let slept = boot - raw > raw / 8 + STEP_MIN_US;
         let by = match (before.wall, now.wall) {
             (Some(before), Some(now)) => micros(now) - micros(before) - boot,
             _ => 0,
         };
-        if by.abs() > 2 * super::READING + max_drift(drift, boot) {
+        if by.abs() > 2 * READ_TIME_MAX_US + max_drift(drift, boot) {
             self.stepped_at = Some(now.boot);
         }
         match () {
             () if slept => ClockEvent::Suspended,
-            () if by.abs() > super::STEP_MIN_US.max(max_drift(drift, boot)) => ClockEvent::Stepped(by),
+            () if by.abs() > STEP_MIN_US.max(max_drift(drift, boot)) => ClockEvent::Stepped(by),
             () => ClockEvent::Nothing,
         }
     }
@@ -66,7 +66,7 @@ impl LocalClocks {
             let raw = micros(now.raw.saturating_sub(since.raw));
             let apart = micros(now.boot.saturating_sub(since.boot)) - raw;
             // The remaining fifth of the drift limit covers the error of the `raw` clock itself.
-            apart.abs() > 2 * super::READING + max_drift(0.8 * drift, raw)
+            apart.abs() > 2 * READ_TIME_MAX_US + max_drift(0.8 * drift, raw)
         };
         if self.since.iter().flatten().any(exceeds_drift) {
             (self.unsteady, self.since, self.ticks) = (Self::RATE_WINDOW_TICKS, [None, Some(now)], 0);
@@ -91,7 +91,7 @@ impl LocalClocks {
 /// How far the wall clock was ahead of the `raw` clock in this reading.
 pub(super) fn wall_raw_offset(now: Now) -> Option<Ahead> {
     let ahead = micros(now.wall?) - micros(now.raw);
-    Some(Ahead { at_least: ahead - 1, at_most: ahead + 1 + super::READING })
+    Some(Ahead { at_least: ahead - 1, at_most: ahead + 1 + READ_TIME_MAX_US })
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! Bounds on the median of the voters' clocks, of which some are bounded, some unknown, and one may be this node's own.
 
-use super::offset::Ahead;
+use crate::core::peer_clock::offset::Ahead;
 use crate::core::view::VOTERS_MAX;
 
 /// The bounds of an unknown clock: negative and positive infinity.

@@ -1,43 +1,36 @@
 //! Bounds on the offsets between the nodes' wall clocks, and on the cluster time.
 //!
-//! From heartbeats and readings of this host's clocks, this module derives bounds on each neighbour's wall clock ([`PeerClock`], one
+//! From heartbeats and readings of this host's clocks, this module derives bounds on each neighbour's wall clock (`PeerClock`, one
 //! per peer), the median of the voters' clocks ([`Clock`]), and events for clocks that are wrong. It computes only bounds, never
 //! estimates: it relies on causality and on clock rates within `clock_drift_max`, and neither halves a round trip nor averages.
 //!
 //! All offsets are in microseconds, relative to this node's `raw` clock, which is never slewed or set.
 
-mod alarm;
 mod bounds;
 mod cluster_clock;
 mod local;
 mod median;
-mod offset;
-pub(crate) mod peer_clock;
-mod send_time;
 
 use std::time::Duration;
 
-use self::alarm::{AlarmChange, Debounce, OffsetAlarm};
 pub use self::bounds::{Bounds, Order};
 pub use self::cluster_clock::Clock;
 use self::local::{ClockEvent, LocalClocks, wall_raw_offset};
 use self::median::Middle;
-pub use self::offset::Ahead;
-use self::send_time::SendTime;
 use super::context::Context;
 use crate::core::detection::Detection;
 use crate::core::detection::peer::Peer;
 use crate::core::events::event::Event;
 use crate::core::membership::Membership;
+use crate::core::peer_clock::alarm::{AlarmChange, Debounce, OffsetAlarm};
+use crate::core::peer_clock::offset;
+pub use crate::core::peer_clock::offset::Ahead;
+use crate::core::peer_clock::send_time::SendTime;
 use crate::core::types::identity::NodeId;
 use crate::core::types::time::{Moment, Now};
 use crate::core::view::View;
 use crate::wire::{Age, Heartbeat, Time};
 
-/// The longest that reading all clocks may take, in microseconds. A slower reading is discarded.
-pub(crate) const READING: i64 = 20;
-/// A wall clock that has jumped by more than this many microseconds counts as stepped.
-const STEP_MIN_US: i64 = 1_000;
 /// How many intervals a neighbour's clock sample, or this node's cluster time, stays valid without an update.
 const SAMPLE_TTL: u32 = 20;
 /// The same for a cluster time that neighbours relay from the voters. It is longer, since each hop takes a few intervals.

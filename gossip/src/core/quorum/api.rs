@@ -8,12 +8,12 @@ use super::leases::holder::Wanted;
 use super::machine::Quorum;
 use super::message::{Envelope, Message, Recipient, Wish};
 use super::register::Register;
+use crate::codec::Minor;
 use crate::core::types::identity::{Identity, Incarnation, NodeId, StorageId};
 use crate::core::types::standing::Standing;
 use crate::core::types::time::{Moment, Now};
 use crate::core::view::{Epoch, GenesisId, LeaseName, Names, View, VouchFor};
 use crate::error::ConfigError;
-use crate::wire::Minor;
 
 /// Views, storage and bootstrap.
 impl<R: Register> Quorum<R> {

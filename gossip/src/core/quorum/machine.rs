@@ -17,13 +17,13 @@ use super::reconfig::Reconfig;
 use super::register::{Desk, Register};
 use super::settings::Settings;
 use super::vouchers::Vouchers;
+use crate::codec::Minor;
 use crate::core::context::rng::Rng;
 use crate::core::events::event::Event;
 use crate::core::paxos::{Paxos, RegisterMessage};
 use crate::core::types::identity::{Identity, StorageId};
 use crate::core::types::time::Now;
 use crate::core::view::{Delta, Epoch, GenesisId, View};
-use crate::wire::Minor;
 
 /// During a mass failure, messages trigger at most this many evaluations of the rules in one interval.
 const EVALUATIONS_MAX: u32 = 32;

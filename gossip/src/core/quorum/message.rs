@@ -4,12 +4,12 @@ use std::net::SocketAddr;
 
 use serde::{Deserialize, Serialize};
 
+use crate::codec::{Bytes, Minor, Tag};
 use crate::core::paxos::RegisterMessage;
 use crate::core::types::identity::{Identity, NodeId, StorageId};
 use crate::core::types::opinion::Opinion;
 use crate::core::types::standing::Denial;
 use crate::core::view::{Delta, Epoch, Founders, GenesisId, LeaseName, Names, Subject, VouchFor};
-use crate::wire::{Bytes, Minor, Tag};
 
 /// A quorum message with the sender's cluster id and storage id.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]

@@ -6,8 +6,8 @@ use super::epoch::Epoch;
 use super::lease_length::VouchFor;
 use super::table::Table;
 use super::voters::Voters;
+use crate::codec::Minor;
 use crate::core::types::identity::{Identity, Incarnation, NodeId};
-use crate::wire::Minor;
 
 /// All incarnations of a node up to and including a given one (X@i in `docs/protocol.md`). Suspensions, vouchers, certificates
 /// and evictions apply to this whole range.

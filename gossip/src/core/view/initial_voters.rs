@@ -24,7 +24,7 @@ pub struct Founders {
 impl Founders {
     /// The cluster id, which is the hash of this list.
     pub fn id(&self) -> GenesisId {
-        GenesisId(hash::bytes(&crate::wire::pack(self)))
+        GenesisId(hash::bytes(&crate::codec::pack(self)))
     }
 
     /// The first view of the cluster.

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
-use crate::wire::Minor;
+use crate::codec::Minor;
 
 /// The lease length, L_v, for which a voucher lasts: 50 ms to 10 min, in milliseconds.
 ///
@@ -117,7 +117,7 @@ impl<'de> Deserialize<'de> for VouchFor {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::wire::{pack, unpack};
+    use crate::codec::{pack, unpack};
 
     #[test]
     fn version_0_encodes_as_a_plain_length_and_higher_versions_are_distinguishable() {

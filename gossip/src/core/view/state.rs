@@ -9,9 +9,9 @@ use super::epoch::{Epoch, GenesisId};
 use super::lease_length::VouchFor;
 use super::table::Table;
 use super::voters::{Electorate, Voters};
+use crate::codec::Minor;
 use crate::core::types::identity::{Identity, Incarnation, NodeId};
 use crate::hash;
-use crate::wire::Minor;
 
 /// The maximum number of suspensions in a view.
 pub const SUSPENDED_MAX: usize = 64;
@@ -160,7 +160,7 @@ impl View {
 
     /// The hash of the whole view. A delta is sent with the hash of the view to which it applies.
     pub fn hash(&self) -> u64 {
-        hash::bytes(&crate::wire::pack(self))
+        hash::bytes(&crate::codec::pack(self))
     }
 
     /// The view that results from applying `delta` to this one.

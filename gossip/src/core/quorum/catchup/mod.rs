@@ -9,11 +9,11 @@ use std::time::Duration;
 use self::snapshot::{Download, Header, Snapshots};
 use super::context::Context;
 use super::message::{Message, Recipient};
+use crate::codec::{self, Bytes, Minor};
 use crate::core::events::event::Event;
 use crate::core::types::identity::Identity;
 use crate::core::view::{Delta, Epoch, GenesisId, View};
 use crate::hash;
-use crate::wire::{self, Bytes, Minor};
 
 /// The maximum number of decisions kept. A node that is further behind gets a snapshot.
 const LOG_MAX: usize = 64;
@@ -130,7 +130,7 @@ impl Catchup {
             self.fetch(cx, from);
             return None;
         };
-        let view: Option<View> = wire::unpack(&bytes).ok();
+        let view: Option<View> = codec::unpack(&bytes).ok();
         // A snapshot that matches its hash and cannot be read is not corrupt: a later release has written it.
         if view.as_ref().is_none_or(|view| view.level() > Minor::LEVEL) && hash::bytes(&bytes) == hash {
             self.mark_outdated(cx);

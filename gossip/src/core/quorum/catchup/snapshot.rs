@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
+use crate::codec::{self, Bytes};
 use crate::core::quorum::context::Context;
 use crate::core::quorum::message::{Message, Recipient};
 use crate::core::view::Epoch;
-use crate::wire::{self, Bytes};
 
 /// How long a snapshot is kept after the last request for a part of it.
 const UPLOAD_TIMEOUT: Duration = Duration::from_secs(30);
@@ -94,7 +94,7 @@ impl Snapshots {
         // that is being read stays the same to its end; otherwise no download could finish while views change quickly.
         let recent = |old: &Upload| view.epoch.get().saturating_sub(old.epoch.get()) < kept as u64 / 2;
         let usable = |old: &Upload| now < old.until && (at != 0 || recent(old) && Some(old.epoch) > after);
-        let fresh = || Upload { epoch: view.epoch, hash: cx.hash, bytes: wire::pack(&**view), until: now };
+        let fresh = || Upload { epoch: view.epoch, hash: cx.hash, bytes: codec::pack(&**view), until: now };
         let upload = self.upload.take().filter(usable).unwrap_or_else(fresh);
         let Upload { epoch, hash, bytes, until } = self.upload.insert(upload);
         *until = now + UPLOAD_TIMEOUT;

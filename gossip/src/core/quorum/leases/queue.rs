@@ -5,12 +5,12 @@ use std::hash::{Hash, Hasher};
 use std::time::Duration;
 
 use super::waiters::Waiters;
+use crate::codec::Minor;
 use crate::core::quorum::message::{Message, Recipient, Wish};
 use crate::core::quorum::{catchup::Catchup, context::Context, observations::Witness, reconfig::Reconfig};
 use crate::core::types::identity::{Identity, NodeId, StorageId};
 use crate::core::types::standing::Denial;
 use crate::core::view::{Delta, Inapplicable, Subject, View};
-use crate::wire::Minor;
 
 /// The maximum length of the queue. Beyond that a request is dropped, and its sender retries.
 const QUEUE_MAX: usize = 256;

@@ -11,11 +11,11 @@ use std::time::Duration;
 use super::context::Context;
 use super::message::{Message, Recipient};
 use super::observations::Witness;
+use crate::codec::Minor;
 use crate::core::types::identity::{Identity, NodeId, StorageId};
 use crate::core::types::standing::Denial;
 use crate::core::types::time::Moment;
 use crate::core::view::{Delta, Epoch, Names, View, Voters, majority};
-use crate::wire::Minor;
 
 /// A joint configuration is aborted if no switch follows within this many lease lengths.
 const ABORT_AFTER_LEASES: u32 = 20;

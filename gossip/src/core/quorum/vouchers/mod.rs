@@ -13,11 +13,11 @@ use self::{given::Vouching, lifecycle::Lifecycle, received::Vouched};
 use super::context::Context;
 use super::leases::holder::Leases;
 use super::settings::lease_of;
+use crate::codec::Minor;
 use crate::core::types::identity::{Identity, StorageId};
 use crate::core::types::standing::Standing;
 use crate::core::types::time::Moment;
 use crate::core::view::{Epoch, View, VouchFor};
-use crate::wire::Minor;
 
 #[derive(Debug, Clone)]
 pub(crate) struct Vouchers {

@@ -9,8 +9,8 @@ use super::offset::{max_drift, micros};
 /// They assume only causality: it was sent after the heartbeat that it acknowledges had arrived, and before this node received it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct SendTime {
-    pub(super) earliest: i64,
-    pub(super) latest: i64,
+    pub(crate) earliest: i64,
+    pub(crate) latest: i64,
 }
 
 impl SendTime {

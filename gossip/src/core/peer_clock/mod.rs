@@ -1,10 +1,14 @@
 //! Measures one neighbour's clocks from its heartbeats.
 
+pub(crate) mod alarm;
+pub(crate) mod offset;
+pub(crate) mod send_time;
+
 use std::time::Duration;
 
-use super::alarm::OffsetAlarm;
-use super::offset::{Ahead, max_drift, micros};
-use super::send_time::SendTime;
+use self::alarm::OffsetAlarm;
+use self::offset::{Ahead, max_drift, micros};
+use self::send_time::SendTime;
 
 /// The measurements of the clocks of one incarnation of a neighbour. They are dropped with the neighbour.
 #[derive(Debug, Clone, Default)]
@@ -17,18 +21,18 @@ pub(crate) struct PeerClock {
     /// The offset of its wall clock from its `boot` clock, from its latest survey.
     wall: Option<Sample>,
     /// Whether its wall clock is known to be wrong.
-    pub(super) alarm: OffsetAlarm,
+    pub(crate) alarm: OffsetAlarm,
 }
 
 /// An offset between two clocks, and the time of the measurement on this node's `raw` clock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Sample {
-    pub(super) ahead: Ahead,
-    pub(super) at: i64,
+pub(crate) struct Sample {
+    pub(crate) ahead: Ahead,
+    pub(crate) at: i64,
 }
 
 impl Sample {
-    pub(super) fn offset_at(self, now: i64, drift: f64) -> Ahead {
+    pub(crate) fn offset_at(self, now: i64, drift: f64) -> Ahead {
         self.ahead.widened(max_drift(drift, now - self.at))
     }
 }
@@ -43,7 +47,7 @@ impl PeerClock {
 
     /// Drops samples that are too old for a heartbeat with this `sent_at` and `interval`. A neighbour that sends its wall clock
     /// guarantees a steady rate only for its last ten intervals, and its clocks may have been slewed before that.
-    pub(super) fn expire(&mut self, sent_at: SendTime, interval: Duration) {
+    pub(crate) fn expire(&mut self, sent_at: SendTime, interval: Duration) {
         let oldest = sent_at.latest - Self::SAMPLE_INTERVALS_MAX * micros(interval);
         for sample in &mut self.boot_offset {
             sample.take_if(|sample| sample.at < oldest);
@@ -51,7 +55,7 @@ impl PeerClock {
     }
 
     /// Records a heartbeat that was sent within `sent_at`, when the neighbour's `boot` clock showed `sent`.
-    pub(super) fn record_heartbeat(&mut self, sent: Duration, sent_at: SendTime, drift: f64) {
+    pub(crate) fn record_heartbeat(&mut self, sent: Duration, sent_at: SendTime, drift: f64) {
         let mut sent = micros(sent);
         if let Some(before) = self.sent {
             let wraps = (before - sent + Self::WRAP_US / 2).div_euclid(Self::WRAP_US);
@@ -71,7 +75,7 @@ impl PeerClock {
 
     /// Records the wall clock in the newest heartbeat, which is `None` if the neighbour's clocks are not steady. Returns the size
     /// of the step if that clock was stepped since the previous survey.
-    pub(super) fn record_wall(
+    pub(crate) fn record_wall(
         &mut self,
         wall: Option<Duration>,
         sent_at: SendTime,
@@ -84,11 +88,11 @@ impl PeerClock {
         };
         let ahead = micros(wall) - sent;
         // Both are truncated to microseconds, and are not read at the same instant.
-        let ahead = Ahead { at_least: ahead - 1, at_most: ahead + 1 + super::READING };
+        let ahead = Ahead { at_least: ahead - 1, at_most: ahead + 1 + offset::READ_TIME_MAX_US };
         self.wall = Some(Sample { ahead, at: sent_at.earliest });
         let before = before?;
         let by = ahead.at_least - before.ahead.at_least;
-        let step_min = super::STEP_MIN_US.max(2 * max_drift(drift, sent_at.latest - before.at));
+        let step_min = offset::STEP_MIN_US.max(2 * max_drift(drift, sent_at.latest - before.at));
         (by.abs() > step_min).then_some(by)
     }
 
@@ -99,14 +103,14 @@ impl PeerClock {
     }
 
     /// How far the neighbour's wall clock is ahead of this node's `raw` clock, and the maximum age of that sample.
-    pub(super) fn wall(&self, now: i64, drift: f64) -> Option<(Ahead, Duration)> {
+    pub(crate) fn wall(&self, now: i64, drift: f64) -> Option<(Ahead, Duration)> {
         let wall = self.wall?;
         let age = u64::try_from(now - wall.at).unwrap_or(0);
         Some((self.boot_offset(now, drift)?.plus(wall.ahead), Duration::from_micros(age)))
     }
 
     /// Drops all samples, because this node's own clock has stood still.
-    pub(super) fn forget(&mut self) {
+    pub(crate) fn forget(&mut self) {
         (self.boot_offset, self.wall) = ([None; Self::SAMPLES], None);
     }
 }

@@ -1,4 +1,4 @@
-//! Minor versions of the wire format, and how to extend it.
+//! Minor versions of the wire format.
 //!
 //! The version byte of a datagram tells the receiver which minor version the sender can decode. All other nodes learn
 //! that from the boot id, which is the one part of a record that every release forwards unchanged.
@@ -6,22 +6,8 @@
 //! | minor | reads in addition |
 //! | --- | --- |
 //! | 0 | nothing: version 0.1.0 does not announce what it reads |
-//! | 1 | version 0.2.0: [`Item::More`](super::Item::More) after any head, which is skipped if its kind is unknown; names of keys; with the key, encrypted datagrams; cluster version 1; and its sender reads its clocks together |
-//! | 2 | [`Reachability`](super::Reachability) and [`Caller`](super::Caller); between two such nodes, digests cover reachable members only |
-//!
-//! Programs may match [`Head`](super::Head), [`Item`](super::Item) and [`Message`](super::Message) exhaustively and build the structs in
-//! them, so none of these gains a variant or a field. To add to the wire:
-//!
-//! | what | how |
-//! | --- | --- |
-//! | data on an existing message | a kind of [`More`](super::More), which is `#[non_exhaustive]`. A receiver skips kinds that it does not know. Nodes of minor version 0 refuse the datagram, so do not send them one |
-//! | a message that needs no reply | a kind of `More` after [`Head::Delta`](super::Head::Delta), which has no effect by itself |
-//! | a message that needs a reply | the same, to receivers of the new minor version; the old way for the others |
-//! | a [`Refusal`](crate::Refusal), which is `#[non_exhaustive]` | a variant at the end, to receivers of the new minor version; older nodes get the nearest one that they know |
-//! | anything in a record or in opinions | only when all members can read it, and with a new version of the record |
-//! | a field at the end of a message | never: its bytes could be read as an item |
-//! | anything in views or deltas | from a higher cluster version on ([`Minor::LEVEL`]): voters compare hashes of them |
-//! | anything else in state files | with another format (`driver::storage`) |
+//! | 1 | version 0.2.0: [`Item::More`](crate::wire::Item::More) after any head, which is skipped if its kind is unknown; names of keys; with the key, encrypted datagrams; cluster version 1; and its sender reads its clocks together |
+//! | 2 | [`Reachability`](crate::wire::Reachability) and [`Caller`](crate::wire::Caller); between two such nodes, digests cover reachable members only |
 
 use crate::core::types::identity::BootId;
 
@@ -65,7 +51,7 @@ impl Minor {
     }
 
     /// Extracts the lower half of a version byte.
-    pub(super) const fn of_version(version: u8) -> Self {
+    pub(crate) const fn of_version(version: u8) -> Self {
         Self(version & Self::MAX)
     }
 

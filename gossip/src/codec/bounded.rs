@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
+use super::limits::DATAGRAM_MAX;
 use crate::core::types::identity::InstanceId;
 
 /// Microseconds on some node's clock, below 2⁴⁸ (nine years), in six bytes.
@@ -142,11 +143,11 @@ impl Age {
         Self(parts.unwrap_or(Self::UNKNOWN))
     }
 
-    pub(super) fn to_byte(self) -> u8 {
+    pub(crate) fn to_byte(self) -> u8 {
         self.0
     }
 
-    pub(super) fn of_byte(parts: u8) -> Self {
+    pub(crate) fn of_byte(parts: u8) -> Self {
         Self(parts)
     }
 
@@ -161,11 +162,11 @@ impl Age {
 pub struct Padding(u16);
 
 impl Padding {
-    const ZEROS: [u8; super::DATAGRAM_MAX] = [0; super::DATAGRAM_MAX];
+    const ZEROS: [u8; DATAGRAM_MAX] = [0; DATAGRAM_MAX];
 
     /// `len` bytes, at most the size of a datagram.
     pub fn of(len: usize) -> Self {
-        Self(len.min(super::DATAGRAM_MAX) as u16)
+        Self(len.min(DATAGRAM_MAX) as u16)
     }
 }
 

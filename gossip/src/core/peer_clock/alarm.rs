@@ -6,39 +6,39 @@ use super::offset::Ahead;
 
 /// Reports a condition once it has held in several consecutive surveys.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(super) struct Debounce {
+pub(crate) struct Debounce {
     seen: u8,
-    pub(super) reported: bool,
+    pub(crate) reported: bool,
 }
 
 impl Debounce {
     const SURVEYS: u8 = 3;
 
     /// Counts a survey in which the condition holds. Returns whether to report it now.
-    pub(super) fn observe(&mut self) -> bool {
+    pub(crate) fn observe(&mut self) -> bool {
         self.seen = (self.seen + 1).min(Self::SURVEYS);
         self.seen == Self::SURVEYS && !std::mem::replace(&mut self.reported, true)
     }
 
     /// Restarts the count. A condition that was reported stays reported until [`clear`](Self::clear).
-    pub(super) fn restart(&mut self) {
+    pub(crate) fn restart(&mut self) {
         self.seen = 0;
     }
 
     /// Ends the condition. Returns whether it had been reported.
-    pub(super) fn clear(&mut self) -> bool {
+    pub(crate) fn clear(&mut self) -> bool {
         std::mem::take(self).reported
     }
 }
 
 /// Whether one clock is known to be wrong.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(super) struct OffsetAlarm {
+pub(crate) struct OffsetAlarm {
     off: Debounce,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum AlarmChange {
+pub(crate) enum AlarmChange {
     /// The clock is certainly too far from the cluster time.
     Off,
     /// The clock is certainly within the limit again.
@@ -47,7 +47,7 @@ pub(super) enum AlarmChange {
 
 impl OffsetAlarm {
     /// Checks a clock's offset from the cluster time. To avoid flapping, a wrong clock recovers only within four fifths of the limit.
-    pub(super) fn check(&mut self, ahead: Ahead, limit: Duration) -> Option<AlarmChange> {
+    pub(crate) fn check(&mut self, ahead: Ahead, limit: Duration) -> Option<AlarmChange> {
         if ahead.is_beyond(limit) {
             return self.off.observe().then_some(AlarmChange::Off);
         }
@@ -56,11 +56,11 @@ impl OffsetAlarm {
     }
 
     /// Records a survey in which the clock could not be checked.
-    pub(super) fn skip(&mut self) {
+    pub(crate) fn skip(&mut self) {
         self.off.restart();
     }
 
-    pub(super) fn is_off(&self) -> bool {
+    pub(crate) fn is_off(&self) -> bool {
         self.off.reported
     }
 }

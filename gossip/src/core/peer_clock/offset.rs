@@ -5,6 +5,12 @@ use std::time::Duration;
 
 pub use crate::core::types::time::Ahead;
 
+/// The longest that reading all clocks may take, in microseconds. A slower reading is discarded.
+pub(crate) const READ_TIME_MAX_US: i64 = 20;
+
+/// A wall clock that has jumped by more than this many microseconds counts as stepped.
+pub(crate) const STEP_MIN_US: i64 = 1_000;
+
 impl Ahead {
     /// The uncertainty: the distance between the bounds.
     pub fn width(self) -> Duration {
@@ -24,7 +30,7 @@ impl Ahead {
     }
 
     /// The offset of the first clock from a third one, given the offset `other` of the second from the third.
-    pub(super) fn plus(self, other: Self) -> Self {
+    pub(crate) fn plus(self, other: Self) -> Self {
         Self {
             at_least: self.at_least.saturating_add(other.at_least),
             at_most: self.at_most.saturating_add(other.at_most),
@@ -32,7 +38,7 @@ impl Ahead {
     }
 
     /// The offset of the first clock from a third one, given the offset `other` of the third from the second.
-    pub(super) fn minus(self, other: Self) -> Self {
+    pub(crate) fn minus(self, other: Self) -> Self {
         Self {
             at_least: self.at_least.saturating_sub(other.at_most),
             at_most: self.at_most.saturating_sub(other.at_least),
@@ -40,12 +46,12 @@ impl Ahead {
     }
 
     /// These bounds after the clocks may have drifted apart by `by`.
-    pub(super) fn widened(self, by: i64) -> Self {
+    pub(crate) fn widened(self, by: i64) -> Self {
         Self { at_least: self.at_least.saturating_sub(by), at_most: self.at_most.saturating_add(by) }
     }
 
     /// The intersection of both bounds, or `None` if they contradict each other.
-    pub(super) fn intersect(self, other: Self) -> Option<Self> {
+    pub(crate) fn intersect(self, other: Self) -> Option<Self> {
         let intersect =
             Self { at_least: self.at_least.max(other.at_least), at_most: self.at_most.min(other.at_most) };
         (intersect.at_least <= intersect.at_most).then_some(intersect)
@@ -67,15 +73,15 @@ impl fmt::Display for Ahead {
 }
 
 /// The limit to which times are clamped, in microseconds, so that a sum of a few cannot overflow.
-pub(super) const MAX_US: i64 = 1 << 60;
+pub(crate) const MAX_US: i64 = 1 << 60;
 
 /// Whole microseconds, rounded down.
-pub(super) fn micros(time: Duration) -> i64 {
+pub(crate) fn micros(time: Duration) -> i64 {
     i64::try_from(time.as_micros()).unwrap_or(MAX_US).min(MAX_US)
 }
 
 /// How far two clocks may drift apart in `elapsed` microseconds, if their rates differ by at most `drift`.
-pub(super) fn max_drift(drift: f64, elapsed: i64) -> i64 {
+pub(crate) fn max_drift(drift: f64, elapsed: i64) -> i64 {
     let exact = elapsed.unsigned_abs() as f64 * drift;
     let truncated = exact as i64;
     // Round up by hand: `ceil` is a function call on common CPUs, and this runs several times per heartbeat.
