@@ -185,7 +185,7 @@ fn who_has_seen_its_own_end_decided_counts_itself_out_for_ever() {
         assert!(!node.chain.is_gone(&id("x"), life(3)), "it has made room");
         assert_eq!(node.quorum.standing(), Standing::Evicted, "at once: {at_once}");
         let floor = node.chain.floor.expect("it has risen");
-        assert!(!node.quorum.spared_by_floor(floor));
+        assert!(!node.quorum.ignores_floor_refusal(floor));
         node.hear_vouchers();
         assert_eq!(node.quorum.standing(), Standing::Evicted, "at once: {at_once}");
     }
@@ -199,16 +199,16 @@ fn a_stranger_a_step_ahead_does_not_end_a_life_in_quorum() {
     node.vouched();
     let next = node.chain.after(&Delta::Leave(subject("y", 1_800_000_000_000))).expect("applicable");
     let floor = next.floor.expect("it has risen");
-    assert!(node.quorum.spared_by_floor(floor));
+    assert!(node.quorum.ignores_floor_refusal(floor));
     node.wait(9 * settings().ballot_timeout);
     node.hear_vouchers();
-    assert!(node.quorum.spared_by_floor(floor));
+    assert!(node.quorum.ignores_floor_refusal(floor));
     node.wait(settings().ballot_timeout);
-    assert!(!node.quorum.spared_by_floor(floor), "it can not be learnt");
+    assert!(!node.quorum.ignores_floor_refusal(floor), "it can not be learnt");
     let mut isolated = among_many_dead();
     isolated.vouched();
     isolated.wait(3_000 * MS);
-    assert!(!isolated.quorum.spared_by_floor(floor));
+    assert!(!isolated.quorum.ignores_floor_refusal(floor));
 }
 
 /// S2: nodes with a disk count their incarnations from one, and diskless nodes derive theirs from
@@ -284,7 +284,7 @@ fn a_stranger_does_not_end_a_life_that_nobody_vouches_for_and_that_the_floor_has
     };
     let passed = |floor: Option<u64>| {
         let mut node = follower(full(floor));
-        let unseen = node.quorum.spared_by_floor(life(6));
+        let unseen = node.quorum.ignores_floor_refusal(life(6));
         node.learn(Delta::Leave(subject("y", 600)));
         node.write(true);
         assert_eq!(node.quorum.standing(), Standing::Unvoted);
@@ -295,7 +295,7 @@ fn a_stranger_does_not_end_a_life_that_nobody_vouches_for_and_that_the_floor_has
     assert_eq!(passed(Some(3)), (false, false), "it has begun too low");
     let mut slept = follower(full(None));
     hear_part(&mut slept, 1, &later(100, Some(4)), 0, 1000);
-    assert!(!slept.quorum.outlives_floor(life(4)) && !slept.quorum.spared_by_floor(life(4)));
+    assert!(!slept.quorum.outlives_floor(life(4)) && !slept.quorum.ignores_floor_refusal(life(4)));
 }
 
 /// S4: when an incarnation's tombstone has been dropped, other nodes no longer know that it has
@@ -422,12 +422,12 @@ fn a_whole_view_that_is_not_taken_costs_no_steps() {
 fn a_refusal_does_not_use_up_the_time_in_which_steps_are_looked_for() {
     let mut node = Bench::new("x", 8, 3);
     node.vouched();
-    assert!(node.quorum.spared_by_floor(life(3)), "it may be a step ahead");
+    assert!(node.quorum.ignores_floor_refusal(life(3)), "it may be a step ahead");
     for _ in 0..30 {
         node.wait(100 * MS);
         node.hear_vouchers();
     }
-    assert!(!node.quorum.spared_by_floor(life(3)));
+    assert!(!node.quorum.ignores_floor_refusal(life(3)));
     hear_part(&mut node, 1, &later(5, Some(3)), 0, 1000);
     assert_eq!((epoch(&node), node.quorum.standing()), (Some(Epoch::GENESIS), Standing::InQuorum));
 }
@@ -447,7 +447,7 @@ fn a_life_that_was_in_quorum_once_outlives_the_floor() {
     };
     assert!(guest().quorum.outlives_floor(life(5)));
     let mut refused = guest();
-    refused.quorum.hear_of_own_end();
+    refused.quorum.handle_own_refusal();
     assert_eq!(refused.quorum.standing(), Standing::Evicted);
 }
 

@@ -124,7 +124,7 @@ fn a_wish_for_voters_that_are_not_there_lapses() {
 fn two_wishes_do_not_replace_each_other() {
     let mut owner = Bench::new("x", 8, 1);
     owner.quorum.change_voters(names(&["a", "b"]));
-    owner.quorum.set_vouch(1500 * MS).expect("allowed");
+    owner.quorum.set_lease_length(1500 * MS).expect("allowed");
     owner.wait(500 * MS);
     let wishes: Vec<Wish> = owner.said().into_iter().filter_map(wish).collect();
     let has = |wanted: fn(&Wish) -> bool| wishes.iter().any(wanted);

@@ -212,7 +212,7 @@ fn a_voter_s_own_stop_is_no_time_in_which_a_node_could_have_answered() {
         "it has not answered three calls"
     );
     voter.now += 5000 * MS;
-    voter.quorum.stalled(5000 * MS);
+    voter.quorum.handle_local_pause(5000 * MS);
     let after = (1..300).find(|_| step(&mut voter, Some((Opinion::Unsure, 0))).0).expect("it is certified");
     assert!((60..=140).contains(&after), "{after}");
 }
@@ -240,7 +240,7 @@ fn whoever_nobody_observes_is_certified_after_as_long_a_time_without_an_answer()
     assert_eq!(called, Some(question), "the same so far");
     (0..40).for_each(|_| _ = step(&mut answers, None));
     let question = (0..100).find_map(|_| step(&mut answers, None).1).expect("it is called again");
-    answers.quorum.handle_pong(Now::from(answers.now), question, &id("x"), Incarnation::FIRST);
+    answers.quorum.handle_probe_reply(Now::from(answers.now), question, &id("x"), Incarnation::FIRST);
     let after = until_certified(&mut answers).expect("it is certified");
     assert!((120..=200).contains(&after), "{after}: what was before its answer is void");
 }

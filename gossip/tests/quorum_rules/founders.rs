@@ -231,7 +231,7 @@ fn a_history_that_nobody_sends_is_asked_for() {
     let (found, register) = (Durable::default(), Paxos::new(200 * MS));
     voter.quorum =
         Quorum::new(Now::from(voter.now), Start { identity, settings, found, register, rng_seed: 1 });
-    voter.quorum.hear_of_history(Some(Epoch::GENESIS));
+    voter.quorum.note_cluster_epoch(Some(Epoch::GENESIS));
     let mut told = |seconds: u32| {
         (0..10 * seconds).for_each(|_| voter.wait(100 * MS));
         voter.events()

@@ -81,7 +81,7 @@ fn who_has_been_shown_a_history_agrees_to_no_list_of_those_who_have_not() {
     let list = Founders { voters: voters([(4, "a"), (2, "b"), (3, "c")]), vouch_for: genesis().vouch_for };
     let agrees = |shown: bool| {
         let mut voter = wiped_founder(Durable::default());
-        voter.quorum.hear_of_history(shown.then_some(voter.chain.epoch));
+        voter.quorum.note_cluster_epoch(shown.then_some(voter.chain.epoch));
         voter.chain.genesis = GenesisId(0);
         voter.hear(2, Message::Founding { founders: list.clone(), complete: false });
         voter.write(true);

@@ -111,5 +111,5 @@ fn whoever_may_not_leave_is_denied_it() {
     });
     owner.hear(1, Message::Denied { number: number.expect("it asks"), reason });
     assert!(owner.events().contains(&Event::RequestDenied { reason }));
-    assert!(owner.quorum.owes_nothing(), "it says farewell without");
+    assert!(owner.quorum.is_idle(), "it says farewell without");
 }

@@ -147,12 +147,12 @@ fn a_whole_view_of_a_later_release_is_no_damage() {
 #[test]
 fn a_request_for_a_higher_level_lapses() {
     let mut node = Bench::new("x", 8, 1);
-    node.quorum.raise_level(Minor::LEVEL);
+    node.quorum.raise_cluster_version(Minor::LEVEL);
     let asks = |output: &Output| matches!(output, Output::Send { message: Message::Request { .. }, .. });
     node.wait(MS);
     assert!(node.outputs().iter().any(asks));
     node.pass(61 * 1000 * MS);
     let lapsed = |event: &Event| matches!(event, Event::RequestDenied { reason: Denial::Lapsed });
     assert!(node.events().iter().any(lapsed));
-    assert!(node.quorum.owes_nothing());
+    assert!(node.quorum.is_idle());
 }

@@ -221,7 +221,7 @@ fn answer_of_observers(
                     called = true;
                     if answers {
                         let life = life(1);
-                        voter.quorum.handle_pong(Now::from(voter.now), question, &id("y"), life);
+                        voter.quorum.handle_probe_reply(Now::from(voter.now), question, &id("y"), life);
                     }
                 }
                 _ => {}
@@ -389,7 +389,12 @@ fn a_node_is_not_lost_with_one_call() {
                     Output::Call { question, .. } => {
                         calls += 1;
                         if calls > lost {
-                            voter.quorum.handle_pong(Now::from(voter.now), question, &id("y"), life(1));
+                            voter.quorum.handle_probe_reply(
+                                Now::from(voter.now),
+                                question,
+                                &id("y"),
+                                life(1),
+                            );
                         }
                     }
                     Output::Send { message: Message::Answer { question: 2, opinion, .. }, .. } => {
@@ -434,7 +439,7 @@ fn who_could_not_be_called_is_not_suspected_by_a_voter_that_has_just_started() {
         voter.wait(MS);
         for output in voter.outputs() {
             if let Output::Call { question, .. } = output {
-                voter.quorum.handle_uncallable(question);
+                voter.quorum.handle_address_unknown(question);
             }
         }
         voter.pass(210 * MS);

@@ -116,7 +116,7 @@ fn a_length_of_vouchers_that_the_settings_do_not_allow_is_neither_asked_for_nor_
     for (ms, allowed) in [(499, false), (500, true), (2001, true), (600_000, true)] {
         let length = VouchFor::clamped(ms * MS);
         let mut owner = Bench::new("x", 8, 1);
-        assert_eq!(owner.quorum.set_vouch(length.get()).is_ok(), allowed, "{ms} ms");
+        assert_eq!(owner.quorum.set_lease_length(length.get()).is_ok(), allowed, "{ms} ms");
         let asks = |output: &Output| {
             matches!(
                 output,
@@ -147,13 +147,13 @@ fn leases_are_unfit_only_if_they_are_too_short() {
 fn the_length_of_vouchers_that_there_is_is_not_asked_for() {
     let mut owner = Bench::new("x", 8, 1);
     let there_is = owner.chain.vouch_for.get();
-    owner.quorum.set_vouch(there_is).expect("allowed");
-    assert!(owner.quorum.owes_nothing());
+    owner.quorum.set_lease_length(there_is).expect("allowed");
+    assert!(owner.quorum.is_idle());
     // Such a call does withdraw an earlier request for another length.
-    owner.quorum.set_vouch(2 * there_is).expect("allowed");
-    assert!(!owner.quorum.owes_nothing());
-    owner.quorum.set_vouch(there_is).expect("allowed");
-    assert!(owner.quorum.owes_nothing());
+    owner.quorum.set_lease_length(2 * there_is).expect("allowed");
+    assert!(!owner.quorum.is_idle());
+    owner.quorum.set_lease_length(there_is).expect("allowed");
+    assert!(owner.quorum.is_idle());
 }
 
 /// The node need not wait until the voters abort the joint configuration by themselves, after 20
@@ -164,7 +164,7 @@ fn a_seal_that_somebody_wants_taken_back_is_taken_back() {
     owner.learn(Delta::Seal(voters([(4, "d"), (5, "e"), (6, "f")])));
     owner.write(true);
     owner.outputs();
-    owner.quorum.unseal();
+    owner.quorum.abort_reconfig();
     let since = owner.chain.electorate.since;
     let asks = |output: &Output| {
         let Output::Send { message: Message::Request { wish, .. }, .. } = output else { return false };
@@ -173,7 +173,7 @@ fn a_seal_that_somebody_wants_taken_back_is_taken_back() {
     assert!(owner.outputs().iter().any(asks));
     owner.learn(Delta::Unseal);
     owner.write(true);
-    assert!(owner.quorum.owes_nothing());
+    assert!(owner.quorum.is_idle());
 }
 
 /// L3: each view may have made a lease free, so the owner asks again. If it always returned to the first voter, and that
@@ -234,9 +234,9 @@ fn who_leaves_owes_nobody_what_it_asked_for() {
     let mut voter = Bench::new("a", 1, 1);
     let Wish::Change { voters, .. } = change(Epoch::GENESIS) else { panic!("it is one") };
     voter.quorum.change_voters(voters);
-    assert!(!voter.quorum.owes_nothing());
+    assert!(!voter.quorum.is_idle());
     voter.quorum.leave(false);
-    assert!(voter.quorum.owes_nothing());
+    assert!(voter.quorum.is_idle());
 }
 
 /// S2: an incarnation whose tombstone has been dropped may still have a request in flight. An

@@ -136,7 +136,7 @@ fn a_failed_disk_can_be_asked_for_as_long_as_it_is_failed() {
     assert!(!voter.events().contains(&Event::StorageFailed));
     assert_eq!(voter.quorum.storage(), StorageState::Failed);
     let mut rewound = Bench::new("b", 2, 1);
-    rewound.quorum.distrust_disk();
+    rewound.quorum.disable_storage();
     assert_eq!(rewound.quorum.storage(), StorageState::Failed);
     assert_eq!(Bench::new("x", 0, 1).quorum.storage(), StorageState::None);
 }

@@ -75,7 +75,7 @@ mod tests {
     fn the_budget_refills_after_a_burst() {
         let (mut budget, heartbeats) = (ProbeBudget::default(), 6);
         let ask_all = |budget: &mut ProbeBudget, kind| {
-            std::iter::repeat_with(|| budget.may_ask(kind, heartbeats)).take_while(|may| *may).count()
+            std::iter::repeat_with(|| budget.try_spend(kind, heartbeats)).take_while(|may| *may).count()
         };
         assert_eq!(ask_all(&mut budget, ProbeKind::Indirect), 7 * 2 * 6);
         assert_eq!(ask_all(&mut budget, ProbeKind::Direct), 2 * 6, "reserved for direct probes");

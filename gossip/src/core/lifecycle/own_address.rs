@@ -71,7 +71,7 @@ mod tests {
     fn a_majority_of_neighbours_changes_the_address() {
         let mut address = OwnAddress { learnt: true, seen: Vec::new() };
         let mut hear = |by: u64, observed: u8, now: u32| {
-            address.hear((InstanceId(by), at(observed)), at(1), 4, (now * INTERVAL, INTERVAL))
+            address.on_observed((InstanceId(by), at(observed)), at(1), 4, (now * INTERVAL, INTERVAL))
         };
         assert_eq!(hear(1, 9, 0), None);
         assert_eq!(hear(1, 9, 1), None, "the same neighbour again");
@@ -88,7 +88,7 @@ mod tests {
         let unknown = SocketAddr::from(([0, 0, 0, 0], 7000));
         let hear = |learnt: bool, own| {
             let mut address = OwnAddress { learnt, seen: Vec::new() };
-            address.hear((InstanceId(1), at(9)), own, 4, (INTERVAL, INTERVAL))
+            address.on_observed((InstanceId(1), at(9)), own, 4, (INTERVAL, INTERVAL))
         };
         assert_eq!(hear(true, unknown), Some(at(9)));
         assert_eq!(hear(false, at(1)), None);

@@ -153,7 +153,7 @@ mod tests {
     #[test]
     fn each_message_is_accepted_once_in_any_order() {
         let (mut broadcasts, members, key) = (Broadcasts::default(), Members::new(100), Key(5));
-        let mut hear = |number| broadcasts.hear(Duration::ZERO, key, &message(number), &members);
+        let mut hear = |number| broadcasts.on_message(Duration::ZERO, key, &message(number), &members);
         let numbers = [10, 12, 11, 75, 9, 13, 74, 12 + 64];
         assert_eq!(numbers.map(&mut hear), [true, true, true, true, false, true, true, true], "9 is too old");
         assert!(numbers.into_iter().all(|number| !hear(number)), "duplicates are rejected");
@@ -163,7 +163,7 @@ mod tests {
     #[test]
     fn a_node_sends_at_most_eight_messages_a_second() {
         let mut broadcasts = Broadcasts::default();
-        let mut begin = |ms| broadcasts.begin(Duration::from_millis(ms), InstanceId(1), "t", b"");
+        let mut begin = |ms| broadcasts.originate(Duration::from_millis(ms), InstanceId(1), "t", b"");
         for ms in 0..RATE_MAX as u64 {
             assert_eq!(begin(ms), Ok(()));
         }
@@ -175,13 +175,13 @@ mod tests {
     fn the_queue_is_bounded_and_keeps_the_newest() {
         let (mut broadcasts, members) = (Broadcasts::default(), Members::new(100));
         for number in 0..200 {
-            assert!(broadcasts.hear(Duration::ZERO, Key(5), &message(number), &members));
+            assert!(broadcasts.on_message(Duration::ZERO, Key(5), &message(number), &members));
         }
         assert_eq!(broadcasts.queued.len(), QUEUED_MAX);
         let newest = broadcasts.queued.back().map(|queued| queued.item.clone());
         assert_eq!(newest, Some(Item::More(More::Hint(message(199)))));
         for unknown in 0..1_000 {
-            broadcasts.hear(Duration::ZERO, Key(unknown), &message(0), &members);
+            broadcasts.on_message(Duration::ZERO, Key(unknown), &message(0), &members);
         }
         assert!(broadcasts.seen.len() <= 65, "{} senders are remembered", broadcasts.seen.len());
     }

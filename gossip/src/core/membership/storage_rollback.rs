@@ -80,7 +80,8 @@ mod tests {
 
     #[test]
     fn only_a_repeated_incarnation_on_the_same_storage_is_a_rollback() {
-        let seen = |known: &Identity, claimed: &Identity| rewound(known, claimed).map(Incarnation::get);
+        let seen =
+            |known: &Identity, claimed: &Identity| rolled_back_from(known, claimed).map(Incarnation::get);
         assert_eq!(seen(&identity(1, 5, 1), &identity(1, 4, 2)), Some(5), "an earlier state");
         assert_eq!(seen(&identity(1, 5, 1), &identity(1, 5, 2)), Some(5), "the same state, used twice");
         assert_eq!(seen(&identity(1, 5, 1), &identity(1, 4, 1)), None, "the same process");
@@ -94,13 +95,13 @@ mod tests {
         let mut table = Rollbacks::default();
         table.note(&identity(1, 7, 1));
         table.note(&identity(1, 3, 2));
-        assert_eq!(table.rewound(&identity(1, 6, 3)).map(Incarnation::get), Some(7));
+        assert_eq!(table.rolled_back_from(&identity(1, 6, 3)).map(Incarnation::get), Some(7));
         for storage in 2..=Rollbacks::CAPACITY as u8 {
             table.note(&identity(storage, 1, 1));
         }
-        assert!(table.rewound(&identity(1, 6, 3)).is_some() && table.0.len() == Rollbacks::CAPACITY);
+        assert!(table.rolled_back_from(&identity(1, 6, 3)).is_some() && table.0.len() == Rollbacks::CAPACITY);
         table.note(&identity(99, 1, 1));
-        assert!(table.rewound(&identity(1, 6, 3)).is_none() && table.0.len() == Rollbacks::CAPACITY);
+        assert!(table.rolled_back_from(&identity(1, 6, 3)).is_none() && table.0.len() == Rollbacks::CAPACITY);
     }
 
     /// A node that is unaware of the rollback may have told the process to raise its incarnation.
@@ -111,8 +112,8 @@ mod tests {
         let refused = identity(1, 4, 2);
         let rolled_back = Some((refused.boot, refused.instance_id()));
         table.keep(KnownStorage { last: refused.clone(), rolled_back });
-        assert_eq!(table.rewound(&identity(1, 9, 2)).map(Incarnation::get), Some(9));
+        assert_eq!(table.rolled_back_from(&identity(1, 9, 2)).map(Incarnation::get), Some(9));
         assert!(table.refuses(refused.instance_id()) && !table.refuses(identity(1, 7, 1).instance_id()));
-        assert_eq!(table.rewound(&identity(1, 8, 3)), None, "the original storage");
+        assert_eq!(table.rolled_back_from(&identity(1, 8, 3)), None, "the original storage");
     }
 }

@@ -83,12 +83,12 @@ fn a_restart_drops_the_opinions_of_the_previous_incarnation() {
     let emitted = events(&mut cx);
     let suspected = matches!(&emitted[..], [Event::Opinion { opinion: Opinion::Suspect, phi: 4.0, .. }]);
     assert!(suspected, "{emitted:?}");
-    assert_eq!(membership.members.of(identity(3).id.key()).map(|slot| slot.accusers), Some(1));
+    assert_eq!(membership.members.of(identity(3).id.key()).map(|slot| slot.suspected_by), Some(1));
 
     let mut again = Record::clone(&record(2));
     (again.identity.incarnation, again.identity.boot) = (Incarnation::FIRST.next(), BootId([99; 16]));
     assert!(matches!(membership.learn(&mut cx, None, &again.into()), Merged::NewIncarnation(_)));
-    assert_eq!(membership.members.of(identity(3).id.key()).map(|slot| slot.accusers), Some(0));
+    assert_eq!(membership.members.of(identity(3).id.key()).map(|slot| slot.suspected_by), Some(0));
 }
 
 /// This prevents amplification with a forged source address.
@@ -96,7 +96,7 @@ fn a_restart_drops_the_opinions_of_the_previous_incarnation() {
 fn a_reply_is_no_longer_than_the_join_request() {
     let (mut cx, mut membership) = node(1, &Config::builder("members"));
     (2..60).for_each(|number| drop(membership.learn(&mut cx, None, &record(number))));
-    membership.call(&mut cx, addr(9));
+    membership.request_join(&mut cx, addr(9));
     let Some(Outgoing::Written(_, request)) = cx.outbox.pop() else { panic!("no request") };
     for len in [request.len(), 300, 200, 40] {
         membership.welcome(&mut cx, addr(9), (identity(9).instance_id(), Minor::OURS), len, true);

@@ -182,7 +182,7 @@ impl Node {
         let records_leave = self.quorum.view().is_some() && !self.is_voter();
         self.quorum.leave(records_leave);
         self.drain_quorum();
-        if self.quorum.owes_nothing() {
+        if self.quorum.is_idle() {
             self.start_leave();
         } else {
             self.lifecycle.depart(self.cx.now.boot + self.cx.config.leave_timeout);
@@ -255,7 +255,7 @@ impl Node {
     pub fn change_lease_length(&mut self, now: Now, length: Duration) -> Result<(), SetError> {
         self.advance(now);
         self.check_running()?;
-        self.quorum.set_vouch(length)?;
+        self.quorum.set_lease_length(length)?;
         self.drain_quorum();
         Ok(())
     }
@@ -278,7 +278,7 @@ impl Node {
         if !cluster_version::voters_support(&view, &self.membership, Minor::LEVEL) {
             return Err(CommandError::Behind);
         }
-        self.quorum.raise_level(Minor::LEVEL);
+        self.quorum.raise_cluster_version(Minor::LEVEL);
         self.drain_quorum();
         Ok(())
     }

@@ -13,11 +13,11 @@ impl Node {
             return;
         }
         if matches!(reason, Refusal::Rewound { .. }) {
-            self.quorum.distrust_disk();
+            self.quorum.disable_storage();
         }
         // A leaving node may learn that it has already left.
         if !self.is_leaving() {
-            self.quorum.hear_of_own_end();
+            self.quorum.handle_own_refusal();
         }
     }
 

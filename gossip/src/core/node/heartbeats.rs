@@ -14,7 +14,7 @@ impl Node {
             self.detection.peers.position(frame.from).or_else(|| self.readmit_guest(from, frame.from, beat));
         // A sender with a view proves that a cluster exists. But an unknown one may be in the cluster that this node abandoned.
         if known.is_some() || self.cx.config.abandoned.is_none() {
-            self.quorum.hear_of_history(beat.epoch);
+            self.quorum.note_cluster_epoch(beat.epoch);
         }
         let Some(at) = known else {
             // The sender's updates are ignored until it has joined. A sender that only answers this node's heartbeats is not asked to

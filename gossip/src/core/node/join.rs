@@ -126,7 +126,7 @@ impl Node {
             self.report_foreign(from, frame.from, theirs);
             self.warn_foreign_voter(Recipient::Sender(from, frame.from.tag()), &sender.identity.id);
         } else {
-            self.quorum.hear_of_history(Some(Epoch::GENESIS));
+            self.quorum.note_cluster_epoch(Some(Epoch::GENESIS));
         }
         genesis != theirs
     }
@@ -303,7 +303,7 @@ impl Node {
         }
         self.seeds.refused = true;
         if let Refusal::BelowFloor { highest } = reason
-            && self.quorum.spared_by_floor(highest)
+            && self.quorum.ignores_floor_refusal(highest)
         {
             self.cx.counters.senseless += 1;
             if self.quorum.outlives_floor(highest) {

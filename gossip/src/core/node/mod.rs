@@ -203,7 +203,7 @@ impl Node {
         if self.seeds.is_empty() {
             self.become_ready();
         } else {
-            self.quorum.set_waiting(true);
+            self.quorum.set_awaiting_seeds(true);
             self.membership.seeds_awaited_until =
                 now + Seeds::AWAITED_RETRIES * self.cx.config.seed_retry_max;
         }
@@ -272,7 +272,7 @@ impl Node {
         let late = |due| self.detection.local_health.lateness(due, self.cx.now.boot, self.cx.config.interval);
         let Some(length) = due.and_then(late) else { return };
         self.detection.handle_local_pause(&mut self.cx, length);
-        self.quorum.stalled(length);
+        self.quorum.handle_local_pause(length);
         if length >= self.cx.config.pause_reported {
             self.cx.events.push(Event::ProcessPaused { length });
             self.end_pause();
@@ -352,7 +352,7 @@ impl Node {
         self.upgrade.report_outdated(&mut self.cx, view, &self.membership, &self.detection);
         let standing = self.quorum.standing();
         if self.is_voter() && self.upgrade.is_due(&self.cx, view, &self.membership, standing) {
-            self.quorum.raise_level(Minor::LEVEL);
+            self.quorum.raise_cluster_version(Minor::LEVEL);
             self.drain_quorum();
         }
     }
@@ -393,7 +393,7 @@ impl Node {
     fn become_ready(&mut self) {
         if !self.seeds.ready {
             self.seeds.ready = true;
-            self.quorum.set_waiting(false);
+            self.quorum.set_awaiting_seeds(false);
             self.cx.events.push(Event::Ready);
         }
     }

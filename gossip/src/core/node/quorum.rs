@@ -165,7 +165,7 @@ impl Node {
             let ping = Head::Ping { nonce: Tag(nonce), origin: self.cx.key };
             self.cx.send(record.addr, record.identity.instance_id().tag(), &ping, &[]);
         } else {
-            self.quorum.handle_uncallable(nonce);
+            self.quorum.handle_address_unknown(nonce);
         }
     }
 
@@ -174,7 +174,7 @@ impl Node {
         let members = &self.membership.members;
         if let Some(record) = members.by_instance(instance).and_then(|key| members.record(key)) {
             let Identity { id, incarnation, .. } = &record.identity;
-            self.quorum.handle_pong(self.cx.now, nonce, id, *incarnation);
+            self.quorum.handle_probe_reply(self.cx.now, nonce, id, *incarnation);
             self.drain_quorum();
         }
     }

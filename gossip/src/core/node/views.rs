@@ -91,7 +91,7 @@ impl Node {
 
     /// Sends a view to the neighbours that may lack it. In a full mesh, only the node that decided the view does so.
     fn disseminate_view(&mut self, view: &View, decided_here: bool) {
-        let Some(step) = self.quorum.newest_step() else { return };
+        let Some(step) = self.quorum.newest_decision() else { return };
         if self.membership.is_full_mesh() && !decided_here {
             return;
         }
@@ -110,7 +110,7 @@ impl Node {
     /// Announces the leave once the view has recorded it.
     fn on_left_decided(&mut self, view: &View) {
         let Identity { id, incarnation, .. } = &self.cx.identity;
-        let over = view.is_gone(id, *incarnation) || self.quorum.owes_nothing();
+        let over = view.is_gone(id, *incarnation) || self.quorum.is_idle();
         if self.lifecycle.is_departing() && over {
             self.start_leave();
         }

@@ -28,7 +28,8 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Whether the storage has failed, so that this node neither votes nor vouches.
-    pub fn is_broken(&self) -> bool {
+    #[doc(alias = "is_broken")]
+    pub fn storage_failed(&self) -> bool {
         self.cx.hard_state.is_broken()
     }
 
@@ -44,12 +45,14 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Sets whether this node delays the bootstrap until its seeds answer, since they may know of an existing cluster.
-    pub fn set_waiting(&mut self, waits: bool) {
+    #[doc(alias = "set_waiting")]
+    pub fn set_awaiting_seeds(&mut self, waits: bool) {
         self.bootstrap.set_waiting(waits);
     }
 
     /// Records the epoch that any other node reports. If there is one, a cluster exists and this node bootstraps none.
-    pub fn hear_of_history(&mut self, epoch: Option<Epoch>) {
+    #[doc(alias = "hear_of_history")]
+    pub fn note_cluster_epoch(&mut self, epoch: Option<Epoch>) {
         self.bootstrap.note_epoch(epoch);
     }
 
@@ -67,7 +70,8 @@ impl<R: Register> Quorum<R> {
     }
 
     /// The newest decision, for nodes that have the view before it.
-    pub fn newest_step(&self) -> Option<Message> {
+    #[doc(alias = "newest_step")]
+    pub fn newest_decision(&self) -> Option<Message> {
         self.catchup.newest_decision()
     }
 }
@@ -75,18 +79,21 @@ impl<R: Register> Quorum<R> {
 /// Evidence about other nodes.
 impl<R: Register> Quorum<R> {
     /// Handles the reply to this voter's direct probe. Any incarnation of the subject may have sent it.
-    pub fn handle_pong(&mut self, now: Now, question: u32, id: &NodeId, incarnation: Incarnation) {
+    #[doc(alias = "handle_pong")]
+    pub fn handle_probe_reply(&mut self, now: Now, question: u32, id: &NodeId, incarnation: Incarnation) {
         self.advance(now);
         self.eviction.on_probe_reply(&mut self.cx, &self.vouchers, question, id, incarnation);
     }
 
     /// Records that a probe could not be sent, because this node does not know the subject's address.
-    pub fn handle_uncallable(&mut self, question: u32) {
+    #[doc(alias = "handle_uncallable")]
+    pub fn handle_address_unknown(&mut self, question: u32) {
         self.eviction.on_address_unknown(question);
     }
 
     /// Records a local pause of `length`, which does not count as silence of other nodes (S8).
-    pub fn stalled(&mut self, length: Duration) {
+    #[doc(alias = "stalled")]
+    pub fn handle_local_pause(&mut self, length: Duration) {
         self.eviction.on_local_pause(length);
     }
 }
@@ -156,7 +163,8 @@ impl<R: Register> Quorum<R> {
 
     /// Records that a member has refused this incarnation as ended. If it was never in quorum, it merely started too
     /// low.
-    pub fn hear_of_own_end(&mut self) {
+    #[doc(alias = "hear_of_own_end")]
+    pub fn handle_own_refusal(&mut self) {
         self.vouchers.on_refused(&mut self.cx, &mut self.leases);
     }
 
@@ -182,7 +190,8 @@ impl<R: Register> Quorum<R> {
     /// provided that it is in quorum or was once above a floor: the refusing member may be a few views ahead and know
     /// few nodes. Waiting is safe. In quorum, this incarnation cannot be dead (S4); otherwise it may not use a lease
     /// anyway.
-    pub fn spared_by_floor(&mut self, floor: Incarnation) -> bool {
+    #[doc(alias = "spared_by_floor")]
+    pub fn ignores_floor_refusal(&mut self, floor: Incarnation) -> bool {
         let unseen = self.view().is_some_and(|view| view.floor < Some(floor));
         let waits = unseen && self.vouchers.lifecycle().may_await_floor(self.standing());
         self.outlives_floor(floor) || (waits && self.catchup.awaits_floor(&self.cx))
@@ -227,7 +236,8 @@ impl<R: Register> Quorum<R> {
     /// # Errors
     ///
     /// [`ConfigError`] if this node's own settings do not allow that length. No request is sent then.
-    pub fn set_vouch(&mut self, length: Duration) -> Result<(), ConfigError> {
+    #[doc(alias = "set_vouch")]
+    pub fn set_lease_length(&mut self, length: Duration) -> Result<(), ConfigError> {
         self.cx.settings.check_vouch(length)?;
         self.leases.set_length(&mut self.cx, self.vouchers.standing(), VouchFor::clamped(length));
         Ok(())
@@ -235,14 +245,16 @@ impl<R: Register> Quorum<R> {
 
     /// Asks for this cluster version ([`View::level`]). A voter proposes it only if it hears all voters, and all
     /// support it.
-    pub fn raise_level(&mut self, level: Minor) {
+    #[doc(alias = "raise_level")]
+    pub fn raise_cluster_version(&mut self, level: Minor) {
         if let Some(length) = self.view().map(|view| view.vouch_for.at(level)) {
             self.submit(Wish::SetVouch { length });
         }
     }
 
     /// Asks the voters to abort a joint configuration before it times out. No node asks for this on its own initiative.
-    pub fn unseal(&mut self) {
+    #[doc(alias = "unseal")]
+    pub fn abort_reconfig(&mut self) {
         self.submit(Wish::Unseal { since: Epoch::GENESIS });
     }
 
@@ -261,7 +273,8 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Whether this node is idle: it holds, requests and releases no lease, and has no other pending request.
-    pub fn owes_nothing(&self) -> bool {
+    #[doc(alias = "owes_nothing")]
+    pub fn is_idle(&self) -> bool {
         self.leases.is_idle()
     }
 

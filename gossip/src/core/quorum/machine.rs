@@ -151,7 +151,8 @@ impl<R: Register> Quorum<R> {
 
     /// Treats the storage as failed, because other nodes show that it was rolled back (I3). This node no longer votes
     /// or vouches.
-    pub fn distrust_disk(&mut self) {
+    #[doc(alias = "distrust_disk")]
+    pub fn disable_storage(&mut self) {
         let before = self.cx.view().cloned();
         self.cx.outputs.forget_unwritten(self.cx.hard_state.written_version());
         self.cx.hard_state.give_up();

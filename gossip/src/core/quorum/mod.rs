@@ -23,6 +23,7 @@ mod bootstrap;
 mod catchup;
 mod context;
 mod deferred;
+mod earlier_names;
 mod eviction;
 mod handover;
 mod hard_state;

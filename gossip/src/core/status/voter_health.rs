@@ -161,7 +161,9 @@ impl HealthSources<'_> {
         let takes_part = slot.is_some_and(|slot| view.is_good(name, slot.record.identity.incarnation));
         let actual = identity.map(|identity| identity.storage);
         match () {
-            () if *storage == cx.identity.storage && self.quorum.is_broken() => VoterCondition::DiskFailed,
+            () if *storage == cx.identity.storage && self.quorum.storage_failed() => {
+                VoterCondition::DiskFailed
+            }
             () if *storage == cx.identity.storage => VoterCondition::Well,
             // An outdated release cannot vote, whatever its storage.
             () if identity.is_some_and(|identity| !reads(identity, view.level())) => VoterCondition::Silent,

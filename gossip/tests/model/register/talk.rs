@@ -40,7 +40,7 @@ impl Epochs {
                             new.push(view.clone());
                         }
                     }
-                    if decided_here && let Some(step) = quorum.newest_step() {
+                    if decided_here && let Some(step) = quorum.newest_decision() {
                         sent.extend(
                             (0..VOTERS).map(|to| (Recipient::Voter(StorageId([to + 1; 16])), step.clone())),
                         );

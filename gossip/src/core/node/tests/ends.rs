@@ -135,7 +135,7 @@ fn a_life_that_an_owner_of_its_name_outranks_is_not_let_in() {
     let owner = Identity { incarnation: incarnation(5), boot: BootId([2; 16]), ..first.clone() };
     let view = owned(owner.clone());
     let mut node = node(&[], Some(View::clone(&view)));
-    assert_eq!(node.membership.rewound(Some(&view), &first, true), Some(incarnation(5)));
+    assert_eq!(node.membership.rolled_back_from(Some(&view), &first, true), Some(incarnation(5)));
     let mut record = Record::clone(node.record());
     record.identity = Identity { storage: StorageId([2; 16]), ..first };
     let merged = node.learn_record(&record.clone().into(), true);
@@ -145,7 +145,7 @@ fn a_life_that_an_owner_of_its_name_outranks_is_not_let_in() {
     assert!(matches!(early.learn_record(&record.clone().into(), true), Merged::New));
     early.on_adopted(&view, None, false);
     assert!(early.membership.members.of(record.identity.id.key()).is_none(), "it must join again");
-    assert_eq!(early.membership.outlived.len(), 1, "it must still get a verdict (I4)");
+    assert_eq!(early.membership.superseded.len(), 1, "it must still get a verdict (I4)");
     // A member that remembers the owner reports a conflict of two processes.
     record.identity = owner.clone();
     assert!(matches!(node.learn_record(&record.clone().into(), true), Merged::New));

@@ -202,7 +202,7 @@ mod tests {
                 // A decided verdict is reported separately, and the member is estimated again once it is lifted.
                 for key in toggle(&mut decided, 12) {
                     if decided.contains(&key) {
-                        estimates.start_over(key);
+                        estimates.reset_estimate(key);
                         each.0.remove(&key);
                     }
                 }
