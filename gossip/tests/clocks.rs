@@ -34,7 +34,7 @@ async fn start() -> Trio {
         if name == NAMES[2] {
             builder = builder.faults(faults.clone()).on_wrong_clock(OnWrongClock::StepDown);
         }
-        nodes.push(builder.start_apart().await.expect("starts"));
+        nodes.push(builder.start_on_thread().await.expect("starts"));
         disks.push(disk);
     }
     for node in &nodes {

@@ -56,7 +56,7 @@ impl Cluster {
             self.write(name, lines);
             let node = self.builder(name).key_file(self.file(name)).founders(NAMES);
             let node = node.data_dir(self.dir.path().join(name)).lease(Duration::from_secs(20));
-            self.nodes.push(node.start_apart().await.expect("starts"));
+            self.nodes.push(node.start_on_thread().await.expect("starts"));
         }
     }
 
@@ -112,7 +112,7 @@ async fn a_stranger_is_refused_and_reported() {
     cluster.found(&[OLD]).await;
     let mut events = cluster.nodes[0].events();
     cluster.speaks(OLD).await;
-    let stranger = cluster.builder("stranger").start_apart().await.expect("starts");
+    let stranger = cluster.builder("stranger").start_on_thread().await.expect("starts");
     let (from, spoken) = soon("a report", async {
         loop {
             if let Some(Event::KeyUnknown { from, entry }) = events.next().await {

@@ -593,7 +593,7 @@ async fn a_handover_keeps_the_lease_with_keys_and_other_settings_and_is_ignored_
     let builder = |index| trio.builder(index).key_file(&keys).lease(Duration::from_secs(10));
     let mut nodes = Vec::new();
     for index in 0..NAMES.len() {
-        nodes.push(builder(index).start_apart().await.expect("starts"));
+        nodes.push(builder(index).start_on_thread().await.expect("starts"));
     }
     let pause = Duration::from_secs(3);
     assert!(nodes[0].hand_over(pause).await.expect("runs").is_none(), "it holds no lease");

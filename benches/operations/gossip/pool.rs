@@ -16,7 +16,7 @@ const KEYS: u64 = 4096;
 
 pub(crate) fn read(criterion: &mut Criterion) -> Result<(), Box<dyn Error>> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    let node = runtime.block_on(Node::builder("bench", "n1").start_apart())?;
+    let node = runtime.block_on(Node::builder("bench", "n1").start_on_thread())?;
     let pool = runtime.block_on(node.pool().build())?;
     // A snapshot is a shared pointer, so the number of members does not matter.
     criterion.bench_function("pool/snapshot", |bencher| bencher.iter(|| pool.snapshot()));

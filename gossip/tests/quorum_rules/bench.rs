@@ -10,7 +10,7 @@ use gossip::wire::{Ballot, RegisterMessage};
 use gossip::{BootId, Epoch, Event, Identity, Now, Opinion, Standing};
 
 use crate::names::{MS, disk, genesis, id, lease, life, subjects};
-use crate::sees::Sees;
+use crate::observations::Sees;
 
 pub fn settings() -> Settings {
     Settings {

@@ -11,7 +11,7 @@ use gossip::{Epoch, Event, Incarnation, LeaseName, LeaseState, NodeId, View};
 
 use crate::{Case, all_caught, loses_vouchers, newest_view, silenced};
 use gossip_sim::check::{Check as _, OwnerWrites, converged};
-use gossip_sim::decided::{NoTwoInQuorum, OneHistory};
+use gossip_sim::decided::{NoTwoInQuorum, OneViewChain};
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::mutant_quorum as broken;
 use gossip_sim::network::Rule;
@@ -131,7 +131,7 @@ fn a_view_after_a_later_one_is_caught() {
     };
     let (founded, suspended) = (until(0), until(1));
     let holds = |worlds: &[&World]| {
-        let mut checker = OneHistory::default();
+        let mut checker = OneViewChain::default();
         worlds.iter().try_for_each(|world| checker.after(world, 0, &[]))
     };
     assert_eq!(holds(&[&founded, &suspended]), Ok(()));

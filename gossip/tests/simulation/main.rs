@@ -14,45 +14,45 @@
 //! `fingerprint.rs` detects whether a code change alters the nodes' behaviour.
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
-mod apart;
+mod address_changes;
+mod broadcasts;
 mod bursts;
-mod changes;
 mod checkers;
 mod churn;
 mod clocks;
-mod comebacks;
+mod cluster_version;
+mod detection_time;
 mod fingerprint;
-mod full_record;
+mod full_tombstones;
 mod handover;
+mod heartbeat_rate;
 mod held_leases;
-mod hints;
 mod joining;
+mod lease_fairness;
 mod lease_order;
 mod lease_traffic;
-mod levels;
+mod local_verdicts;
 mod lone_founder;
+mod lost_disks;
 mod mass;
 mod membership;
-mod mercy;
-mod moves;
+mod minimum_silence;
 mod names;
-mod noticing;
-mod pace;
-mod readings;
+mod partition_recovery;
+mod reconfiguration;
+mod rejoin_backoff;
+mod rollback;
 mod scale;
 mod sealed;
-mod set_back;
 mod switch;
 mod targets;
-mod turns;
-mod votes;
-mod work;
+mod usable_members;
 
 use gossip::wire::Head;
 use gossip::{Event, Opinion, Verdict};
 use gossip_sim::campaign::{Batch, Outcome, run_seeds, shrink};
 use gossip_sim::check::Check as _;
-use gossip_sim::decided::OneHistory;
+use gossip_sim::decided::OneViewChain;
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::mutant;
 use gossip_sim::network::Rule;
@@ -142,7 +142,7 @@ fn a_second_history_is_caught_unless_every_trace_of_the_first_is_lost() {
         |seed| run(&Scenario::calm(seed, 5, 100).voters(1), false, &|_| {}).expect("nothing happens");
     let (first, mut second) = (founded(1), founded(2));
     let look = |second: &World| {
-        let mut checker = OneHistory::default();
+        let mut checker = OneViewChain::default();
         checker.after(&first, 0, &[]).expect("the first one");
         checker.after(second, 1, &[])
     };

@@ -6,7 +6,7 @@ use super::Nanos;
 use super::bounds::{FewDatagrams, FewSuspensions, NothingRefused};
 use super::check::{Check, HonestOpinions, OwnPause, OwnerWrites};
 use super::clocks::TruthInside;
-use super::decided::{NoTwoInQuorum, OneHistory, SuspectedByMajority};
+use super::decided::{NoTwoInQuorum, OneViewChain, SuspectedByMajority};
 use super::observed::SuspectedByObservers;
 use super::told::SameOrder;
 use super::world::World;
@@ -16,7 +16,7 @@ pub struct Checks {
     owner_writes: OwnerWrites,
     honest_opinions: HonestOpinions,
     own_pause: OwnPause,
-    one_history: OneHistory,
+    one_history: OneViewChain,
     no_two_in_quorum: NoTwoInQuorum,
     suspected_by_majority: SuspectedByMajority,
     suspected_by_observers: SuspectedByObservers,
@@ -33,7 +33,7 @@ impl Checks {
             owner_writes: OwnerWrites::default(),
             honest_opinions: HonestOpinions::default(),
             own_pause: OwnPause::new(interval),
-            one_history: OneHistory::default(),
+            one_history: OneViewChain::default(),
             no_two_in_quorum: NoTwoInQuorum::default(),
             suspected_by_majority: SuspectedByMajority::default(),
             suspected_by_observers: SuspectedByObservers::default(),

@@ -15,14 +15,14 @@ use super::world::World;
 /// S1, S2, S5, S7 and S9: there is one sequence of views. Each view follows from the previous one,
 /// and is on the disks of a majority of its voters.
 #[derive(Debug, Clone, Default)]
-pub struct OneHistory {
+pub struct OneViewChain {
     views: BTreeMap<(GenesisId, Epoch), Arc<View>>,
     /// The newest view seen on each host, and in which run of its node.
     seen: BTreeMap<usize, (u64, Epoch)>,
     genesis: Option<GenesisId>,
 }
 
-impl Check for OneHistory {
+impl Check for OneViewChain {
     fn after(&mut self, world: &World, host: usize, _: &[Event]) -> Result<(), String> {
         let Some(view) = world.view(host) else { return Ok(()) };
         let life = world.hosts[host].life;
@@ -52,7 +52,7 @@ impl Check for OneHistory {
     }
 }
 
-impl OneHistory {
+impl OneViewChain {
     /// Checks a view that no host has had before: it must follow from the previous view.
     fn first_seen(&self, world: &World, view: &Arc<View>) -> Result<(), String> {
         let Some(epoch) = view.epoch.get().checked_sub(1) else { return Ok(()) };
@@ -115,7 +115,7 @@ impl Check for NoTwoInQuorum {
         if let Some(view) = world.view(host)
             && self.genesis != Some(view.genesis)
         {
-            // `OneHistory` checks whether a second cluster id is allowed.
+            // `OneViewChain` checks whether a second cluster id is allowed.
             *self = Self { genesis: Some(view.genesis), ..Self::default() };
         }
         if let Some(view) = world.view(host)

@@ -21,7 +21,7 @@ impl World {
 
     /// Resumes the host from its snapshot. It loses all later state; only its wall clock is
     /// current.
-    pub fn set_back(&mut self, snapshot: Snapshot) -> Vec<Event> {
+    pub fn restore_snapshot(&mut self, snapshot: Snapshot) -> Vec<Event> {
         let Snapshot { index, at, mut host } = snapshot;
         host.clock.stand_still(at, self.now);
         host.raw.stand_still(at, self.now);

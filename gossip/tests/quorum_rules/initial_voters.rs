@@ -8,7 +8,7 @@ use gossip::{BootId, Epoch, Event, Identity, Now, StorageId};
 
 use crate::bench::{Bench, settings};
 use crate::names::{MS, disk, id, lease, life};
-use crate::sees::Sees;
+use crate::observations::Sees;
 
 /// Three initial voters that hear each other, with working disks.
 struct Three {

@@ -67,8 +67,8 @@ async fn keeps_its_lease(node: &Node) -> bool {
 async fn who_blocks_its_runtime_keeps_its_lease_if_the_node_is_apart() {
     let _alone = ALONE.lock().await;
     let disks = NAMES.map(|_| tempfile::tempdir().expect("a directory"));
-    let one = voter(0, &disks[0], &[]).start_apart().await.expect("starts");
-    let two = voter(1, &disks[1], &[one.addr()]).start_apart().await.expect("starts");
+    let one = voter(0, &disks[0], &[]).start_on_thread().await.expect("starts");
+    let two = voter(1, &disks[1], &[one.addr()]).start_on_thread().await.expect("starts");
     let seeds = [one.addr(), two.addr()];
     let three = voter(2, &disks[2], &seeds).start().await.expect("starts");
     assert!(!keeps_its_lease(&three).await, "its node stood still for longer than a lease lasts");
@@ -86,7 +86,7 @@ async fn nothing_is_left_of_a_node_that_has_stopped() {
     let disk = tempfile::tempdir().expect("a directory");
     let builder = || Node::builder("apart-test", "n1").founders(["n1"]).data_dir(disk.path());
     for dropped in [false, true] {
-        let node = builder().start_apart().await.expect("starts");
+        let node = builder().start_on_thread().await.expect("starts");
         // A grant is written to the disk. That must need no further thread, which the system might refuse.
         drop(soon("a grant", node.acquire("db")).await.expect("granted"));
         let mut names = threads();
@@ -99,7 +99,7 @@ async fn nothing_is_left_of_a_node_that_has_stopped() {
         gone("gossip").await;
         gone("gossip-disk").await;
     }
-    assert!(builder().socket_buffer(0).start_apart().await.is_err());
+    assert!(builder().socket_buffer(0).start_on_thread().await.is_err());
     gone("gossip").await;
 }
 
@@ -110,7 +110,7 @@ async fn a_start_that_is_given_up_ends_its_thread() {
     let disk = tempfile::tempdir().expect("a directory");
     let pipe = disk.path().join("state.tmp");
     assert!(std::process::Command::new("mkfifo").arg(&pipe).status().expect("there is mkfifo").success());
-    let start = Node::builder("apart-test", "n1").data_dir(disk.path()).start_apart();
+    let start = Node::builder("apart-test", "n1").data_dir(disk.path()).start_on_thread();
     assert!(tokio::time::timeout(Duration::from_millis(50), start).await.is_err(), "it waits for the disk");
     gone("gossip").await;
     // A FIFO opened for reading and writing does not block, and the write finds a reader.
@@ -145,7 +145,7 @@ fn no_runtime_is_needed() {
     // Longer than a busy machine keeps a thread waiting.
     let node = node.lease(Duration::from_secs(4));
     assert!(matches!(block_on(node.clone().start()), Err(gossip::StartError::Runtime)));
-    let node = block_on(node.start_apart()).expect("starts");
+    let node = block_on(node.start_on_thread()).expect("starts");
     let lease = block_on(node.acquire("db")).expect("granted");
     let token = lease.token();
     lease.end_unless_checked(Duration::from_millis(50));

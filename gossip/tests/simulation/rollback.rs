@@ -12,7 +12,7 @@ const KEY: &[u8] = b"key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
 
 /// Whether it resumes right after its latest incarnation or after that has been evicted, the node
 /// must detect the rollback, start a new incarnation and be trusted by all.
-fn set_back(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
+fn restore_snapshot(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
     let mut rng = Rng::new(seed);
     let (hosts, sealed) = (4 + rng.index(5), rng.chance(0.7));
     let config = config(100).sealed(sealed).voters((0..[0, 3][rng.index(2)]).map(|n| format!("n{n}")));
@@ -31,7 +31,7 @@ fn set_back(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
         world.run_for(Duration::from_millis(rng.between(0, 30_000)));
     }
     let before = world.hosts[host].life;
-    let said = world.set_back(snapshot);
+    let said = world.restore_snapshot(snapshot);
     let ended = |event: &Event| matches!(event, Event::Refused { reason: Refusal::Rewound { .. }, .. });
     assert!(!said.iter().any(ended), "nobody has spoken to it yet");
     world.run_for(Duration::from_secs(20));
@@ -52,8 +52,8 @@ fn set_back(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
 }
 
 #[test]
-fn a_machine_that_is_set_back_to_a_snapshot_finds_out() {
+fn a_machine_that_is_restored_from_a_snapshot_detects_it() {
     for seed in 0..30 {
-        set_back(seed, &|_| {}).unwrap_or_else(|what| panic!("seed {seed}: {what}"));
+        restore_snapshot(seed, &|_| {}).unwrap_or_else(|what| panic!("seed {seed}: {what}"));
     }
 }

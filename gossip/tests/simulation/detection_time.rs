@@ -140,7 +140,7 @@ fn bad() -> [(&'static str, Rule); 8] {
 }
 
 #[test]
-fn noticing() {
+fn detection_times() {
     let settings = std::env::var("NOTICE").unwrap_or_else(|_| "economy".into());
     let (kills, minutes) = (env("NOTICE_KILLS", 3), env("NOTICE_MINUTES", 0));
     for name in settings.split(',') {
