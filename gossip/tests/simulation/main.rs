@@ -47,6 +47,7 @@ mod sealed;
 mod switch;
 mod targets;
 mod usable_members;
+mod zone;
 
 use gossip::wire::Head;
 use gossip::{Event, Opinion, Verdict};

@@ -13,6 +13,9 @@ use super::world::{Next, Step, World};
 impl World {
     /// Puts a datagram into a host's socket. The process reads it now or later.
     pub(super) fn arrive(&mut self, to: usize, mut packet: Packet) -> Step {
+        if self.overflows(to) {
+            return Step::Nothing;
+        }
         let host = &mut self.hosts[to];
         packet.stamp = host.now(self.now).wall;
         let heartbeat = looks_like_heartbeat(&packet.bytes);
@@ -28,12 +31,18 @@ impl World {
             self.schedule_look(to);
             return Step::Nothing;
         }
+        if self.waits_for_cpu(to) {
+            return Step::Nothing;
+        }
         self.read_inbox(to, self.now);
         Step::Host(to, self.drain(to))
     }
 
     /// Hands all waiting datagrams to the node. `read` is when the process read its clocks.
     pub(super) fn read_inbox(&mut self, index: usize, read: Nanos) {
+        for at in 0..self.hosts[index].inbox.len() {
+            self.charge_datagram(index, self.hosts[index].inbox[at].bytes.len());
+        }
         let host = &mut self.hosts[index];
         let now = host.now(read);
         let looked = Duration::from_nanos(host.clock.at(host.looked));
@@ -98,7 +107,7 @@ impl World {
             return Step::Nothing;
         }
         host.look = Nanos::MAX;
-        if host.node.is_none() || host.paused {
+        if host.node.is_none() || host.paused || self.waits_for_cpu(index) {
             return Step::Nothing;
         }
         self.read_inbox(index, self.now);

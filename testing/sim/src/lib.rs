@@ -24,6 +24,7 @@ pub mod campaign;
 pub mod check;
 pub mod checks;
 pub mod clocks;
+pub mod cpu;
 pub mod decided;
 pub mod fault;
 pub mod fingerprint;
@@ -44,6 +45,7 @@ pub mod scale;
 pub mod sealed;
 pub mod tamper;
 pub mod told;
+pub mod traffic;
 pub mod world;
 pub mod writes;
 

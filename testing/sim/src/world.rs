@@ -15,12 +15,14 @@ use gossip::{Config, DATAGRAM_MAX, Event, NodeId, Refusal, Standing, StorageId};
 
 use super::addrs::Addrs;
 use super::agenda::Agenda;
+use super::cpu::Cpu;
 use super::fingerprint::Fingerprint;
 use super::host::{Host, Packet, SOCKET_BUFFER};
 use super::network::Network;
 use super::recorder::Recorder;
 use super::rng::Rng;
 use super::tamper::Tamper;
+use super::traffic::Traffic;
 use super::{MS, Nanos};
 
 /// A scheduled event.
@@ -30,6 +32,8 @@ pub enum Next {
     Wake(usize),
     /// A process reads its socket's buffer.
     Look(usize),
+    /// This machine has CPU time for its next process.
+    Dispatch(usize),
     /// A host's disk has completed the write that this run of its node requested.
     Written(usize, u64),
     /// A host that crashed at a write starts again.
@@ -81,6 +85,10 @@ pub struct World {
     /// Processes leave heartbeats unread for a while, as the driver does when no peer waits for a
     /// reply.
     pub rests: bool,
+    /// Limits the CPU time and the sockets of the hosts, if set.
+    pub cpu: Option<Cpu>,
+    /// Counts what all hosts send, if set.
+    pub traffic: Option<Traffic>,
     /// A mutant: drivers catch up on missed timers one by one before they read their sockets.
     pub naive_driver: bool,
     /// A mutant: drivers read the clocks before they receive, and may be paused in between.
@@ -151,6 +159,8 @@ impl World {
             log: None,
             fingerprint: None,
             rests: false,
+            cpu: None,
+            traffic: None,
             naive_driver: false,
             early_clocks: false,
             write_takes: (MS / 2, 5 * MS),
@@ -307,6 +317,7 @@ impl World {
             Next::Mark(mark) => Step::Mark(mark),
             Next::Wake(index) => self.wake(index, at),
             Next::Look(index) => self.look(index, at),
+            Next::Dispatch(machine) => self.dispatch(machine),
             Next::Written(index, life) => self.written(index, life),
             Next::Restart(index) => self.restart(index),
             Next::Comeback(index, life, incarnation) => {
@@ -326,13 +337,18 @@ impl World {
             return Step::Nothing;
         }
         host.wake = Nanos::MAX;
-        if host.paused {
+        if host.paused || self.waits_for_cpu(index) {
             return Step::Nothing;
         }
+        self.run_process(index)
+    }
+
+    /// Lets a process read its socket and handle the timers that are due.
+    pub(super) fn run_process(&mut self, index: usize) -> Step {
         self.read_inbox(index, self.now);
         let host = &self.hosts[index];
         let due = host.node.as_ref().and_then(gossip::core::Node::poll_timeout);
-        if due.is_some_and(|due| due <= host.now(at).boot) {
+        if due.is_some_and(|due| due <= host.now(self.now).boot) {
             self.time_out(index);
         }
         Step::Host(index, self.drain(index))
@@ -416,6 +432,8 @@ impl World {
     }
 
     pub(super) fn send(&mut self, from: usize, to: SocketAddr, plain: &[u8]) {
+        self.charge_datagram(from, plain.len());
+        self.traffic.iter_mut().for_each(|traffic| traffic.count(&self.config, plain));
         let mut sealed = Vec::new();
         match &mut self.hosts[from].sealer {
             Some(sealer) => sealer.seal(plain, |bytes| sealed.push(bytes.to_vec())),

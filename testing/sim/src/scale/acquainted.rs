@@ -19,10 +19,15 @@ pub fn acquainted(nodes: usize, seed: u64, watch: Watch<'_>) -> World {
 pub fn acquainted_by(config: ConfigBuilder, nodes: usize, seed: u64, watch: Watch<'_>) -> World {
     let config = config.voters((0..5).map(|n| format!("n{n}")));
     let mut world = World::new(config.build().expect("valid"), nodes + 1, seed);
-    world.notes_heard = false;
     world.give_disks();
+    introduced(world, nodes, 1, watch)
+}
+
+/// Starts the first `nodes` hosts in this incarnation, and introduces them to each other.
+pub fn introduced(mut world: World, nodes: usize, incarnation: u64, watch: Watch<'_>) -> World {
+    world.notes_heard = false;
     for index in 0..nodes {
-        world.start(index, 1);
+        world.start(index, incarnation);
     }
     let started = world.hosts.iter().filter_map(|host| host.node.as_ref());
     let roster = Roster::new(started.map(|node| node.record().clone()));

@@ -10,3 +10,4 @@ pub mod bootstrap;
 pub mod parted;
 pub mod size;
 pub mod watch;
+pub mod zone;
