@@ -152,6 +152,21 @@ pub enum CommandError {
     /// A member cannot be forgotten, because another member runs a release that would keep it.
     #[error("a running member has a release before 0.3.0, which cannot forget members: upgrade it first")]
     LegacyMember,
+    /// A takeover needs a [store](crate::store).
+    #[error(
+        "this node has no store, so there is nothing to take over: see abandon_history for a lost majority of voters"
+    )]
+    NoStore,
+    /// A takeover was refused, because the voters are running.
+    #[error(
+        "this node hears a majority of the voters, and a takeover could give a lease two holders: stop them first"
+    )]
+    VotersAlive,
+    /// The node has stopped, because the record in its store belongs to another cluster id.
+    #[error(
+        "the record in the store was deleted and created anew: start this node again to join the new cluster"
+    )]
+    StoreReplaced,
 }
 
 /// Why a broadcast was not sent.

@@ -54,12 +54,15 @@ pub enum LeaseWait {
     NoQuorum,
     /// Another process holds the lease.
     Held(Holder),
+    /// The node has no view from its [store](crate::store) yet.
+    Store,
 }
 
 impl fmt::Display for LeaseWait {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Joining => f.write_str("this node has not joined its cluster yet: check that a seed is running and reachable"),
+            Self::Store => f.write_str("this node has no view yet: it cannot use its store, or the record is missing and it waits for the grace period"),
             Self::NoVoters => f.write_str(
                 "this node knows of no voters, and only voters grant leases: start one, three or five nodes with a data \
                  directory and the same list of founders",
@@ -90,6 +93,7 @@ impl Core {
     pub fn why_waiting(&self, now: Now, lease: &LeaseName) -> Option<LeaseWait> {
         if self.quorum().view().is_none() {
             return Some(match self.config().founders() {
+                _ if self.quorum().store().is_some() => LeaseWait::Store,
                 _ if !self.is_ready() => LeaseWait::Joining,
                 [] => LeaseWait::NoVoters,
                 founders => LeaseWait::Bootstrapping { founders: founders.to_vec() },

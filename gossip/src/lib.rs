@@ -39,6 +39,7 @@
 //! ```
 //!
 //! To route work to members or place keys on them, use a [`pool`], which needs no voters. To elect a leader, see [`Node::acquire`].
+//! With etcd or Kubernetes as a [`store`], leases need neither disks nor named voters.
 //!
 //! # How it works
 //!

@@ -1,21 +1,23 @@
 //! Verdicts and leases on an external store, such as etcd or the Kubernetes API, without disks or named voters.
 //!
 //! The store holds one record, and each decision is one compare-and-swap on it. Failure detection and lease renewal stay on UDP.
-//! The crate `gossip-store` implements [`Store`] for etcd and Kubernetes.
+//! The crate `gossip-store` implements [`Store`] for etcd and Kubernetes. Pass one to [`Builder::store`](crate::Builder::store).
+//!
+//! The nodes choose one, three or five of themselves as voters, spread over [zones](ZONE_KEY) and [hosts](HOST_KEY), and replace
+//! those that leave or crash. If a majority of them is lost at once, another node takes over after the
+//! [grace period](crate::ConfigBuilder::store_grace). While the store is away nothing is decided, and leases go on for most of
+//! that period. `docs/store-protocol.md` in the repository specifies the rules.
 
 use std::time::Duration;
 
-pub use crate::core::types::store::{StoreError, Version};
+pub use crate::core::quorum::record::{Claim, INITIAL_RECORD, Record, RecordError, Registration};
+pub use crate::core::status::voter_choice::{HOST_KEY, VOTER_KEY, ZONE_KEY};
+pub use crate::core::types::store::{
+    PendingTakeover, StoreCounters, StoreError, StoreReply, StoreRequest, StoreStatus, Version,
+};
 
 /// How long a node waits for [`Store::read`] or [`Store::swap`] before it drops the future and treats the request as failed.
 pub const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
-
-/// The record of a cluster that has never run. It is ASCII text, and the same for all clusters and settings.
-///
-/// Write it once, and only if the store has no record. The first node then starts the cluster at once. Without any record it must
-/// wait for the grace period, because the record of a running cluster may have been deleted. For the same reason, **writing it over
-/// a record, or in place of a deleted one, counts as a restore of the store**: a lease may then have two holders for a while.
-pub const INITIAL_RECORD: &str = "gossip-initial-record";
 
 /// One record in a linearizable store with compare-and-swap.
 ///

@@ -187,6 +187,29 @@ settings! {
     /// If the old directory comes back after that, it has no vote. It is enough that one voter has this setting.
     readmit_voters: bool = false;
 
+    /// Sets whether the voters are chosen and replaced automatically after the bootstrap. Default false; always on with a
+    /// [store](crate::store).
+    ///
+    /// The number of voters grows to three and then five as members with a data directory join, and never shrinks. They are spread
+    /// over the [zones](crate::store::ZONE_KEY) and [hosts](crate::store::HOST_KEY) in the members' metadata. A lost majority still
+    /// needs an operator. Set this on every node that [may vote](crate::store::VOTER_KEY).
+    auto_voters: bool = false;
+
+    /// Sets how long a voter must be unhealthy before [`auto_voters`](Self::auto_voters) replaces it. Default 5 min, but at least
+    /// 20 intervals; 20 intervals to 30 days. With a store, a voter is replaced after one lease length instead.
+    replace_voter_after: Duration as Time = (5 * MINUTE).max(20 * interval), check duration(20 * interval, 720 * HOUR);
+
+    /// Sets the grace period of a node with a [store](crate::store). Default 60 s, but at least 10 lease lengths; 10 lease lengths
+    /// to 24 h, or [`Duration::MAX`] for never.
+    ///
+    /// A voter that cannot reach the store vouches for this long after its last read, so leases outlast an outage of about five
+    /// sixths of it. If a majority of the voters is lost, the other nodes wait this long before one of them takes over. With
+    /// "never", leases outlast any outage, and only [`force_takeover`](crate::core::Node::force_takeover) replaces lost voters.
+    ///
+    /// Nodes may differ: a takeover waits for the longest grace period of any voter.
+    store_grace: Duration as TimeOrNever = MINUTE.max(10 * lease.min(VouchFor::MAX)),
+        check duration_or_never(10 * lease.min(VouchFor::MAX), 24 * HOUR);
+
     /// Sets how long all members must support a higher cluster version ([`View::level`](crate::View::level)) before the voters
     /// raise it. Default 1 h; 1 interval to 10,000 h, or [`Duration::MAX`] to leave it to
     /// [`raise_level`](crate::core::Node::raise_level).

@@ -22,6 +22,12 @@ pub enum StartError {
     /// The initial metadata exceeds a limit.
     #[error(transparent)]
     Metadata(#[from] MetadataError),
+    /// Another option does not go with a [store](crate::Builder::store).
+    #[error("a node with a store {problem}")]
+    Store {
+        /// What is wrong, and what to do.
+        problem: &'static str,
+    },
     /// A seed is neither an address nor a name with a port.
     #[error(
         "seed \"{seed}\" is not HOST:PORT: write for instance 10.0.0.7:7001, [fd00::7]:7001 or db-1.internal:7001"
@@ -335,6 +341,14 @@ pub enum StopReason {
     Evicted {
         /// The epoch of the view that declared it dead. `None` if the node only learned of that view from a refusal.
         epoch: Option<Epoch>,
+    },
+    /// The record in the node's [store](crate::store) was deleted and created anew, so it belongs to another cluster id.
+    #[error(
+        "the record in its store now belongs to cluster {cluster_id}: start it again to join that one, and reset the fencing gates"
+    )]
+    StoreReplaced {
+        /// The cluster id in the record.
+        cluster_id: crate::GenesisId,
     },
     /// The socket no longer works.
     #[error("its socket failed: {0}")]

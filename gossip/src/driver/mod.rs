@@ -20,6 +20,7 @@ pub(crate) mod seeds;
 pub(crate) mod shared_status;
 pub(crate) mod storage;
 pub(crate) mod storage_writer;
+pub(crate) mod store_thread;
 mod task;
 mod timer;
 mod wakeups;

@@ -5,7 +5,9 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use crate::driver::net::socket::SocketOptions;
+use crate::driver::store_thread::SharedStore;
 use crate::driver::{OnEviction, OnWrongClock};
+use crate::store::Store;
 use crate::{Config, ConfigBuilder};
 
 /// The default and the maximum length of a subscriber's event queue.
@@ -22,6 +24,7 @@ pub struct Builder {
     pub(super) advertise: Option<SocketAddr>,
     pub(super) seeds: Vec<String>,
     pub(super) data_dir: Option<PathBuf>,
+    pub(super) store: Option<SharedStore>,
     pub(super) key_file: Option<PathBuf>,
     pub(super) metadata: Vec<(String, String)>,
     pub(super) event_buffer: usize,
@@ -46,6 +49,7 @@ impl Builder {
             advertise: None,
             seeds: Vec::new(),
             data_dir: None,
+            store: None,
             key_file: None,
             metadata: Vec::new(),
             event_buffer: EVENT_BUFFER_DEFAULT,
@@ -133,6 +137,20 @@ impl Builder {
     /// If that clock goes back across a restart, the node learns its last incarnation from the members and picks a higher one.
     pub fn data_dir(mut self, dir: impl Into<PathBuf>) -> Self {
         self.data_dir = Some(dir.into());
+        self
+    }
+
+    /// Decides verdicts and leases in an external [store](crate::store), such as etcd or the Kubernetes API. The node then needs no
+    /// seeds, and takes neither [initial voters](Self::founders) nor a [data directory](Self::data_dir).
+    ///
+    /// Give all nodes of the cluster the same store. Other nodes find this one at the address that it writes there, so
+    /// [`bind`](Self::bind) or [`advertise`](Self::advertise) must name it. The start does not wait for the store, but
+    /// [`ready`](crate::Node::ready) does.
+    ///
+    /// Stop the node with [`leave`](crate::Node::leave), which passes its vote on. If a majority of the voters stops in any other
+    /// way, no lease is granted for the [grace period](ConfigBuilder::store_grace).
+    pub fn store(mut self, store: impl Store) -> Self {
+        self.store = Some(SharedStore::new(store));
         self
     }
 

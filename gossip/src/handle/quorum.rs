@@ -207,6 +207,24 @@ impl Node {
     pub async fn raise_level(&self) -> Result<(), NodeError> {
         Ok(self.ask(move |core, now| core.raise_level(now)).await??)
     }
+
+    /// What this node knows about its [store](crate::store). `None` if it has none.
+    pub async fn store_status(&self) -> Result<Option<crate::store::StoreStatus>, Stopped> {
+        self.ask(|core, now| core.store_status(now)).await
+    }
+
+    /// Makes this node the only voter, without waiting for the [grace period](crate::ConfigBuilder::store_grace). All leases end.
+    /// [`Event::TakenOver`](crate::Event::TakenOver) follows, unless the voters have changed or the store fails for 30 s.
+    ///
+    /// **Call this only if you know that a majority of the voters has ended.** If they are merely cut off, they go on vouching for
+    /// their holders, and a lease can have two.
+    ///
+    /// # Errors
+    ///
+    /// [`NodeError`] if the node has no [store](crate::store), hears a majority of the voters, is leaving or has stopped.
+    pub async fn force_takeover(&self) -> Result<(), NodeError> {
+        Ok(self.ask(move |core, now| core.force_takeover(now)).await??)
+    }
 }
 
 fn refusal(lease: LeaseName, error: AcquireError) -> NodeError {

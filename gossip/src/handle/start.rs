@@ -24,10 +24,11 @@ use crate::driver::seeds::{Seed, Seeds};
 use crate::driver::shared_status::SharedStatus;
 use crate::driver::storage::Storage;
 use crate::driver::storage_writer::Opened;
+use crate::driver::store_thread::StoreThread;
 use crate::driver::{self, Handles, Launch, Status};
 use crate::seal::Keys;
 use crate::wire::Minor;
-use crate::{GenesisId, Identity, Incarnation, Metadata, NodeId, StorageId};
+use crate::{Config, GenesisId, Identity, Incarnation, Metadata, NodeId, StorageId};
 
 /// The capacity of the command queue. Callers wait while it is full.
 const COMMANDS_MAX: usize = 64;
@@ -139,6 +140,11 @@ impl Builder {
         let runtime = usable_runtime().ok_or(StartError::Runtime)?;
         let config = self.config.sealed(self.key_file.is_some()).build()?;
         let id = NodeId::new(&self.name)?;
+        if self.store.is_some() {
+            let has_addr =
+                !self.socket.bind.ip().is_unspecified() || self.advertise.is_some() || !self.seeds.is_empty();
+            check_store(&config, self.data_dir.is_some(), has_addr)?;
+        }
         if self.data_dir.is_none() && config.voters().contains(&id) {
             return Err(StartError::Voter { name: id });
         }
@@ -167,7 +173,9 @@ impl Builder {
         let heartbeats = heartbeats.map_err(fail("hand tokio the"))?;
         let socket = Udp::new(socket).map_err(fail("hand tokio the"))?;
         let handover = handover.filter(|handover| handover.obstacle(&config, &id).map(warn_unused).is_none());
-        let (storage, identity, handover) = identify(
+        let handover =
+            handover.filter(|_| self.store.as_ref().map(|_| warn_unused("this node has a store")).is_none());
+        let (storage, mut identity, handover) = identify(
             self.data_dir,
             (self.abandon_founding, config.abandoned),
             config.cluster().to_owned(),
@@ -177,6 +185,13 @@ impl Builder {
         .await?;
 
         let resolved = seeds.resolve_some().await?;
+        let mut store = None;
+        if let Some(shared) = self.store {
+            // The vote belongs to this process alone.
+            identity.storage = StorageId(random()?);
+            let fail = |source| StartError::Thread { purpose: "use the store", source };
+            store = Some(StoreThread::start(shared).await.map_err(fail)?);
+        }
 
         let (commands, commands_end) = mpsc::channel(COMMANDS_MAX);
         let (shutdown, shutdown_end) = watch::channel(false);
@@ -200,6 +215,7 @@ impl Builder {
             capacity,
             keys,
             storage,
+            store,
             handover,
             on_eviction: self.on_eviction,
             on_wrong_clock: self.on_wrong_clock,
@@ -216,6 +232,24 @@ impl Builder {
             Shared { id, addr: bound, commands, shutdown, events, first_events, status, shared_status };
         Ok((Node { shared: Arc::new(shared) }, task))
     }
+}
+
+/// Rejects the options that do not go with a store.
+fn check_store(config: &Config, has_data_dir: bool, has_addr: bool) -> Result<(), StartError> {
+    let problem = match () {
+        () if has_data_dir => "keeps nothing on disk: remove the data directory from its options",
+        () if !config.founders().is_empty() => {
+            "chooses the voters itself: remove the initial voters from its options"
+        }
+        () if config.abandoned.is_some() => {
+            "replaces lost voters by a takeover: remove abandon_history from its options"
+        }
+        () if !has_addr => {
+            "publishes its address there, and listens on an unspecified one: set the address to advertise"
+        }
+        () => return Ok(()),
+    };
+    Err(StartError::Store { problem })
 }
 
 /// Reads the cluster's keys. If they exclude plain text, the node may listen on any address, and `plain` must not be added later.

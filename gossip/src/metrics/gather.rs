@@ -64,7 +64,7 @@ const REASONS: [(&str, &[Reject]); 5] = [
 pub(super) struct Collector(pub(super) Vec<Metric>);
 
 impl Collector {
-    fn add(
+    pub(super) fn add(
         &mut self,
         kind: Kind,
         (name, help): (&'static str, &'static str),
@@ -75,7 +75,7 @@ impl Collector {
         self.0.push(Metric { name, help, kind, labels, value });
     }
 
-    fn gauge(&mut self, name: &'static str, help: &'static str, value: f64) {
+    pub(super) fn gauge(&mut self, name: &'static str, help: &'static str, value: f64) {
         self.add(Kind::Gauge, (name, help), &[], value);
     }
 }
@@ -93,6 +93,7 @@ impl Node {
         all.add(Kind::Gauge, ("gossip_info", "The cluster, name and version of this node"), &labels, 1.0);
         self.collect_members(&mut all, now);
         self.collect_quorum(&mut all, now);
+        self.store_status(now).iter().for_each(|status| super::store::collect(&mut all, status));
         if let Some(ahead) = self.clock().ahead(now) {
             for (bound, micros) in [("least", ahead.at_least), ("most", ahead.at_most)] {
                 all.add(Kind::Gauge, CLOCK, &[("bound", bound)], micros as f64 / 1e6);

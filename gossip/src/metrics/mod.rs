@@ -47,6 +47,7 @@
 //! `docs/events.md` in the repository explains each metric.
 
 mod gather;
+mod store;
 #[cfg(test)]
 mod tests;
 

@@ -10,6 +10,7 @@ use crate::core::types::identity::{BootId, Incarnation, NodeId, StorageId};
 use crate::core::types::metadata::MetadataChange;
 use crate::core::types::opinion::Opinion;
 use crate::core::types::standing::{Denial, LeaseState, Standing};
+use crate::core::types::store::StoreError;
 use crate::core::types::time::Ahead;
 use crate::core::view::{Epoch, GenesisId, LeaseName, View};
 use crate::error::ConfigError;
@@ -332,6 +333,32 @@ pub enum Event {
     ClocksDisagree,
     /// A majority of the voters' clocks may be correct again, after they [disagreed](Self::ClocksDisagree).
     ClocksAgree,
+    /// A request to the [store](crate::store) has failed. Reported once, until [`StoreRecovered`](Self::StoreRecovered).
+    StoreFailed {
+        /// What failed, and what to fix.
+        error: StoreError,
+    },
+    /// The store works again.
+    StoreRecovered,
+    /// The record in the store announces a takeover. Only nodes that read the record report this.
+    TakeoverPending {
+        /// The node that announced it.
+        by: NodeId,
+        /// How long this node waits before it takes over. `None` if it waits for an operator.
+        wait: Option<Duration>,
+        /// Whether the cause is a deleted or restored record. Otherwise `by` hears no majority of the voters.
+        record_lost: bool,
+    },
+    /// The voters are running, and have cancelled a [pending takeover](Self::TakeoverPending).
+    TakeoverCancelled {
+        /// The node that announced it.
+        by: NodeId,
+    },
+    /// This node has made itself the only voter, at the first start of the cluster or after the voters were lost. All leases are free.
+    TakenOver {
+        /// The epoch of the new view.
+        epoch: Epoch,
+    },
     /// Events were dropped at this point because they were not polled in time. Query the current state again.
     Lagged {
         /// The number of dropped events.

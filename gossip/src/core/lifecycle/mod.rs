@@ -17,7 +17,7 @@ use crate::core::events::event::{Event, Refusal};
 use crate::core::types::identity::{BootId, Identity, Incarnation, InstanceId, Version};
 use crate::core::types::record::{Record, Status};
 use crate::core::types::standing::Standing;
-use crate::core::view::{Epoch, View};
+use crate::core::view::{Epoch, GenesisId, View};
 use crate::error::CommandError;
 use crate::wire::{Head, Item};
 
@@ -36,6 +36,11 @@ pub enum End {
         acknowledged: usize,
         /// How many neighbours were notified.
         told: usize,
+    },
+    /// The record in the node's [store](crate::store) belongs to another cluster id: it was deleted and created anew.
+    StoreReplaced {
+        /// The cluster id in the record.
+        cluster_id: GenesisId,
     },
 }
 
@@ -146,6 +151,7 @@ impl Lifecycle {
                 Err(CommandError::Left)
             }
             Phase::Stopped(End::Superseded { .. }) => Err(CommandError::Superseded),
+            Phase::Stopped(End::StoreReplaced { .. }) => Err(CommandError::StoreReplaced),
         }
     }
 

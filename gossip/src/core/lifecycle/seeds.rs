@@ -15,6 +15,8 @@ use crate::core::types::opinion::Opinion;
 #[derive(Debug, Clone)]
 pub(crate) struct Seeds {
     addrs: Vec<SocketAddr>,
+    /// How many addresses at the end of `addrs` come from the record in a store.
+    stored: usize,
     /// Addresses of evicted nodes.
     dead: VecDeque<DeadAddr>,
     /// The latest addresses that were contacted to reach a specific member, oldest first.
@@ -55,6 +57,7 @@ impl Seeds {
     pub(crate) fn new(addrs: Vec<SocketAddr>) -> Self {
         let mut seeds = Self {
             addrs: Vec::new(),
+            stored: 0,
             dead: VecDeque::new(),
             expected: VecDeque::new(),
             round: 0,
@@ -126,7 +129,14 @@ impl Seeds {
 
     pub(crate) fn replace(&mut self, mut addrs: Vec<SocketAddr>) {
         addrs.truncate(Self::SEEDS_MAX);
-        self.addrs = addrs;
+        self.addrs.splice(..self.addrs.len() - self.stored, addrs);
+    }
+
+    /// Replaces the seeds that come from the record in a store, and keeps the configured ones.
+    pub(crate) fn replace_stored(&mut self, addrs: Vec<SocketAddr>) {
+        self.addrs.truncate(self.addrs.len() - self.stored);
+        self.stored = addrs.len();
+        self.addrs.extend(addrs);
     }
 
     /// Contacts all seeds until one answers. Later rounds are slower and never end: each contacts one seed, one missing

@@ -171,7 +171,8 @@ impl Node {
     /// Leaves gracefully: notifies the other nodes, [waits for acknowledgements](crate::Event::LeaveDone) and stops.
     ///
     /// The node first releases its leases, and the voters, if any, record that it has left. They do not record this for a voter: it
-    /// stays a voter until it is replaced, so that a restart does not cost the cluster a vote.
+    /// stays a voter until it is replaced, so that a restart does not cost the cluster a vote. With a [store](crate::store), a
+    /// voter waits until it is replaced or has retired, for at most eight lease lengths more.
     ///
     /// # Errors
     ///
@@ -182,6 +183,9 @@ impl Node {
         let records_leave = self.quorum.view().is_some() && !self.is_voter();
         self.quorum.leave(records_leave);
         self.drain_quorum();
+        if self.begin_voter_leave() {
+            return Ok(());
+        }
         if self.quorum.is_idle() {
             self.start_leave();
         } else {
@@ -255,6 +259,14 @@ impl Node {
     pub fn change_lease_length(&mut self, now: Now, length: Duration) -> Result<(), SetError> {
         self.advance(now);
         self.check_running()?;
+        if self.quorum.store().is_some() {
+            crate::range::duration(
+                "lease, which is at most a tenth of store_grace,",
+                length,
+                Duration::ZERO,
+                self.cx.config.store_grace / 10,
+            )?;
+        }
         self.quorum.set_lease_length(length)?;
         self.drain_quorum();
         Ok(())

@@ -1,5 +1,6 @@
 //! [`Node`]: its state, its inputs and its periodic work. It owns the core's components, and only it routes between them.
 
+mod auto_voters;
 mod commands;
 mod datagrams;
 mod end_of_incarnation;
@@ -12,6 +13,7 @@ mod observations;
 mod queries;
 mod quorum;
 mod reachability;
+mod store;
 mod transmit;
 mod views;
 mod vouchers;
@@ -19,8 +21,10 @@ mod vouchers;
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use self::auto_voters::AutoVoters;
 use self::observations::LocalObservations;
 use self::reachability::Retries;
+use self::store::StoreState;
 use super::context::Context;
 use super::quorum::{Durable, Quorum, Start};
 use super::register::Paxos;
@@ -131,6 +135,8 @@ pub struct Node {
     quorum: Quorum,
     verdicts: Verdicts,
     health: VoterHealth,
+    auto_voters: AutoVoters,
+    store: StoreState,
     broadcasts: Broadcasts,
     upgrade: VersionUpgrade,
     own_address: OwnAddress,
@@ -144,6 +150,12 @@ pub struct Node {
 impl Node {
     /// Creates a node whose incarnation starts at `now`.
     pub fn new(now: Now, setup: Setup) -> Self {
+        let mut node = Self::assemble(now, setup);
+        node.start();
+        node
+    }
+
+    fn assemble(now: Now, setup: Setup) -> Self {
         let Setup { config, identity, addr, seeds, metadata, mut durable, rng_seed } = setup;
         let abandoned = durable.view.take_if(|view| Some(view.genesis) == config.abandoned);
         if abandoned.is_some() {
@@ -173,6 +185,8 @@ impl Node {
             quorum: Quorum::new(now, start),
             verdicts: Verdicts::default(),
             health: VoterHealth::default(),
+            auto_voters: AutoVoters::default(),
+            store: StoreState::default(),
             broadcasts: Broadcasts::default(),
             upgrade: VersionUpgrade::default(),
             own_address: OwnAddress::new(addr),
@@ -190,7 +204,6 @@ impl Node {
             node.cx.events.push(Event::View { view: view.clone() });
             node.check_lease_length(&view);
         }
-        node.start();
         node
     }
 
@@ -200,7 +213,7 @@ impl Node {
         let phase = self.cx.config.interval.mul_f64(self.cx.rng.unit());
         self.cx.timers.set(Timer::Tick, now + phase);
         self.cx.timers.set(Timer::Join, now);
-        if self.seeds.is_empty() {
+        if self.seeds.is_empty() && self.quorum.store().is_none() {
             self.become_ready();
         } else {
             self.quorum.set_awaiting_seeds(true);
@@ -320,7 +333,9 @@ impl Node {
             self.verdicts.update_own_health(&self.cx, &self.membership, &view);
             self.update_voter_health(&view);
             self.update_cluster_version(&view);
+            self.choose_voters(&view);
         }
+        self.tick_store();
     }
 
     fn send_heartbeats(&mut self) {

@@ -111,7 +111,7 @@ impl Node {
     fn on_left_decided(&mut self, view: &View) {
         let Identity { id, incarnation, .. } = &self.cx.identity;
         let over = view.is_gone(id, *incarnation) || self.quorum.is_idle();
-        if self.lifecycle.is_departing() && over {
+        if self.lifecycle.is_departing() && over && !self.awaits_successor() {
             self.start_leave();
         }
     }

@@ -113,7 +113,7 @@ impl<R: Register> Quorum<R> {
     /// Vouches for the sender of a heartbeat that was received at `receipt`. Returns the epoch of the voter
     /// configuration and the length to put into the voucher, or `None` if this node does not vouch for the sender.
     pub fn vouch(&mut self, whom: &Identity, receipt: Moment) -> Option<(Epoch, VouchFor)> {
-        self.vouchers.give(&self.cx, whom, receipt)
+        self.is_confirmed(receipt).then(|| self.vouchers.give(&self.cx, whom, receipt))?
     }
 
     /// Counts a voucher that acknowledges a heartbeat which this incarnation sent at `sent`.
@@ -126,7 +126,9 @@ impl<R: Register> Quorum<R> {
 
     /// Gives this voter its own voucher, which is recorded and counted like any other.
     pub fn vouch_for_self(&mut self, sent: Moment) {
-        if let Some((electorate, length)) = self.vouchers.give(&self.cx, &self.cx.identity, sent) {
+        if self.is_confirmed(sent)
+            && let Some((electorate, length)) = self.vouchers.give(&self.cx, &self.cx.identity, sent)
+        {
             self.handle_voucher(self.cx.identity.storage, electorate, length, sent);
         }
     }
@@ -228,6 +230,18 @@ impl<R: Register> Quorum<R> {
     /// Asks for these nodes to become the voters.
     pub fn change_voters(&mut self, voters: Names) {
         self.submit(Wish::Change { voters, since: Epoch::GENESIS });
+    }
+
+    /// On a voter: starts or continues a change to these voters without a request, or gives it up (K7).
+    pub(crate) fn enlist(&mut self, voters: Option<&Names>) {
+        self.reconfig.on_choice(&mut self.cx, voters);
+    }
+
+    /// Whether a candidate of that change has replied and, if there is a store, has registered.
+    pub(crate) fn is_enlisted(&self, name: &NodeId) -> bool {
+        self.reconfig
+            .enlisted(name)
+            .is_some_and(|id| self.store().is_none_or(|store| store.is_registered(id)))
     }
 
     /// Asks for another lease length. A voter proposes it only if its own settings allow that length. No node changes

@@ -35,11 +35,11 @@ impl QuorumHandover {
 }
 
 impl Quorum {
-    /// `None` unless this node holds a lease now.
+    /// `None` unless this node holds a lease now. `None` also with a store, where a vote ends with its process.
     pub(crate) fn handover(&self) -> Option<QuorumHandover> {
         let leases: Vec<_> =
             self.leases().filter_map(|(lease, _)| Some((lease.clone(), self.holds(lease)?))).collect();
-        let view = self.view().filter(|_| !leases.is_empty())?.clone();
+        let view = self.view().filter(|_| !leases.is_empty() && self.store.is_none())?.clone();
         let vouchers = self.vouchers.received().export();
         Some(QuorumHandover { view, leases, vouchers, round: self.register.round })
     }

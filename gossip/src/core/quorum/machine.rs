@@ -16,6 +16,7 @@ use super::output::{Output, Outputs};
 use super::reconfig::Reconfig;
 use super::register::{Desk, Register};
 use super::settings::Settings;
+use super::store::StoreEngine;
 use super::vouchers::Vouchers;
 use crate::codec::Minor;
 use crate::core::context::rng::Rng;
@@ -33,6 +34,8 @@ const EVALUATIONS_MAX: u32 = 32;
 pub struct Quorum<R = Paxos> {
     pub(super) cx: Context,
     pub(super) register: R,
+    /// If present, it decides the views, and the register and the bootstrap are unused.
+    pub(super) store: Option<Box<StoreEngine>>,
     pub(super) deferred: DeferredMessages,
     pub(super) bootstrap: Bootstrap,
     pub(super) catchup: Catchup,
@@ -86,6 +89,7 @@ impl<R: Register> Quorum<R> {
         let vouchers = Vouchers::new(&cx);
         Self {
             register,
+            store: None,
             deferred: DeferredMessages::default(),
             bootstrap: Bootstrap::default(),
             catchup: Catchup::default(),
@@ -124,10 +128,12 @@ impl<R: Register> Quorum<R> {
     pub fn handle_timeout(&mut self, now: Now, seen: &dyn Witness) {
         self.advance(now);
         self.vouchers.forget_expired(now.into());
-        let before = self.cx.view().cloned();
-        self.bootstrap.handle_timeout(&mut self.cx, seen);
-        self.on_stored(before.as_deref());
-        self.bootstrap.report_missing(&mut self.cx, seen, !self.leases.is_idle());
+        if self.store.is_none() {
+            let before = self.cx.view().cloned();
+            self.bootstrap.handle_timeout(&mut self.cx, seen);
+            self.on_stored(before.as_deref());
+            self.bootstrap.report_missing(&mut self.cx, seen, !self.leases.is_idle());
+        }
         let evidence = Evidence { seen, vouchers: &self.vouchers };
         self.eviction.update_rounds(&mut self.cx, evidence);
         self.eviction.advance_polls(&mut self.cx, evidence);
@@ -178,7 +184,8 @@ impl<R: Register> Quorum<R> {
     /// The latest time at which to call [`handle_timeout`](Self::handle_timeout).
     pub fn poll_timeout(&self) -> Option<Duration> {
         // The register is paused while the next view is being written.
-        let register = self.cx.deciding().and_then(|_| self.register.poll_timeout());
+        let register =
+            self.cx.deciding().filter(|_| self.store.is_none()).and_then(|_| self.register.poll_timeout());
         let voter = [register, self.eviction.due(), self.reconfig.due(), self.requests.due()];
         voter.into_iter().chain([self.leases.due(), self.vouchers.due(), self.evaluation_due]).flatten().min()
     }
@@ -199,6 +206,7 @@ impl<R: Register> Quorum<R> {
         let (cx, from) = (&mut self.cx, envelope.from);
         let evidence = Evidence { seen, vouchers: &self.vouchers };
         match envelope.message {
+            Message::Founding { .. } | Message::Register { .. } if self.store.is_some() => cx.refused += 1,
             Message::Founding { ref founders, complete } => {
                 let before = cx.view().cloned();
                 self.bootstrap.on_announcement(cx, sender, from, founders, complete);
@@ -228,12 +236,23 @@ impl<R: Register> Quorum<R> {
                 self.eviction.on_observer_reply(cx, evidence, sender, question, (opinion, silent));
             }
             Message::Sealed { epoch, certified } => self.reconfig.on_progress(cx, from, epoch, certified),
-            Message::Enlist => Reconfig::on_enlist(cx, sender),
-            Message::Enlisted { ref name } => self.reconfig.on_enlisted(cx, from, name),
+            Message::Enlist => match &mut self.store {
+                Some(store) => store.on_enlist(cx, sender),
+                None => Reconfig::on_enlist(cx, sender),
+            },
+            Message::Enlisted { ref name } => {
+                self.store.iter_mut().for_each(|store| store.on_enlisted(&from));
+                self.reconfig.on_enlisted(cx, from, name);
+            }
             Message::Fetch { after, snapshot } => self.catchup.on_fetch(cx, sender, after, snapshot),
             Message::Decided { epoch, before, ref delta } => {
                 if self.catchup.accepts_decision(cx, sender, epoch, before) {
                     self.learn(delta, false);
+                } else if let Some(store) = &mut self.store
+                    && cx.hard_state.newest_epoch().map(Epoch::next) == Some(epoch)
+                {
+                    // The decision follows another view of the same epoch, so the store was restored.
+                    store.read_again();
                 }
             }
             Message::Snapshot { epoch, hash, len, at, ref part } => {
@@ -251,7 +270,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Applies the rules to the state that the latest input has left.
-    fn evaluate(&mut self, seen: &dyn Witness) {
+    pub(super) fn evaluate(&mut self, seen: &dyn Witness) {
         (self.evaluated, self.evaluation_due) = (self.cx.now.boot, None);
         self.eviction.certify(&mut self.cx, Evidence { seen, vouchers: &self.vouchers });
         self.reconfig.announce_progress(&mut self.cx);
@@ -271,19 +290,23 @@ impl<R: Register> Quorum<R> {
     fn propose(&mut self, seen: &dyn Witness) {
         // A voter that cannot propose now need not wake up when a reservation ends.
         self.requests.clear_timer();
+        let may_decide = self.run_store(seen);
         let Some(view) = self.cx.voting().cloned() else { return };
-        if !self.cx.hard_state.is_settled() || self.register.is_busy(self.cx.now.boot) {
+        if !may_decide || !self.cx.hard_state.is_settled() || self.register.is_busy(self.cx.now.boot) {
             return;
         }
         let (cx, evidence) = (&mut self.cx, Evidence { seen, vouchers: &self.vouchers });
-        let applies = |delta: &Delta| view.after(delta).is_ok();
+        let applies =
+            |delta: &Delta| view.after(delta).is_ok() && self.store.iter().all(|store| store.allows(delta));
         let delta = self.eviction.next_eviction(cx, evidence, &view).filter(applies);
         let delta = delta.or_else(|| self.eviction.next_suspension(cx, evidence, &view).filter(applies));
         let delta = delta.or_else(|| self.reconfig.next_delta(cx, seen, &view).filter(applies));
         let urgent = |cx: &Context| view.electorate.next.is_some() || self.eviction.is_pending(cx, &view);
         let delta = delta.or_else(|| self.requests.next_delta(cx, seen, &view, urgent).filter(applies));
-        if let Some(delta) = delta {
-            self.run_register(|register, cx| register.propose(cx, delta));
+        match (delta, &mut self.store) {
+            (Some(delta), Some(store)) => store.propose(&self.cx, delta),
+            (Some(delta), None) => self.run_register(|register, cx| register.propose(cx, delta)),
+            (None, _) => {}
         }
     }
 
@@ -324,7 +347,7 @@ impl<R: Register> Quorum<R> {
 
     /// Calls the register if this node may vote on the next view, and adopts the delta that it decides, if any.
     fn run_register(&mut self, work: impl FnOnce(&mut R, &mut Desk<'_>) -> Option<Delta>) {
-        let Some(view) = self.cx.deciding().cloned() else { return };
+        let Some(view) = self.cx.deciding().filter(|_| self.store.is_none()).cloned() else { return };
         let mut cx = Desk {
             now: self.cx.now.boot,
             view: &view,
@@ -344,7 +367,7 @@ impl<R: Register> Quorum<R> {
 /// New views.
 impl<R: Register> Quorum<R> {
     /// Applies a decided delta to the newest view.
-    fn learn(&mut self, delta: &Delta, decided_here: bool) {
+    pub(super) fn learn(&mut self, delta: &Delta, decided_here: bool) {
         if let Some(view) = self.catchup.append(&mut self.cx, delta) {
             self.adopt(view, decided_here);
         }
@@ -352,7 +375,7 @@ impl<R: Register> Quorum<R> {
 
     /// Adopts a verified snapshot. If the tombstone floor has passed this incarnation, the skipped views may have
     /// evicted it.
-    fn adopt_snapshot(&mut self, view: View) {
+    pub(super) fn adopt_snapshot(&mut self, view: View) {
         let floor_before = self.cx.newest_view().and_then(|view| view.floor);
         let passed =
             view.floor.filter(|&floor| Some(floor) > floor_before && floor >= self.cx.identity.incarnation);

@@ -9,6 +9,7 @@
 //! | `bootstrap` | agreement on the initial voters | |
 //! | `catchup` | fetching and serving decisions and snapshots | |
 //! | `reconfig` | replacing voters through a joint configuration | |
+//! | `store` | deciding views in an external store, in place of `bootstrap` and the [`Register`] | |
 //! | `leases` | this node's leases and requests, and a voter's queue of requests | `catchup`, `reconfig` |
 //! | `vouchers` | vouchers given and received, and when a holder steps down | `leases` |
 //! | `eviction` | suspending, restoring and evicting nodes | `vouchers` |
@@ -36,7 +37,9 @@ mod output;
 mod reconfig;
 mod register;
 mod settings;
+mod store;
 mod vouchers;
+mod with_store;
 
 pub use crate::core::types::standing::{Denial, LeaseState, Standing, Standing as QuorumStatus};
 pub use crate::core::types::time::Moment;
@@ -60,4 +63,5 @@ pub use output::{Output, Outputs};
 pub use register::{Desk, Desk as RegisterContext, Register};
 pub(crate) use settings::LeaseConstraints;
 pub use settings::{Settings, lease_of};
+pub(crate) use store::{Situation, StoreEngine, record};
 pub use vouchers::{given::Vouching, received::Vouched};

@@ -2,4 +2,5 @@
 
 pub(crate) mod cluster_version;
 pub(crate) mod verdicts;
+pub(crate) mod voter_choice;
 pub(crate) mod voter_health;

@@ -167,11 +167,19 @@ impl HealthSources<'_> {
             () if *storage == cx.identity.storage => VoterCondition::Well,
             // An outdated release cannot vote, whatever its storage.
             () if identity.is_some_and(|identity| !reads(identity, view.level())) => VoterCondition::Silent,
-            () if actual.is_some_and(|actual| actual != *storage) => VoterCondition::DiskLost,
+            // With a store there are no disks: another storage id is another process.
+            () if actual.is_some_and(|actual| actual != *storage) => match self.quorum.store() {
+                Some(_) => VoterCondition::Silent,
+                None => VoterCondition::DiskLost,
+            },
             () if !heard || !takes_part || self.detection.doubts(key) => VoterCondition::Silent,
             () if self.quorum.lacks_voucher_from(storage) => {
                 let suspected = slot.is_some_and(|slot| slot.suspected_by > 0);
-                if suspected { VoterCondition::Silent } else { VoterCondition::DiskFailed }
+                if suspected || self.quorum.store().is_some() {
+                    VoterCondition::Silent
+                } else {
+                    VoterCondition::DiskFailed
+                }
             }
             () => VoterCondition::Well,
         }

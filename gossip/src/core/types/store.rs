@@ -1,8 +1,10 @@
-//! The versions and errors of an external store.
+//! The requests to an external store, their outcomes, and the status that a node reports about it.
 
 use std::fmt;
 use std::sync::Arc;
 use std::time::Duration;
+
+use super::identity::NodeId;
 
 /// Identifies one state of the record in a [`Store`](crate::store::Store), such as an etcd revision. The node only passes it back.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
@@ -57,4 +59,83 @@ impl StoreError {
     pub fn retry_after(&self) -> Option<Duration> {
         self.retry_after
     }
+}
+
+/// A request that the driver of a [`core::Node`](crate::core::Node) must pass to the store.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum StoreRequest {
+    /// Call [`Store::read`](crate::store::Store::read).
+    Read,
+    /// Call [`Store::swap`](crate::store::Store::swap).
+    Swap {
+        /// The version that the record must have. `None` if there must be no record.
+        expected: Option<Version>,
+        /// The new record.
+        record: Vec<u8>,
+    },
+}
+
+/// The outcome of a [`StoreRequest`].
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum StoreReply {
+    /// The result of a read: the record and its version, if there is one.
+    Read(Option<(Version, Vec<u8>)>),
+    /// The result of a swap: the new version, or `None` after a conflict.
+    Swapped(Option<Version>),
+    /// The request failed or timed out.
+    Failed(StoreError),
+}
+
+/// What a node knows about its store.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct StoreStatus {
+    /// This node's [grace period](crate::ConfigBuilder::store_grace). `None` if it never takes over by itself.
+    pub grace: Option<Duration>,
+    /// The latest error, until the store works again. A record that this node cannot use is an error too.
+    pub error: Option<StoreError>,
+    /// How long ago a request last succeeded. A node that does not vote makes none while it hears the voters.
+    pub last_success: Option<Duration>,
+    /// Whether this node is a current or next voter.
+    pub voter: bool,
+    /// How long this voter can still give vouchers if it does not reach the store. `None` if it is no voter, or has no limit.
+    pub vouches_for: Option<Duration>,
+    /// The takeover that the record announced when this node last read it.
+    pub takeover: Option<PendingTakeover>,
+    /// The size of the record in bytes, when this node last read or wrote it.
+    pub record_len: usize,
+    /// The totals of this process.
+    pub counters: StoreCounters,
+}
+
+/// A takeover that a node has announced in the store.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct PendingTakeover {
+    /// The node that announced it.
+    pub by: NodeId,
+    /// How long this node still waits before it takes over. `None` if it waits for an operator.
+    pub remaining: Option<Duration>,
+    /// Whether the cause is a deleted or restored record. Otherwise that node did not hear a majority of the voters.
+    pub record_lost: bool,
+}
+
+/// How a process has used its store.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct StoreCounters {
+    /// Reads that were begun.
+    pub reads: u64,
+    /// Swaps that were begun.
+    pub writes: u64,
+    /// Swaps that found another version.
+    pub conflicts: u64,
+    /// Requests that failed.
+    pub errors: u64,
+    /// Announcements of a takeover that this voter has removed.
+    pub claims_removed: u64,
+    /// Takeovers by this process.
+    pub takeovers: u64,
 }

@@ -26,6 +26,7 @@ use super::key_file::{KeyFile, Reader};
 use super::leases::Leases;
 use super::no_voters::NoVotersWarning;
 use super::seeds::Seeds;
+use super::store_thread::StoreThread;
 use super::wrong_clock::{OnWrongClock, WrongClock};
 use crate::core::{Comebacks, End, Node as Core, Over, Setup, Why};
 use crate::driver::blocked_runtime::BlockDetector;
@@ -40,7 +41,10 @@ use crate::driver::timer::Alarm;
 use crate::driver::wakeups::Wakeups;
 use crate::output::log_problem;
 use crate::seal::{Counts, Keys};
-use crate::{Config, DATAGRAM_MAX, Event, GenesisId, Identity, Incarnation, LeaseState, Metadata, Refusal};
+use crate::store::StoreReply;
+use crate::{
+    Config, DATAGRAM_MAX, Event, GenesisId, Identity, Incarnation, LeaseState, Metadata, Refusal, StorageId,
+};
 
 /// The most datagrams received per iteration, whatever the buffer size. This bounds how long a flood delays timers.
 const RECEIVE_MAX: usize = 1 << 16;
@@ -103,6 +107,7 @@ pub(crate) struct Launch {
     /// The cluster's keys, and the file that they come from.
     pub(crate) keys: Option<(Keys, KeyFile)>,
     pub(crate) storage: Option<Opened>,
+    pub(crate) store: Option<StoreThread>,
     /// The state of the previous process, already validated against the fields above.
     pub(crate) handover: Option<Handover>,
     pub(crate) on_eviction: OnEviction,
@@ -158,6 +163,7 @@ pub(crate) fn start(
             #[expect(clippy::expect_used, reason = "invariant: `Launch::handover` has been checked")]
             Core::take_over(clocks.now(), setup, parts.core).expect("the handover fits")
         }
+        None if launch.store.is_some() => Core::with_store(clocks.now(), setup, None),
         None => Core::new(clocks.now(), setup),
     };
     let leases = Leases::new(launch.shared_status, handles.sender.clone()).inherit(&core);
@@ -176,6 +182,7 @@ pub(crate) fn start(
         seeds: launch.seeds,
         resolved: launch.resolved,
         writer,
+        store: launch.store,
         on_eviction: launch.on_eviction,
         wrong_clock: WrongClock::new(launch.on_wrong_clock),
         backoff: Comebacks::default(),
@@ -216,6 +223,7 @@ struct Task {
     /// The latest addresses of the seeds.
     resolved: Vec<SocketAddr>,
     writer: StorageWriter,
+    store: Option<StoreThread>,
     on_eviction: OnEviction,
     wrong_clock: WrongClock,
     backoff: Comebacks,
@@ -297,7 +305,9 @@ impl Task {
             if let Wake::Written(ok) = wake {
                 self.core.handle_written(self.clocks.now(), ok);
             }
-            if let Some(reason) = self.run_commands(wake) {
+            if let Wake::Store(reply) = wake {
+                self.core.handle_store(self.clocks.now(), reply);
+            } else if let Some(reason) = self.run_commands(wake) {
                 return reason;
             }
             if alarm {
@@ -350,6 +360,9 @@ impl Task {
             }
             if let Poll::Ready(ok) = self.writer.poll(cx) {
                 return Poll::Ready(Wake::Written(ok));
+            }
+            if let Some(Poll::Ready(reply)) = self.store.as_mut().map(|store| store.poll(cx)) {
+                return Poll::Ready(Wake::Store(reply));
             }
             match self.link.poll_readable(cx) {
                 Poll::Ready(Ok(())) => return Poll::Ready(Wake::Datagrams),
@@ -404,7 +417,7 @@ impl Task {
             Wake::Error(error) => return Some(StopReason::Socket(Arc::new(error))),
             Wake::NoHandles => return Some(StopReason::Shutdown),
             Wake::Command(command) => Some(command),
-            Wake::Alarm | Wake::Datagrams | Wake::Written(_) => None,
+            Wake::Alarm | Wake::Datagrams | Wake::Written(_) | Wake::Store(_) => None,
         };
         for _ in 0..COMMANDS_MAX {
             let Some(command) = next.take().or_else(|| self.handles.commands.try_recv().ok()) else { break };
@@ -455,6 +468,11 @@ impl Task {
         {
             self.writer.begin(durable.clone());
         }
+        if let Some(store) = &self.store
+            && let Some(request) = self.core.poll_store()
+        {
+            store.begin(request);
+        }
         while let Some(transmit) = self.core.poll_transmit(&mut self.outgoing) {
             let plain = &self.outgoing[..transmit.len];
             match &mut self.encryption {
@@ -493,6 +511,7 @@ impl Task {
         match self.core.end() {
             Some(End::Superseded { incarnation }) => return Some(StopReason::Superseded { incarnation }),
             Some(End::Left { acknowledged, told }) => return Some(StopReason::Left { acknowledged, told }),
+            Some(End::StoreReplaced { cluster_id }) => return Some(StopReason::StoreReplaced { cluster_id }),
             None => {}
         }
         match (self.on_eviction, self.core.over()?) {
@@ -543,6 +562,12 @@ impl Task {
             // Other commands wait for the new incarnation.
             _ = self.handles.shutdown.wait_for(|shutdown| *shutdown) => return Err(StopReason::Shutdown),
         };
+        // The memory of a process with a store is its storage. If that was rolled back with the machine, it is another voter.
+        let renewed = (rolled_back && self.store.is_some()).then(|| {
+            let mut id = [0; 16];
+            getrandom::fill(&mut id).map(|()| StorageId(id)).map_err(|_| StopReason::Lost)
+        });
+        let renewed = renewed.transpose()?;
         let record = self.core.record().clone();
         let incarnation = next.incarnation;
         tracing::info!(%seen, %incarnation, "gossip.incarnation_raised");
@@ -552,7 +577,7 @@ impl Task {
             // The boot id stays, because it identifies the process.
             identity: Identity {
                 incarnation,
-                storage: next.storage.unwrap_or(record.identity.storage),
+                storage: next.storage.or(renewed).unwrap_or(record.identity.storage),
                 ..record.identity.clone()
             },
             addr: record.addr,
@@ -564,7 +589,10 @@ impl Task {
         // The previous incarnation holds no leases any more, so its handles must be invalid before the next one starts.
         self.leases.invalidate_all();
         let (counters, follows) = (self.core.counters(), self.core.follows_place());
-        self.core = Core::new(self.clocks.now(), setup);
+        self.core = match self.store {
+            Some(_) => Core::with_store(self.clocks.now(), setup, Some(&self.core)),
+            None => Core::new(self.clocks.now(), setup),
+        };
         self.core.count_on(counters);
         if let Some(encryption) = &mut self.encryption {
             encryption.begin(self.core.identity());
@@ -593,6 +621,7 @@ enum Wake {
     Command(Command),
     /// A write has finished; true if it succeeded.
     Written(bool),
+    Store(StoreReply),
     NoHandles,
     Error(io::Error),
 }

@@ -112,6 +112,18 @@ impl Report {
             Event::Votes { votes } => Self::votes(votes),
             Event::HistoryAbandoned { view } => Self::HistoryAbandoned(View::from(&**view)),
             Event::DuplicateCluster { .. } => Self::DuplicateCluster { message: event.to_string() },
+            Event::StoreFailed { .. } => Self::StoreFailed { message: event.to_string() },
+            Event::StoreRecovered => Self::StoreRecovered {},
+            Event::TakeoverPending { by, wait, record_lost } => Self::TakeoverPending {
+                node: by.clone(),
+                wait: wait.map(|wait| rounded(wait.as_secs_f64())),
+                record_lost: *record_lost,
+                message: event.to_string(),
+            },
+            Event::TakeoverCancelled { by } => {
+                Self::TakeoverCancelled { node: by.clone(), message: event.to_string() }
+            }
+            Event::TakenOver { epoch } => Self::TakenOver { epoch: *epoch },
             Event::HistoryAwaited => Self::HistoryAwaited { message: event.to_string() },
             Event::Outdated { id, reads } => {
                 Self::Outdated { node: id.clone(), reads: reads.get(), message: event.to_string() }

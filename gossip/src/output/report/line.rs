@@ -312,6 +312,41 @@ pub enum Report {
         /// The id of the other cluster, and what to do.
         message: String,
     },
+    /// A request to the store has failed.
+    #[non_exhaustive]
+    StoreFailed {
+        /// What failed, and what to fix.
+        message: String,
+    },
+    /// The store works again.
+    #[non_exhaustive]
+    StoreRecovered {},
+    /// The record in the store announces a takeover.
+    #[non_exhaustive]
+    TakeoverPending {
+        /// The node that announced it.
+        node: NodeId,
+        /// The seconds until the takeover. `None` if it waits for an operator.
+        wait: Option<f64>,
+        /// Whether the cause is a deleted or restored record.
+        record_lost: bool,
+        /// The same in words.
+        message: String,
+    },
+    /// The voters have cancelled a takeover.
+    #[non_exhaustive]
+    TakeoverCancelled {
+        /// The node that announced it.
+        node: NodeId,
+        /// The same in words, and what to do.
+        message: String,
+    },
+    /// The node has made itself the only voter.
+    #[non_exhaustive]
+    TakenOver {
+        /// The epoch of the new view.
+        epoch: Epoch,
+    },
     /// A member runs a release that is too old for the cluster version.
     #[non_exhaustive]
     Outdated {

@@ -94,6 +94,23 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
             f,
             "this node has bootstrapped a second cluster although it is a voter of cluster {genesis}, and has ended its leases"
         ),
+        Event::StoreFailed { error } => write!(f, "the store cannot be used: {error}"),
+        Event::StoreRecovered => f.write_str("the store works again"),
+        Event::TakeoverPending { by, wait, record_lost } => {
+            let cause = if *record_lost {
+                "found the record in the store missing or rolled back"
+            } else {
+                "hears no majority of the voters"
+            };
+            match wait {
+                Some(wait) => write!(f, "{} {cause}, so a node takes over in {} s", Name(by), wait.as_secs()),
+                None => write!(f, "{} {cause}, and the grace period is \"never\"", Name(by)),
+            }
+        }
+        Event::TakeoverCancelled { by } => {
+            write!(f, "the voters have cancelled the takeover that {} announced", Name(by))
+        }
+        Event::TakenOver { epoch } => write!(f, "this node has taken over as the only voter (view {epoch})"),
         Event::HistoryAwaited => f.write_str("this cluster has voters, but no node has sent its view"),
         Event::Outdated { id, .. } => {
             write!(f, "{} runs a release that is too old for the cluster version", Name(id))
@@ -141,6 +158,12 @@ fn advice(event: &Event) -> Option<&'static str> {
             "start the voters, or a former member. If all data directories are new, old datagrams are being replayed, so give all \
              nodes another key"
         }
+        Event::TakeoverPending { wait: None, .. } => {
+            "make sure that the voters have ended, and force a takeover"
+        }
+        Event::TakeoverCancelled { .. } => {
+            "if this repeats, check that UDP passes between that node and the voters"
+        }
         Event::Outdated { .. } => "upgrade it, as it gets no lease until then",
         Event::VotersAwaited { .. } => {
             "start them within a minute, each with a data directory and a release that supports the cluster version"
@@ -182,6 +205,11 @@ pub(crate) fn log_problem(event: &Event) {
         Event::Votes { votes } if !votes.all_well() => warn!(%votes, "gossip.votes"),
         Event::SeedOfOtherCluster { addr } => warn!(%addr, advice, "gossip.seed_of_other_cluster"),
         Event::DuplicateCluster { .. } => error!(advice = %event, "gossip.duplicate_cluster"),
+        Event::StoreFailed { error } => warn!(%error, "gossip.store_failed"),
+        Event::TakeoverPending { by, wait, record_lost } => {
+            warn!(?by, ?wait, record_lost, advice, "gossip.takeover_pending")
+        }
+        Event::TakeoverCancelled { by } => warn!(?by, advice, "gossip.takeover_cancelled"),
         Event::HistoryAwaited => warn!(advice, "gossip.history_awaited"),
         Event::Outdated { id, reads } => warn!(?id, reads = reads.get(), advice, "gossip.outdated"),
         Event::VotersAwaited { names } => warn!(?names, advice, "gossip.voters_awaited"),

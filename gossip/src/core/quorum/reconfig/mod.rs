@@ -51,8 +51,8 @@ struct Candidates {
     names: Names,
     found: Voters,
     until: Duration,
-    /// The node that requested the change, and the number of its request.
-    requester: (Recipient, u64),
+    /// The node that requested the change, and the number of its request. `None` if this voter chose them itself.
+    requester: Option<(Recipient, u64)>,
 }
 
 impl Reconfig {
@@ -78,10 +78,31 @@ impl Reconfig {
             return;
         }
         let (found, until) = (Voters::default(), cx.now.boot + 8 * cx.settings.ballot_timeout);
-        self.candidates = Some(Candidates { names: names.clone(), found, until, requester: by });
+        self.candidates = Some(Candidates { names: names.clone(), found, until, requester: Some(by) });
         for name in names.keys() {
             cx.send(Recipient::Member(name.key()), Message::Enlist);
         }
+    }
+
+    /// On a voter: collects the storage ids of the voters that it has chosen itself, and asks again for those that are missing.
+    /// A node's request has priority.
+    pub(super) fn on_choice(&mut self, cx: &mut Context, names: Option<&Names>) {
+        self.candidates.take_if(|c| c.requester.is_none() && Some(&c.names) != names);
+        let Some(names) = names else { return };
+        let until = cx.now.boot + 8 * cx.settings.ballot_timeout;
+        let new = || Candidates { names: names.clone(), found: Voters::default(), until, requester: None };
+        let candidates = self.candidates.get_or_insert_with(new);
+        if candidates.requester.is_none() {
+            candidates.until = until;
+            for name in names.keys().filter(|name| self.enlisted(name).is_none()) {
+                cx.send(Recipient::Member(name.key()), Message::Enlist);
+            }
+        }
+    }
+
+    /// The storage id with which a candidate has replied.
+    pub(super) fn enlisted(&self, name: &NodeId) -> Option<&StorageId> {
+        self.candidates.as_ref()?.found.iter().find(|(_, found)| *found == name).map(|(id, _)| id)
     }
 
     /// On a candidate: replies with its name and storage id. A node without storage cannot vote.
@@ -138,7 +159,7 @@ impl Reconfig {
     /// The delta that enters the joint configuration, once all candidates have replied.
     fn enter_joint(&mut self, cx: &mut Context, seen: &dyn Witness, view: &View) -> Option<Delta> {
         self.candidates.take_if(|candidates| cx.now.boot >= candidates.until);
-        let Candidates { names, found, requester: (to, number), .. } = self.candidates.as_mut()?;
+        let Candidates { names, found, requester, .. } = self.candidates.as_mut()?;
         // A reply may be a late duplicate from lost storage, or from before the cluster version was raised. Drop it if
         // the process heard under that name has another storage id, or does not support the version.
         found.retain(|storage, name| {
@@ -153,7 +174,9 @@ impl Reconfig {
             return Some(Delta::Seal(found.clone()));
         }
         // Without a denial the requester would keep retrying, and undo the next change that another node requests.
-        cx.send(*to, Message::Denied { number: *number, reason: Denial::Unchanged });
+        if let Some((to, number)) = *requester {
+            cx.send(to, Message::Denied { number, reason: Denial::Unchanged });
+        }
         self.candidates = None;
         None
     }

@@ -1,0 +1,406 @@
+//! The engine that decides views by compare-and-swap on one record in an external store (rules K1 to K6 of
+//! `docs/store-protocol.md`).
+//!
+//! The engine keeps the latest record that it has seen. Whenever no request is in progress, it derives from that record what to
+//! write next, if anything. It remembers no proposal, so a conflict or a lost reply only causes a read.
+
+mod client;
+mod confirmation;
+pub(crate) mod record;
+mod takeover;
+
+use std::net::SocketAddr;
+use std::sync::Arc;
+use std::time::Duration;
+
+use self::client::{Client, Observed};
+use self::confirmation::Confirmation;
+use self::record::{Claim, Record, Registration};
+use self::takeover::{ClaimWatch, finite};
+use super::context::Context;
+use super::message::{Message, Recipient};
+use crate::core::events::event::Event;
+use crate::core::types::identity::{NodeId, StorageId};
+use crate::core::types::store::{StoreReply, StoreRequest, StoreStatus, Version};
+use crate::core::types::time::Moment;
+use crate::core::view::{Delta, Epoch, GenesisId, View};
+
+/// Voters read ten times in a grace period, and at least this often.
+const READ_PERIOD_MAX: Duration = Duration::from_secs(6);
+/// A voter that was not confirmed for half a grace period, or for this long, asks to be replaced.
+const UNCONFIRMED_MAX: Duration = Duration::from_secs(30);
+/// An operator's order to take over expires after this time, so that it cannot take effect unexpectedly.
+const ORDER_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// The state of one process. It continues across incarnations.
+#[derive(Debug, Clone)]
+pub(crate) struct StoreEngine {
+    cluster: NodeId,
+    grace: Duration,
+    situation: Situation,
+    client: Client,
+    /// The latest record that this node has seen, and what a swap needs if that record may still be current.
+    record: Record,
+    current: Option<Current>,
+    /// When the next periodic read is due. Zero makes any node read at once.
+    read_due: Duration,
+    confirmation: Confirmation,
+    claim: ClaimWatch,
+    /// The voter that waits for this candidate to register.
+    enlisted_by: Option<Recipient>,
+    /// An operator's order to take over: the voter configuration that it is about, and when it expires.
+    order: Option<(Option<Epoch>, Duration)>,
+    /// The cluster id in the record, if it is not this node's.
+    replaced_by: Option<GenesisId>,
+}
+
+/// What the surrounding node knows and the engine needs.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Situation {
+    pub(crate) addr: SocketAddr,
+    /// Whether this node may become a voter.
+    pub(crate) willing: bool,
+    /// Whether it has heard no majority of willing voters for some time (K3).
+    pub(crate) lacks_voters: bool,
+    /// The most that a node without a vote adds to the time between two reads. It grows with the cluster.
+    pub(crate) jitter: Duration,
+}
+
+#[derive(Debug, Clone)]
+struct Current {
+    /// `None` if there was no record.
+    version: Option<Version>,
+    /// A view after this epoch shows that the record has changed.
+    epoch: Option<Epoch>,
+    /// When the version is no longer used. A restored store may issue it again.
+    expires: Duration,
+    /// Whether the record was missing, or lacked a view that this node had stored.
+    lost: bool,
+}
+
+/// Inputs.
+impl StoreEngine {
+    pub(crate) fn new(cluster: NodeId, grace: Duration, addr: SocketAddr) -> Self {
+        Self {
+            cluster,
+            grace,
+            situation: Situation { addr, willing: false, lacks_voters: false, jitter: Duration::ZERO },
+            client: Client::default(),
+            record: Record::default(),
+            current: None,
+            read_due: Duration::ZERO,
+            confirmation: Confirmation::default(),
+            claim: ClaimWatch::default(),
+            enlisted_by: None,
+            order: None,
+            replaced_by: None,
+        }
+    }
+
+    pub(crate) fn set_situation(&mut self, situation: Situation) {
+        if situation.lacks_voters != self.situation.lacks_voters {
+            self.claim.end_pause();
+            if situation.lacks_voters {
+                self.read_again();
+            }
+        }
+        self.situation = situation;
+    }
+
+    /// Reads as soon as possible, because the record may have changed.
+    pub(crate) fn read_again(&mut self) {
+        (self.current, self.read_due) = (None, Duration::ZERO);
+    }
+
+    pub(crate) fn order_takeover(&mut self, configuration: Option<Epoch>, now: Duration) {
+        self.order = Some((configuration, now + ORDER_TIMEOUT));
+        self.read_again();
+    }
+
+    pub(super) fn retire(&mut self, last_voucher: Moment) {
+        self.confirmation.retire(last_voucher);
+    }
+
+    /// A voter replies at once. A candidate first registers, which confirms it, so that it can vouch as soon as it is chosen even
+    /// if the store is away by then (K6).
+    pub(super) fn on_enlist(&mut self, cx: &mut Context, sender: Recipient) {
+        if is_voter(cx) && !self.confirmation.is_retiring() {
+            cx.send(sender, Message::Enlisted { name: cx.identity.id.clone() });
+        } else if self.situation.willing {
+            self.enlisted_by = Some(sender);
+        }
+    }
+
+    /// A candidate has replied, so its registration is in the store.
+    pub(super) fn on_enlisted(&mut self, candidate: &StorageId) {
+        if !self.is_registered(candidate) {
+            self.current = None;
+        }
+    }
+
+    pub(crate) fn poll_request(&mut self) -> Option<StoreRequest> {
+        self.client.poll()
+    }
+
+    /// Handles the outcome of a request. If the record fits, the caller adopts its view and then calls
+    /// [`confirm`](Self::confirm).
+    pub(super) fn on_reply(&mut self, cx: &mut Context, reply: StoreReply) -> Option<Fitting> {
+        self.read_again();
+        let Observed { found, sent, view, written } =
+            self.client.on_reply(cx, self.cluster.as_str(), reply)?;
+        let (version, record) = found.unzip();
+        let theirs = record.as_ref().and_then(|record| record.view.as_deref());
+        if let Some(other) =
+            theirs.filter(|theirs| cx.view().is_some_and(|own| own.genesis != theirs.genesis))
+        {
+            self.replaced_by = Some(other.genesis);
+            return None;
+        }
+        let lost = record.as_ref().is_none_or(|record| !fits(record, view.as_deref()));
+        let epoch = theirs.map(|view| view.epoch).max(view.map(|view| view.epoch));
+        self.current = Some(Current { version, epoch, expires: cx.now.boot + READ_PERIOD_MAX, lost });
+        let period = (self.grace / 10).min(READ_PERIOD_MAX).mul_f64(1.0 - 0.1 * cx.rng.unit());
+        let jitter = if is_voter(cx) { Duration::ZERO } else { self.situation.jitter.mul_f64(cx.rng.unit()) };
+        self.read_due = sent.boot + period + jitter;
+
+        let mut record = record.unwrap_or_default();
+        if lost {
+            // The registrations that this node remembers say how long the voters may still vouch.
+            for (voter, registration) in self.record.voters.iter() {
+                let _ = record.voters.insert(*voter, registration.clone());
+            }
+        }
+        let before = std::mem::replace(&mut self.record, record);
+        self.claim.observe(cx, self.grace, &before, &self.record);
+        self.count(cx, &before, written);
+        (!lost).then(|| Fitting { record: self.record.clone(), sent, written })
+    }
+
+    /// Counts and reports what this node's own write has achieved, even if its reply was lost.
+    fn count(&mut self, cx: &mut Context, before: &Record, written: bool) {
+        let Some(view) = &self.record.view else { return };
+        let is_new = cx.view().is_none_or(|own| own.epoch < view.epoch);
+        if is_new && view.epoch == self.record.last_takeover && view.electorate.votes(&cx.identity.storage) {
+            self.client.counters.takeovers += 1;
+            cx.emit(Event::TakenOver { epoch: view.epoch });
+        } else if written && before.claim.is_some() && self.record.claim.is_none() {
+            self.client.counters.claims_removed += 1;
+        }
+    }
+
+    /// Extends the time for which this node may vouch, if the record allows that (K2).
+    pub(super) fn confirm(&mut self, cx: &Context, Fitting { record, sent, .. }: &Fitting) {
+        let stored = cx.view().map(|view| view.epoch) >= record.view.as_ref().map(|view| view.epoch);
+        let registered = record.voters.get(&cx.identity.storage).is_some_and(|own| own.grace >= self.grace);
+        if stored && registered && record.claim.is_none() {
+            self.confirmation.confirm(*sent);
+        }
+    }
+}
+
+/// A record that has every view which this node had stored when it made the request.
+#[derive(Debug)]
+pub(super) struct Fitting {
+    record: Record,
+    sent: Moment,
+    /// Whether this node has just written it.
+    pub(super) written: bool,
+}
+
+impl Fitting {
+    pub(super) fn view(&self) -> Option<&View> {
+        self.record.view.as_deref()
+    }
+
+    /// The deltas that lead from `view` to the record's view, if it has all of them.
+    pub(super) fn deltas_after(&self, view: &View) -> Option<impl Iterator<Item = &Delta> + use<'_>> {
+        let decisions = self.record.decisions_after(view)?;
+        let follows = decisions.first().is_some_and(|(before, _)| *before == view.hash());
+        follows.then(|| decisions.iter().map(|(_, delta)| delta))
+    }
+}
+
+/// Whether a record has `own` or a later view, as far as its decisions show. A record that is known to be lost only has to be
+/// as new, because nothing is decided on it.
+fn fits(record: &Record, own: Option<&View>) -> bool {
+    let Some(own) = own else { return true };
+    let Some(view) = record.view.as_deref().filter(|view| view.epoch >= own.epoch) else { return false };
+    record.is_lost()
+        || match record.decisions_after(own) {
+            Some([]) => view == own,
+            Some([(before, _), ..]) => *before == own.hash(),
+            None => true,
+        }
+}
+
+fn is_voter(cx: &Context) -> bool {
+    cx.view().is_some_and(|view| view.electorate.vouches(&cx.identity.storage))
+}
+
+/// Requests.
+impl StoreEngine {
+    /// Makes the request that is due, if any. `decides` says whether this node is a voter that hears a majority of the voters.
+    pub(super) fn run(&mut self, cx: &mut Context, decides: bool) {
+        let (now, epoch) = (cx.now.boot, cx.view().map(|view| view.epoch));
+        self.current.take_if(|current| now >= current.expires || epoch > current.epoch);
+        if self.is_busy(now) {
+            return;
+        }
+        self.enlisted_by.take_if(|_| !self.situation.willing);
+        if let Some(Current { version, lost, .. }) = self.current.clone() {
+            let next = if lost { Some(self.mark_lost(cx)) } else { self.next_record(cx, decides) };
+            if let Some(record) = next {
+                return self.client.swap(cx, version, record);
+            }
+            // While a claim stands the candidate is not confirmed. The voter asks again.
+            if let Some(voter) = self.enlisted_by.take()
+                && self.record.claim.is_none()
+                && self.is_registered(&cx.identity.storage)
+            {
+                cx.send(voter, Message::Enlisted { name: cx.identity.id.clone() });
+            }
+        }
+        if self.wants_to_read(cx) {
+            self.client.read(cx);
+        }
+    }
+
+    fn wants_to_read(&self, cx: &Context) -> bool {
+        let now = Moment::from(cx.now);
+        let polls = is_voter(cx)
+            || self.situation.lacks_voters
+            || self.claim.is_pending()
+            || self.client.error.is_some()
+            || cx.view().is_none();
+        let must_write = self.enlisted_by.is_some()
+            || (self.situation.willing && self.claim.has_waited(now))
+            || (self.confirmation.has_retired(now) && !self.has_retired(cx));
+        let due = self.read_due.is_zero() || (polls && now.boot >= self.read_due);
+        due || (must_write && self.current.is_none())
+    }
+
+    /// The record to write in place of one that was deleted or rolled back: the newest view known, with a claim that no voter
+    /// can remove (K3). Other nodes may have stored later views, so nothing may be decided on it.
+    fn mark_lost(&self, cx: &mut Context) -> Record {
+        let earlier = self.record.claim.as_ref();
+        let grace = self.grace.max(self.record.longest_grace());
+        let claim = match earlier.filter(|claim| claim.record_lost && claim.grace >= grace) {
+            Some(claim) => claim.clone(),
+            None => {
+                let grace = grace.max(earlier.map_or(Duration::ZERO, |claim| claim.grace));
+                takeover::claim(cx, self.situation.addr, grace, true)
+            }
+        };
+        Record {
+            cluster: Some(self.cluster.clone()),
+            view: self.newest_view(cx).cloned(),
+            last_takeover: self.record.last_takeover,
+            decisions: Vec::new(),
+            voters: self.record.voters.clone(),
+            claim: Some(claim),
+        }
+    }
+
+    /// The record to write next for any reason but a decision.
+    fn next_record(&self, cx: &mut Context, decides: bool) -> Option<Record> {
+        let (record, now, storage) = (&self.record, Moment::from(cx.now), cx.identity.storage);
+        let Situation { addr, willing, lacks_voters, .. } = self.situation;
+        let own = Registration { addr, grace: self.grace, retired: self.confirmation.has_retired(now) };
+        let removes_claim = decides && !record.is_lost() && !record.is_vacant();
+        let waited = self.claim.has_waited(now) && !removes_claim;
+        let configuration = self.newest_view(cx).map(|view| view.electorate.since);
+        let ordered = self.order.is_some_and(|(of, until)| of == configuration && now.boot < until);
+        if ordered || (willing && (record.is_vacant() || waited)) {
+            let view = self.newest_view(cx).cloned();
+            return Some(takeover::take_over(cx, self.cluster.clone(), view.as_deref(), own));
+        }
+        let registers =
+            (is_voter(cx) || self.enlisted_by.is_some()) && record.voters.get(&storage) != Some(&own);
+        match &record.claim {
+            _ if record.view.is_none() => None,
+            _ if registers && own.retired => Some(record.with_voter(storage, own)),
+            Some(_) => removes_claim.then(|| Record { claim: None, ..record.clone() }),
+            None if registers => Some(record.with_voter(storage, own)),
+            None if willing && lacks_voters && !decides && self.claim.may_claim(now.boot) => {
+                let claim = takeover::claim(cx, addr, self.grace.max(record.longest_grace()), false);
+                Some(Record { claim: Some(claim), ..record.clone() })
+            }
+            None => None,
+        }
+    }
+
+    fn newest_view<'a>(&'a self, cx: &'a Context) -> Option<&'a Arc<View>> {
+        cx.view().into_iter().chain(&self.record.view).max_by_key(|view| view.epoch)
+    }
+
+    /// Whether a delta may be proposed. Next voters must be registered, so that a takeover waits for their grace periods.
+    pub(super) fn allows(&self, delta: &Delta) -> bool {
+        let Delta::Seal(next) = delta else { return true };
+        self.current.is_none() || next.keys().all(|voter| self.is_registered(voter))
+    }
+
+    /// Swaps in the view that follows from `delta` (K1), or reads if the record may have changed. The quorum proposes again after
+    /// the reply, if the delta is still justified.
+    pub(super) fn propose(&mut self, cx: &Context, delta: Delta) {
+        let Some(current) = &self.current else { return self.client.read(cx) };
+        let is_own = self.record.view.as_ref().map(|view| view.epoch) == cx.view().map(|view| view.epoch);
+        if is_own
+            && self.record.claim.is_none()
+            && let Some(record) = self.record.after(cx.hash, delta)
+        {
+            self.client.swap(cx, current.version.clone(), record);
+        }
+    }
+}
+
+/// Queries.
+impl StoreEngine {
+    pub(super) fn is_busy(&self, now: Duration) -> bool {
+        !self.client.is_ready(now) || self.replaced_by.is_some()
+    }
+
+    /// Whether this node may give a voucher that expires then (K2).
+    pub(super) fn may_vouch(&self, expiry: Moment) -> bool {
+        self.replaced_by.is_none() && self.confirmation.covers(self.grace, expiry)
+    }
+
+    pub(crate) fn is_registered(&self, process: &StorageId) -> bool {
+        self.record.voters.get(process).is_some_and(|registration| !registration.retired)
+    }
+
+    /// Whether the record says that this process has retired.
+    pub(super) fn has_retired(&self, cx: &Context) -> bool {
+        !is_voter(cx) || self.record.voters.get(&cx.identity.storage).is_some_and(|own| own.retired)
+    }
+
+    /// Whether this node has been without a confirmation for so long that it should not vote (K6).
+    pub(crate) fn is_unconfirmed(&self, now: Duration) -> bool {
+        self.confirmation.is_older_than((self.grace / 2).min(UNCONFIRMED_MAX), now)
+    }
+
+    pub(crate) fn replaced_by(&self) -> Option<GenesisId> {
+        self.replaced_by
+    }
+
+    /// The addresses in the record: those of the registered processes, and that of the node that wrote the claim.
+    pub(crate) fn addrs(&self) -> impl Iterator<Item = SocketAddr> {
+        let voters =
+            self.record.voters.iter().filter(|(_, voter)| !voter.retired).map(|(_, voter)| voter.addr);
+        voters.chain(self.record.claim.iter().map(|Claim { addr, .. }| *addr))
+    }
+
+    pub(super) fn status(&self, cx: &Context, now: Duration) -> StoreStatus {
+        let length = cx.view().map_or(Duration::ZERO, |view| view.vouch_for.get());
+        let until = self.confirmation.until(self.grace).map_or(Some(now), |until| finite(until.boot));
+        StoreStatus {
+            grace: finite(self.grace),
+            error: self.client.error.clone(),
+            last_success: self.client.last_success.map(|at| now.saturating_sub(at)),
+            voter: is_voter(cx),
+            vouches_for: until.filter(|_| is_voter(cx)).map(|until| until.saturating_sub(now + length)),
+            takeover: self.claim.status(now),
+            record_len: self.client.record_len,
+            counters: self.client.counters,
+        }
+    }
+}

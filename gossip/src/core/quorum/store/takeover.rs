@@ -1,0 +1,120 @@
+//! Replacing all voters without their agreement: the claim, the wait and the new view (K3, K4).
+
+use std::net::SocketAddr;
+use std::sync::Arc;
+use std::time::Duration;
+
+use super::record::{Claim, Record, Registration};
+use crate::core::events::event::Event;
+use crate::core::quorum::context::Context;
+use crate::core::types::identity::NodeId;
+use crate::core::types::store::PendingTakeover;
+use crate::core::types::time::Moment;
+use crate::core::view::{Electorate, Epoch, GenesisId, Table, View, Voters};
+use crate::wire::Minor;
+
+/// The longest time for which a node makes no claim after it has seen one removed.
+const CLAIM_PAUSE_MAX: Duration = Duration::from_secs(60);
+/// The highest epoch that a wall clock can cause, so that a wrong clock leaves half of the range.
+const CLOCK_EPOCH_MAX: u64 = Epoch::MAX.get() / 2;
+
+/// The claim in the record, as this node has seen it.
+#[derive(Debug, Clone, Default)]
+pub(super) struct ClaimWatch {
+    /// The claim, and the end of the wait that began when this node first saw it.
+    seen: Option<(Claim, Moment)>,
+    /// Until when this node makes no claim, because the voters have removed one.
+    pause_until: Duration,
+}
+
+impl ClaimWatch {
+    /// Notes the claim of a record that the store has just returned. The wait counts from this reply, not from the request,
+    /// because a write may take effect at any time between the two.
+    pub(super) fn observe(&mut self, cx: &mut Context, grace: Duration, before: &Record, record: &Record) {
+        if self.seen.as_ref().map(|(claim, _)| claim.id) == record.claim.as_ref().map(|claim| claim.id) {
+            return;
+        }
+        let earlier = self.seen.take();
+        if let Some(claim) = &record.claim {
+            let wait = with_drift(claim.grace.max(grace), cx.settings.rho);
+            self.seen = Some((claim.clone(), Moment::from(cx.now).plus(wait)));
+            let (by, record_lost) = (claim.by.clone(), claim.record_lost);
+            cx.emit(Event::TakeoverPending { by, wait: finite(wait), record_lost });
+        } else if let Some((claim, _)) = earlier.filter(|_| before.last_takeover == record.last_takeover) {
+            self.pause_until = cx.now.boot + grace.min(CLAIM_PAUSE_MAX);
+            cx.emit(Event::TakeoverCancelled { by: claim.by });
+        }
+    }
+
+    pub(super) fn is_pending(&self) -> bool {
+        self.seen.is_some()
+    }
+
+    /// Whether every voucher that was given on a confirmation from before the claim has expired.
+    pub(super) fn has_waited(&self, now: Moment) -> bool {
+        self.seen.as_ref().is_some_and(|(_, until)| until.passed_on_both(now))
+    }
+
+    pub(super) fn may_claim(&self, now: Duration) -> bool {
+        now >= self.pause_until
+    }
+
+    /// Lifts the pause, because this node hears the voters, so that it does not delay the recovery from their loss.
+    pub(super) fn end_pause(&mut self) {
+        self.pause_until = Duration::ZERO;
+    }
+
+    pub(super) fn status(&self, now: Duration) -> Option<PendingTakeover> {
+        self.seen.as_ref().map(|(claim, until)| PendingTakeover {
+            by: claim.by.clone(),
+            remaining: finite(until.boot).map(|until| until.saturating_sub(now)),
+            record_lost: claim.record_lost,
+        })
+    }
+}
+
+/// How long one clock must run so that `length` has passed on any other, if both err by a rate of `rho`.
+fn with_drift(length: Duration, rho: f64) -> Duration {
+    Duration::try_from_secs_f64(length.as_secs_f64() * (1.0 + rho) / (1.0 - rho)).unwrap_or(Duration::MAX)
+}
+
+/// `None` for the value that stands for "never".
+pub(super) fn finite(length: Duration) -> Option<Duration> {
+    Some(length).filter(|&length| length != Duration::MAX)
+}
+
+/// A new claim by this node.
+pub(super) fn claim(cx: &mut Context, addr: SocketAddr, grace: Duration, record_lost: bool) -> Claim {
+    Claim { id: cx.rng.word(), by: cx.identity.id.clone(), addr, grace, record_lost }
+}
+
+/// The record in which this node is the only voter, and no node holds a lease or is suspended.
+///
+/// The epoch jumps to the wall clock in milliseconds, so that tokens also exceed those of views that a restore has lost.
+pub(super) fn take_over(
+    cx: &mut Context,
+    cluster: NodeId,
+    before: Option<&View>,
+    own: Registration,
+) -> Record {
+    let (mut voters, mut registrations) = (Voters::default(), Table::default());
+    let fits = voters.insert(cx.identity.storage, cx.identity.id.clone())
+        && registrations.insert(cx.identity.storage, own);
+    debug_assert!(fits, "both tables were empty");
+    let before = before.cloned().unwrap_or_else(|| {
+        // Zero stands for "no cluster id" on the wire.
+        let id = GenesisId(cx.rng.word().max(1));
+        View::genesis(id, Voters::default(), cx.settings.vouch_for.at(Minor::LEVEL))
+    });
+    let clock = cx.now.wall.map_or(0, |wall| wall.as_millis().min(CLOCK_EPOCH_MAX.into()) as u64);
+    let epoch = before.epoch.next().max(Epoch::try_from(clock).unwrap_or_default());
+    let view = View {
+        epoch,
+        electorate: Electorate { since: epoch, voters, next: None },
+        suspended: Table::default(),
+        leases: Table::default(),
+        ..before
+    };
+    let (cluster, view) = (Some(cluster), Some(Arc::new(view)));
+    Record { cluster, view, last_takeover: epoch, voters: registrations, ..Record::default() }
+}

@@ -1,0 +1,113 @@
+//! Runs the requests to an external store on a thread of their own, so that TLS, JSON or a blocking client delay no heartbeat.
+
+use std::pin::Pin;
+use std::sync::Arc;
+use std::task::{Context, Poll};
+use std::{fmt, io, thread};
+
+use tokio::runtime;
+use tokio::sync::{Mutex, mpsc};
+use tokio::time::timeout;
+
+use crate::store::{REQUEST_TIMEOUT, Store, StoreError, StoreReply, StoreRequest};
+
+/// A [`Store`] of any type.
+trait AnyStore: Send {
+    fn call(&mut self, request: StoreRequest) -> Pin<Box<dyn Future<Output = StoreReply> + Send + '_>>;
+}
+
+impl<S: Store> AnyStore for S {
+    fn call(&mut self, request: StoreRequest) -> Pin<Box<dyn Future<Output = StoreReply> + Send + '_>> {
+        Box::pin(async move {
+            let reply = match request {
+                StoreRequest::Read => self.read().await.map(StoreReply::Read),
+                StoreRequest::Swap { expected, record } => {
+                    self.swap(expected.as_ref(), &record).await.map(StoreReply::Swapped)
+                }
+            };
+            reply.unwrap_or_else(StoreReply::Failed)
+        })
+    }
+}
+
+/// The store that a builder was given. Clones of the builder share it.
+#[derive(Clone)]
+pub(crate) struct SharedStore(Arc<Mutex<dyn AnyStore>>);
+
+impl SharedStore {
+    pub(crate) fn new(store: impl Store) -> Self {
+        Self(Arc::new(Mutex::new(store)))
+    }
+
+    async fn call(self, request: StoreRequest) -> StoreReply {
+        self.0.lock().await.call(request).await
+    }
+}
+
+/// A store may hold credentials, so it is not shown.
+impl fmt::Debug for SharedStore {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Store")
+    }
+}
+
+/// The task's end of the thread. The thread ends when this is dropped.
+#[derive(Debug)]
+pub(crate) struct StoreThread {
+    requests: mpsc::Sender<StoreRequest>,
+    replies: mpsc::Receiver<StoreReply>,
+}
+
+impl StoreThread {
+    pub(crate) async fn start(store: SharedStore) -> io::Result<Self> {
+        let ((requests, pending), (done, replies)) = (mpsc::channel(1), mpsc::channel(1));
+        let (started, has_started) = tokio::sync::oneshot::channel();
+        thread::Builder::new().name("gossip-store".to_owned()).spawn(move || {
+            // The caller may have stopped waiting.
+            match runtime::Builder::new_current_thread().enable_all().build() {
+                Ok(runtime) => {
+                    _ = started.send(Ok(()));
+                    runtime.block_on(serve(store, pending, done));
+                }
+                Err(error) => _ = started.send(Err(error)),
+            }
+        })?;
+        has_started.await.map_err(io::Error::other)??;
+        Ok(Self { requests, replies })
+    }
+
+    /// Begins a request. The core makes one at a time, so the channel has room.
+    pub(super) fn begin(&self, request: StoreRequest) {
+        _ = self.requests.try_send(request);
+    }
+
+    pub(super) fn poll(&mut self, cx: &mut Context<'_>) -> Poll<StoreReply> {
+        match self.replies.poll_recv(cx) {
+            Poll::Ready(Some(reply)) => Poll::Ready(reply),
+            Poll::Ready(None) | Poll::Pending => Poll::Pending,
+        }
+    }
+}
+
+async fn serve(
+    store: SharedStore,
+    mut requests: mpsc::Receiver<StoreRequest>,
+    replies: mpsc::Sender<StoreReply>,
+) {
+    let failed = |message: fmt::Arguments<'_>| StoreReply::Failed(StoreError::new(message));
+    while let Some(request) = requests.recv().await {
+        // In a task of its own, a panic of the store fails only this request.
+        let call = tokio::spawn(timeout(REQUEST_TIMEOUT, store.clone().call(request)));
+        let reply = tokio::select! {
+            outcome = call => match outcome {
+                Ok(Ok(reply)) => reply,
+                Ok(Err(_)) => failed(format_args!("the store has not answered within {REQUEST_TIMEOUT:?}")),
+                Err(error) => failed(format_args!("the client of the store has failed: {error}")),
+            },
+            () = replies.closed() => return,
+        };
+        if replies.send(reply).await.is_err() {
+            return;
+        }
+    }
+}
