@@ -4,6 +4,8 @@
 
 #[path = "driver/pool.rs"]
 mod pool;
+#[path = "driver/store.rs"]
+mod store;
 
 use std::future::Future;
 use std::net::SocketAddr;

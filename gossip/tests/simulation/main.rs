@@ -44,6 +44,7 @@ mod rejoin_backoff;
 mod rollback;
 mod scale;
 mod sealed;
+mod store;
 mod switch;
 mod targets;
 mod usable_members;

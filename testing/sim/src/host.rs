@@ -151,6 +151,10 @@ pub struct Host {
     /// rejoin.
     pub comebacks: Comebacks,
     pub waits_in: Option<u64>,
+    /// The metadata that its node starts with.
+    pub metadata: Metadata,
+    /// Whether its node decides views in an external store, and so has no seeds.
+    pub has_store: bool,
 }
 
 /// How many datagrams a socket holds for a process that does not read.
@@ -198,6 +202,8 @@ impl Host {
             learns_addr: false,
             comebacks: Comebacks::default(),
             waits_in: None,
+            metadata: Metadata::default(),
+            has_store: false,
         }
     }
 
@@ -264,7 +270,12 @@ impl Host {
         (self.looked, self.look) = (now, Nanos::MAX);
         self.paused = false;
         self.wake = Nanos::MAX;
-        self.node = Some(Node::new(
+        let previous = self.node.take().filter(|node| !node.is_stopped());
+        let create = |now, setup| match self.has_store {
+            true => Node::with_store(now, Setup { seeds: Vec::new(), ..setup }, previous.as_ref()),
+            false => Node::new(now, setup),
+        };
+        self.node = Some(create(
             self.now(now),
             Setup {
                 config: config.clone(),
@@ -275,7 +286,7 @@ impl Host {
                     self.addr
                 },
                 seeds,
-                metadata: Metadata::default(),
+                metadata: self.metadata.clone(),
                 durable: self.durable.clone(),
                 rng_seed: rng.word(),
             },

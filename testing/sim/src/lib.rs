@@ -36,6 +36,7 @@ pub mod mutant_clocks;
 pub mod mutant_quorum;
 pub mod network;
 pub mod observed;
+pub mod pods;
 pub mod pools;
 pub mod record;
 mod recorder;

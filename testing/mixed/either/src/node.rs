@@ -68,6 +68,20 @@ impl Node {
         }
     }
 
+    /// No release has the store engine.
+    pub fn with_store(now: Now, setup: Setup, previous: Option<&Self>) -> Self {
+        let previous = previous.and_then(|previous| split!(previous, node => Some(&**node), None));
+        Self::Today(Box::new(today::core::Node::with_store(now, setup, previous)))
+    }
+
+    pub fn poll_store(&mut self) -> Option<today::store::StoreRequest> {
+        split!(self, node => node.poll_store(), None)
+    }
+
+    pub fn handle_store(&mut self, now: Now, reply: today::store::StoreReply) {
+        split!(self, node => node.handle_store(now, reply), ());
+    }
+
     pub fn version(&self) -> Version {
         match self {
             Self::Today(_) => Version::Today,

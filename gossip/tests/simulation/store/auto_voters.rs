@@ -1,0 +1,113 @@
+//! Voters that are chosen and replaced automatically (K7), with a store and with the embedded engine.
+
+use std::time::Duration;
+
+use gossip::store::{HOST_KEY, VOTER_KEY, ZONE_KEY};
+use gossip_sim::SECOND;
+use gossip_sim::pods::Pods;
+use gossip_sim::pods::store::Access;
+use gossip_sim::world::World;
+
+use super::{GRACE, cluster, defaults, has_holder_within, settle, with_grace, within};
+
+fn label(world: &mut World, key: &str, values: &[&str]) {
+    for (host, value) in world.hosts.iter_mut().zip(values) {
+        host.metadata.set(key, value).expect("there is room");
+    }
+}
+
+#[test]
+fn the_loss_of_any_zone_needs_no_takeover() {
+    let zones = ["a", "a", "a", "a", "b", "b", "c"];
+    let mut settled = Pods::new(defaults().build().expect("valid"), zones.len(), 1);
+    label(&mut settled.world, ZONE_KEY, &zones);
+    settle(&mut settled, zones.len());
+    settled.run_for(12 * SECOND);
+    for zone in ["a", "b", "c"] {
+        let mut pods = settled.clone();
+        (0..zones.len()).filter(|&host| zones[host] == zone).for_each(|host| pods.world.crash(host));
+        has_holder_within(&mut pods, 2 * SECOND);
+        let survivors = if zone == "a" { 3 } else { 5 };
+        let replaced = |pods: &Pods| {
+            let view = pods.store.content.record().and_then(|record| record.view).expect("a view");
+            pods.voters().len() == survivors && view.electorate.voters.len() == survivors
+        };
+        within(&mut pods, 15 * SECOND, "all voters run", replaced);
+        assert_eq!(pods.takeovers, 1);
+    }
+}
+
+#[test]
+fn a_voter_moves_to_a_new_host_and_not_to_a_pod_that_declines() {
+    let mut pods = Pods::new(with_grace(GRACE), 5, 1);
+    label(&mut pods.world, HOST_KEY, &["x", "x", "y", "z", "z"]);
+    pods.world.hosts[3].metadata.set(VOTER_KEY, "no").expect("there is room");
+    settle(&mut pods, 3);
+    pods.start(3);
+    pods.run_for(15 * SECOND);
+    assert_eq!(pods.voters(), [0, 1, 2]);
+    pods.start(4);
+    assert!(within(&mut pods, 15 * SECOND, "a voter moves", |pods| pods.voters() == [0, 2, 4]) > 10 * SECOND);
+    assert_eq!(pods.losses, 0);
+}
+
+#[test]
+fn a_crashed_voter_is_replaced_by_a_candidate_that_reaches_the_store() {
+    let mut pods = cluster(with_grace(GRACE), 4, 5, 1);
+    pods.start(4);
+    pods.run_for(SECOND);
+    pods.access.insert(3, Access::ReadOnly);
+    pods.world.crash(1);
+    within(&mut pods, 8 * SECOND, "the next candidate votes", |pods| pods.voters() == [0, 2, 4]);
+    assert_eq!(pods.losses, 0);
+}
+
+#[test]
+fn a_voter_that_cannot_reach_the_store_is_replaced() {
+    let mut pods = cluster(with_grace(3 * GRACE), 4, 4, 1);
+    pods.access.insert(1, Access::Silent);
+    within(&mut pods, 3 * GRACE, "it is replaced", |pods| pods.voters() == [0, 2, 3]);
+    assert_eq!(pods.losses, 0);
+}
+
+#[test]
+fn a_restarted_voter_gets_a_new_vote() {
+    let mut pods = cluster(with_grace(GRACE), 3, 3, 1);
+    for host in [1, 0, 2] {
+        pods.world.crash(host);
+        pods.start(host);
+        within(&mut pods, 4 * SECOND, "the new process votes", |pods| pods.voters() == [0, 1, 2]);
+    }
+    has_holder_within(&mut pods, SECOND);
+    assert_eq!(pods.takeovers, 1);
+}
+
+/// The names of the voters in the view of the first host.
+fn voters(world: &World) -> Vec<String> {
+    let view = world.hosts[0].node.as_ref().and_then(|node| node.quorum().view()).expect("a view");
+    let mut names: Vec<_> = view.electorate.voters.iter().map(|(_, name)| name.to_string()).collect();
+    names.sort_unstable();
+    names
+}
+
+#[test]
+fn the_embedded_engine_grows_its_voters_and_replaces_only_those_that_stay_away() {
+    let config = defaults().founders(["n0"]).auto_voters(true).replace_voter_after(Duration::from_secs(30));
+    let mut world = World::new(config.build().expect("valid"), 5, 1);
+    label(&mut world, ZONE_KEY, &["a", "a", "b", "c", "c"]);
+    world.give_disks();
+    world.hosts[3].disk = gossip::StorageId::default();
+    world.start_all();
+    world.run_for(Duration::from_secs(10));
+    assert_eq!(voters(&world), ["n0", "n2", "n4"], "a node without a disk is no candidate");
+
+    world.crash(2);
+    world.run_for(Duration::from_secs(25));
+    assert_eq!(voters(&world), ["n0", "n2", "n4"]);
+    world.run_for(Duration::from_secs(10));
+    assert_eq!(voters(&world), ["n0", "n1", "n4"]);
+
+    world.crash(1);
+    world.run_for(Duration::from_secs(60));
+    assert_eq!(voters(&world), ["n0", "n1", "n4"], "their number never shrinks");
+}

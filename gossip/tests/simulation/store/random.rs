@@ -1,0 +1,84 @@
+//! Random faults of pods, network and store. `SIM_STORE_SEEDS=n` runs 10 n schedules, from the seed `SIM_FIRST`.
+
+use gossip_sim::network::Rule;
+use gossip_sim::pods::Pods;
+use gossip_sim::pods::store::{Access, Store};
+use gossip_sim::rng::Rng;
+use gossip_sim::run::env;
+use gossip_sim::{MS, SECOND};
+
+use super::{GRACE, with_grace};
+
+const HOSTS: usize = 7;
+
+fn restart(pods: &mut Pods, host: usize, rng: &mut Rng) {
+    pods.world.crash(host);
+    pods.world.hosts[host].leaving = false;
+    pods.world.config = with_grace(GRACE + rng.between(0, 2) * 5 * SECOND);
+    pods.start(host);
+}
+
+fn inject(pods: &mut Pods, rng: &mut Rng) {
+    let host = rng.index(HOSTS);
+    let access = [Access::Full, Access::ReadOnly, Access::Refused, Access::Silent][rng.index(4)];
+    let runs = pods.world.hosts[host].is_up() && !pods.world.hosts[host].paused;
+    match rng.index(15) {
+        0 => pods.world.crash(host),
+        1 => rng.side(HOSTS).into_iter().for_each(|host| pods.world.crash(host)),
+        2..=4 => restart(pods, host, rng),
+        5 if runs => pods.leave(host),
+        6 => pods.world.pause(host),
+        7 => pods.world.network.rules.push((0, Rule::Partition(rng.side(HOSTS)))),
+        8 => pods.world.network.rules.push((0, Rule::OneWay(rng.side(HOSTS), rng.side(HOSTS)))),
+        9 => pods.access.extend(rng.side(HOSTS).into_iter().map(|host| (host, access))),
+        10 => pods.store.access = access,
+        11 => (pods.store.loses_replies, pods.store.serves_late) = (0.2, 0.1),
+        12 => pods.store.delay = (MS, rng.between(2, 2_000) * MS),
+        _ => repair(pods),
+    }
+}
+
+fn repair(pods: &mut Pods) {
+    pods.world.network.rules.clear();
+    pods.access.clear();
+    pods.store = Store { content: std::mem::take(&mut pods.store.content), ..Store::default() };
+    (0..HOSTS).for_each(|host| pods.unpause(host));
+}
+
+#[test]
+fn random_faults_break_no_invariant_and_the_cluster_recovers() {
+    let (first, mut takeovers) = (env("SIM_FIRST", 0), 0);
+    for seed in first..first + 10 * env("SIM_STORE_SEEDS", 2) {
+        let (mut pods, mut rng) = (Pods::new(with_grace(GRACE), HOSTS, seed), Rng::new(seed));
+        for host in &mut pods.world.hosts {
+            // Both clocks are at one end of the drift that the model allows.
+            let ppm = if rng.chance(0.5) { 990.0 } else { -990.0 };
+            host.clock.set_rate(0, ppm);
+            host.raw.set_rate(0, ppm);
+        }
+        (0..=rng.index(HOSTS)).for_each(|host| pods.start(host));
+        for _ in 0..20 {
+            let longest = if rng.chance(0.25) { 2 * GRACE } else { 2 * SECOND };
+            pods.run_for(rng.between(0, longest));
+            inject(&mut pods, &mut rng);
+        }
+        repair(&mut pods);
+        for host in 0..3 {
+            if !pods.world.hosts[host].is_up() || pods.world.hosts[host].leaving {
+                restart(&mut pods, host, &mut rng);
+            }
+        }
+        let has_recovered = |pods: &Pods| {
+            let view = pods.store.content.record().and_then(|record| record.view);
+            let follows =
+                |node: &gossip::core::Node| node.is_stopped() || node.quorum().view() == view.as_ref();
+            let all_follow = pods.world.hosts.iter().flat_map(|host| &host.node).all(follows);
+            pods.holder().is_some() && pods.voters().len() >= 3 && all_follow
+        };
+        let recovered = pods.run_until(60 * SECOND, has_recovered);
+        assert_eq!((pods.violation.clone(), recovered.is_some()), (None, true), "seed {seed}");
+        takeovers += pods.takeovers - 1;
+    }
+    assert!(takeovers > 0, "the schedules must lead to takeovers");
+    println!("{takeovers} takeovers");
+}
