@@ -3,7 +3,7 @@
 //! The store holds one record, and each decision is one compare-and-swap on it. Failure detection and lease renewal stay on UDP.
 //! The crate `gossip-store` implements [`Store`] for etcd and Kubernetes. Pass one to [`Builder::store`](crate::Builder::store).
 //!
-//! The nodes choose one, three or five of themselves as voters, spread over [zones](ZONE_KEY) and [hosts](HOST_KEY), and replace
+//! The nodes choose one, three or five of themselves as voters, spread over [zones](crate::Metadata::ZONE) and [hosts](crate::Metadata::HOST), and replace
 //! those that leave or crash. If a majority of them is lost at once, another node takes over after the
 //! [grace period](crate::ConfigBuilder::store_grace). While the store is away nothing is decided, and leases go on for most of
 //! that period. `docs/store-protocol.md` in the repository specifies the rules.
@@ -11,7 +11,6 @@
 use std::time::Duration;
 
 pub use crate::core::quorum::record::{Claim, INITIAL_RECORD, Record, RecordError, Registration};
-pub use crate::core::status::voter_choice::{HOST_KEY, VOTER_KEY, ZONE_KEY};
 pub use crate::core::types::store::{
     PendingTakeover, StoreCounters, StoreError, StoreReply, StoreRequest, StoreStatus, Version,
 };

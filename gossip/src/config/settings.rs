@@ -191,8 +191,8 @@ settings! {
     /// [store](crate::store).
     ///
     /// The number of voters grows to three and then five as members with a data directory join, and never shrinks. They are spread
-    /// over the [zones](crate::store::ZONE_KEY) and [hosts](crate::store::HOST_KEY) in the members' metadata. A lost majority still
-    /// needs an operator. Set this on every node that [may vote](crate::store::VOTER_KEY).
+    /// over the [zones](crate::Metadata::ZONE) and [hosts](crate::Metadata::HOST) in the members' metadata. A lost majority still
+    /// needs an operator. Set this on every node that [may vote](crate::Metadata::VOTER).
     auto_voters: bool = false;
 
     /// Sets how long a voter must be unhealthy before [`auto_voters`](Self::auto_voters) replaces it. Default 5 min, but at least

@@ -20,6 +20,12 @@ impl Builder {
         self.reserved(Metadata::ZONE, Some(zone.into()).filter(|zone| !zone.is_empty()))
     }
 
+    /// Sets the machine that the node runs on, so that [automatically chosen](crate::ConfigBuilder::auto_voters) voters do not
+    /// share one. Default: none, and the node counts as alone on its host.
+    pub fn host(self, host: impl Into<String>) -> Self {
+        self.reserved(Metadata::HOST, Some(host.into()).filter(|host| !host.is_empty()))
+    }
+
     /// Sets the node's share of the keys, relative to other members. Default 1. With 0, it is in pools but gets no keys.
     pub fn weight(self, weight: u32) -> Self {
         self.reserved(Metadata::WEIGHT, weight_value(weight))

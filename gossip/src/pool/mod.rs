@@ -69,7 +69,6 @@
 //! [`Tracker`] is the pool as a state machine, for programs that drive a [`core::Node`](crate::core::Node) themselves.
 
 mod filter;
-mod keys;
 mod peer;
 mod placement;
 mod snapshot;

@@ -3,14 +3,15 @@
 use std::time::Duration;
 
 use super::Node;
+use crate::codec::Minor;
 use crate::core::events::votes::VoterCondition;
 use crate::core::membership::slot::Slot;
 use crate::core::quorum::{Names, View};
-use crate::core::status::voter_choice::{Candidate, HOST_KEY, VOTER_KEY, ZONE_KEY, choose};
+use crate::core::status::voter_choice::{Candidate, choose};
 use crate::core::types::identity::{Key, NodeId, StorageId};
+use crate::core::types::metadata::Metadata;
 use crate::core::types::record::Status;
 use crate::core::view::Epoch;
-use crate::wire::Minor;
 
 /// While no change is wanted, a voter looks at all members only once in this many intervals.
 const IDLE_INTERVALS: u64 = 5;
@@ -23,7 +24,7 @@ const RANK_INTERVALS: u32 = 20;
 /// A candidate that has not replied after this many ballot timeouts is skipped for `SETTLE_INTERVALS`.
 const REPLY_TIMEOUTS: u32 = 15;
 
-/// The values that a node itself gives to [`VOTER_KEY`].
+/// The values that a node itself gives to [`Metadata::VOTER`].
 pub(super) const LEAVING: &str = "leaving";
 pub(super) const NO_STORE: &str = "no-store";
 
@@ -128,13 +129,13 @@ impl Node {
             healthy
                 && identity.storage != StorageId::default()
                 && Minor::announced(identity.boot) >= view.level()
-                && record.metadata.value(VOTER_KEY).is_none()
+                && record.metadata.value(Metadata::VOTER).is_none()
         };
         let members = self.membership.members.iter().filter(is_fit).map(|(_, slot)| &slot.record);
         let candidates = members.map(|record| Candidate {
             name: &record.identity.id,
-            zone: record.metadata.value(ZONE_KEY),
-            host: record.metadata.value(HOST_KEY),
+            zone: record.metadata.zone(),
+            host: record.metadata.host(),
             votes: view.electorate.votes(&record.identity.storage),
         });
         candidates.collect()
@@ -158,8 +159,8 @@ impl Node {
         self.drain_quorum();
     }
 
-    /// The value of [`VOTER_KEY`] in a member's metadata.
+    /// The value of [`Metadata::VOTER`] in a member's metadata.
     pub(super) fn voter_mark(&self, name: &NodeId) -> Option<&str> {
-        self.membership.members.of(name.key())?.record.metadata.value(VOTER_KEY)
+        self.membership.members.of(name.key())?.record.metadata.value(Metadata::VOTER)
     }
 }

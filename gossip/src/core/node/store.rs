@@ -6,7 +6,7 @@ use super::auto_voters::{LEAVING, NO_STORE};
 use super::{Node, Setup};
 use crate::core::lifecycle::End;
 use crate::core::quorum::{Situation, StoreEngine, View};
-use crate::core::status::voter_choice::VOTER_KEY;
+use crate::core::types::metadata::Metadata;
 use crate::core::types::store::{StoreReply, StoreRequest, StoreStatus};
 use crate::core::types::time::Now;
 use crate::core::view::Epoch;
@@ -147,7 +147,7 @@ impl Node {
         let situation = Situation {
             addr: self.record().addr,
             willing: !self.is_leaving()
-                && matches!(self.record().metadata.value(VOTER_KEY), None | Some(NO_STORE)),
+                && matches!(self.record().metadata.value(Metadata::VOTER), None | Some(NO_STORE)),
             lacks_voters: self.store.lacks_voters_at.is_some_and(|(_, at)| now >= at),
             jitter,
         };
@@ -165,7 +165,7 @@ impl Node {
     /// Publishes whether this node should be replaced as a voter (K6). A value that the user has set stays, except during a leave.
     fn update_voter_mark(&mut self) {
         let unconfirmed = self.quorum.store().is_some_and(|store| store.is_unconfirmed(self.cx.now.boot));
-        let current = self.record().metadata.value(VOTER_KEY);
+        let current = self.record().metadata.value(Metadata::VOTER);
         let wanted = match current {
             _ if self.is_leaving() && self.is_voter() => Some(LEAVING),
             None | Some(NO_STORE) => (unconfirmed && self.is_voter()).then_some(NO_STORE),
@@ -175,8 +175,8 @@ impl Node {
             let mut metadata = self.record().metadata.clone();
             // If the metadata is full, other voters replace this one only after it has stopped vouching.
             let changed = match wanted {
-                Some(value) => metadata.set(VOTER_KEY, value).is_ok(),
-                None => metadata.remove(VOTER_KEY),
+                Some(value) => metadata.set(Metadata::VOTER, value).is_ok(),
+                None => metadata.remove(Metadata::VOTER),
             };
             if changed {
                 self.membership.rewrite(&mut self.cx, |record| record.metadata = metadata);

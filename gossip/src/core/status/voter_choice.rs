@@ -4,16 +4,6 @@ use std::collections::BTreeMap;
 
 use crate::core::types::identity::NodeId;
 
-/// The metadata key of a node's zone. Automatically chosen voters are spread over zones first.
-pub const ZONE_KEY: &str = "zone";
-/// The metadata key of a node's host. A node without it counts as alone on its host.
-pub const HOST_KEY: &str = "host";
-/// A node whose metadata has this key, with any value, is not chosen as a voter, and is replaced if it is one.
-///
-/// Set it to `no` for a node that must never vote. A node with a store sets it itself, to `leaving` during a graceful leave and to
-/// `no-store` while it is a voter that has long been unable to use the store.
-pub const VOTER_KEY: &str = "gossip.voter";
-
 /// A healthy member that is willing to vote.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Candidate<'a> {

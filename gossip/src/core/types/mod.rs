@@ -4,6 +4,7 @@ pub(crate) mod identity;
 pub(crate) mod metadata;
 pub(crate) mod opinion;
 pub(crate) mod record;
+mod reserved_keys;
 pub(crate) mod standing;
 pub(crate) mod store;
 pub(crate) mod time;

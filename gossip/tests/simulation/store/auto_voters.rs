@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use gossip::store::{HOST_KEY, VOTER_KEY, ZONE_KEY};
+use gossip::Metadata;
 use gossip_sim::SECOND;
 use gossip_sim::pods::Pods;
 use gossip_sim::pods::store::Access;
@@ -20,7 +20,7 @@ fn label(world: &mut World, key: &str, values: &[&str]) {
 fn the_loss_of_any_zone_needs_no_takeover() {
     let zones = ["a", "a", "a", "a", "b", "b", "c"];
     let mut settled = Pods::new(defaults().build().expect("valid"), zones.len(), 1);
-    label(&mut settled.world, ZONE_KEY, &zones);
+    label(&mut settled.world, Metadata::ZONE, &zones);
     settle(&mut settled, zones.len());
     settled.run_for(12 * SECOND);
     for zone in ["a", "b", "c"] {
@@ -40,8 +40,8 @@ fn the_loss_of_any_zone_needs_no_takeover() {
 #[test]
 fn a_voter_moves_to_a_new_host_and_not_to_a_pod_that_declines() {
     let mut pods = Pods::new(with_grace(GRACE), 5, 1);
-    label(&mut pods.world, HOST_KEY, &["x", "x", "y", "z", "z"]);
-    pods.world.hosts[3].metadata.set(VOTER_KEY, "no").expect("there is room");
+    label(&mut pods.world, Metadata::HOST, &["x", "x", "y", "z", "z"]);
+    pods.world.hosts[3].metadata.set(Metadata::VOTER, "no").expect("there is room");
     settle(&mut pods, 3);
     pods.start(3);
     pods.run_for(15 * SECOND);
@@ -94,7 +94,7 @@ fn voters(world: &World) -> Vec<String> {
 fn the_embedded_engine_grows_its_voters_and_replaces_only_those_that_stay_away() {
     let config = defaults().founders(["n0"]).auto_voters(true).replace_voter_after(Duration::from_secs(30));
     let mut world = World::new(config.build().expect("valid"), 5, 1);
-    label(&mut world, ZONE_KEY, &["a", "a", "b", "c", "c"]);
+    label(&mut world, Metadata::ZONE, &["a", "a", "b", "c", "c"]);
     world.give_disks();
     world.hosts[3].disk = gossip::StorageId::default();
     world.start_all();

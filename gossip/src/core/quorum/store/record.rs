@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use crate::codec::{self, Minor};
 use crate::core::types::identity::{NodeId, StorageId};
 use crate::core::view::{Delta, Epoch, Table, VOTERS_MAX, View, majority};
-use crate::wire::{self, Minor};
 
 /// The record of a cluster that has never run. It is ASCII text, and the same for all clusters and settings.
 ///
@@ -92,7 +92,7 @@ impl Record {
         if *self == Self::default() {
             return INITIAL_RECORD.into();
         }
-        let mut bytes = [MAGIC, &[FORMAT], &wire::pack(self)].concat();
+        let mut bytes = [MAGIC, &[FORMAT], &codec::pack(self)].concat();
         bytes.extend(crc32c::crc32c(&bytes).to_le_bytes());
         bytes
     }
@@ -113,7 +113,7 @@ impl Record {
         }
         let record: Self = match rest.split_first() {
             // Bytes that match their checksum and cannot be read hold a view of a later cluster version.
-            Some((&FORMAT, fields)) => wire::unpack(fields).map_err(|_| RecordError::Newer)?,
+            Some((&FORMAT, fields)) => codec::unpack(fields).map_err(|_| RecordError::Newer)?,
             Some((&format, _)) if format > FORMAT => return Err(RecordError::Newer),
             _ => return Err(RecordError::Corrupt),
         };

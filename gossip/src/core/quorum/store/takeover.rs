@@ -5,13 +5,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::record::{Claim, Record, Registration};
+use crate::codec::Minor;
 use crate::core::events::event::Event;
 use crate::core::quorum::context::Context;
 use crate::core::types::identity::NodeId;
 use crate::core::types::store::PendingTakeover;
 use crate::core::types::time::Moment;
 use crate::core::view::{Electorate, Epoch, GenesisId, Table, View, Voters};
-use crate::wire::Minor;
 
 /// The longest time for which a node makes no claim after it has seen one removed.
 const CLAIM_PAUSE_MAX: Duration = Duration::from_secs(60);

@@ -1,8 +1,8 @@
-//! The reserved metadata entries: readiness, draining, zone and weight.
+//! The reserved metadata entries: readiness, draining, zone, host, weight and willingness to vote.
 //!
 //! They are ordinary metadata, so nodes of every release pass them on. A node that uses none of them stores none.
 
-use crate::Metadata;
+use super::metadata::Metadata;
 
 /// Reserved entries. Their keys begin with `gossip.`, and they count towards the limits like any other.
 impl Metadata {
@@ -12,6 +12,14 @@ impl Metadata {
     pub const DRAINING: &str = "gossip.draining";
     /// The key of a node's zone.
     pub const ZONE: &str = "gossip.zone";
+    /// The key of a node's host. Automatically chosen voters are spread over zones, and then over hosts.
+    pub const HOST: &str = "gossip.host";
+    /// A node that has this key, with any value, is not [chosen](crate::ConfigBuilder::auto_voters) as a voter, and is replaced
+    /// if it is one.
+    ///
+    /// Set it to `no` for a node that must never vote. A node with a [store](crate::store) sets it itself: to `leaving` during a
+    /// graceful leave, and to `no-store` while it is a voter that has long been unable to use the store.
+    pub const VOTER: &str = "gossip.voter";
     /// The key of a node's weight, a decimal `u32`.
     pub const WEIGHT: &str = "gossip.weight";
 
@@ -28,6 +36,11 @@ impl Metadata {
     /// The node's failure domain, such as an availability zone or a rack. An empty value counts as none.
     pub fn zone(&self) -> Option<&str> {
         self.value(Self::ZONE).filter(|zone| !zone.is_empty())
+    }
+
+    /// The machine that the node runs on. An empty value counts as none.
+    pub fn host(&self) -> Option<&str> {
+        self.value(Self::HOST).filter(|host| !host.is_empty())
     }
 
     /// The node's share of the keys, relative to other members. It is 1 if the entry is missing or is no `u32`.
