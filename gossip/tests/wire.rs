@@ -417,6 +417,29 @@ fn what_minor_version_2_adds_has_these_bytes() {
     }
 }
 
+#[test]
+fn an_exit_notice_has_these_bytes() {
+    let process = gossip::Identity {
+        id: gossip::NodeId::new("n1").expect("a name"),
+        storage: gossip::StorageId([3; 16]),
+        incarnation: Incarnation::try_from(9).expect("in range"),
+        boot: gossip::BootId([4; 16]),
+    };
+    for frees_leases in [false, true] {
+        let notice = gossip::wire::ExitNotice::new(process.clone(), frees_leases);
+        let item = Item::More(More::Exit(Box::new(notice)));
+        let (config, mut buf, mut read) = (config(), [0; DATAGRAM_MAX], Vec::new());
+        let mut encoder =
+            Encoder::new(&config, &mut buf, Life(1), Tag(0), &Head::Delta).to_reader(Minor::OURS);
+        assert!(encoder.push(&item));
+        let len = encoder.finish();
+        let bytes = [&[7, 38, frees_leases.into(), 36, 2, b'n', b'1'][..], &[3; 16], &[9], &[4; 16]].concat();
+        assert!(buf[..len - 4].ends_with(&bytes), "{item:?}");
+        decode(&config, &buf[..len], &mut read).expect("it is valid");
+        assert_eq!(read, [item]);
+    }
+}
+
 /// The cluster's time has 13 bytes, and whatever a later version adds to it is skipped.
 #[test]
 fn a_time_is_read_as_it_was_written() {

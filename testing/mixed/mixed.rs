@@ -130,3 +130,31 @@ fn without_voters_members_are_forgotten_once_no_old_node_runs() {
         assert_eq!(pools_are_exact(&world), Ok(()), "after {release:?} has crashed");
     }
 }
+
+/// One voter that knows exit notices frees the lease, whichever release the other voters and the next holder run.
+#[test]
+fn exit_notices_free_leases_beside_the_last_release() {
+    let mut early = 0;
+    for seed in 1..13 {
+        let exit = Fault::Exit { host: 3, commands: seed % 4 == 0, restart: true };
+        let scenario = Scenario::calm(seed, 5, 100).voters(3).with(40, 100, Fault::Lease(3, 0));
+        let scenario = scenario.with(50, 100, Fault::Lease(4, 0)).with(60, 90, exit);
+        mix::with(&[Today, V0_2], || {
+            let mut run = gossip_sim::run::Run::new(&scenario, false, &|_| {});
+            let mut advance = |intervals| {
+                run.end = intervals * run.world.interval();
+                while run.step().unwrap_or_else(|failure| panic!("seed {seed}: {}", failure.what)) {}
+                run.world.clone()
+            };
+            let (before, after) = (advance(59), advance(67));
+            let notices = count(&before, 3..4, Today) == 1 && count(&before, 0..3, Today) > 0;
+            let owners = |world: &World| world.view(4).expect("a view").leases.iter().map(|(_, grant)| grant.owner.id.to_string()).collect::<Vec<_>>();
+            let frees = notices && seed % 4 != 0;
+            assert_eq!(owners(&after), [if frees { "n4" } else { "n3" }], "seed {seed}");
+            early += usize::from(frees && count(&before, 0..3, V0_2) > 0);
+            run.end = scenario.end;
+            run.finish().unwrap_or_else(|failure| panic!("seed {seed}: {}", failure.what));
+        });
+    }
+    assert!(early > 0, "no seed has voters of both versions");
+}

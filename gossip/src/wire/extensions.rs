@@ -19,6 +19,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 use super::heartbeat::{Pace, Time};
 use super::membership::{Caller, Reachability};
+use crate::core::types::exit_notice::ExitNotice;
 use crate::core::view::GenesisId;
 use crate::wire::broadcast::Hint;
 
@@ -40,6 +41,8 @@ pub enum More {
     Reachability(Reachability),
     /// The expected receiver and whether the sender has joined a cluster, in join requests and replies.
     Caller(Caller),
+    /// A report that a process has ended, alone in a delta.
+    Exit(Box<ExitNotice>),
     /// A kind that this release does not know. Its bytes were skipped.
     Unknown {
         /// The kind.
@@ -91,6 +94,7 @@ impl Serialize for More {
         const ZEROS: [u8; super::DATAGRAM_MAX] = [0; super::DATAGRAM_MAX];
 
         let (cluster, time, pace, reachability, caller);
+        let exit;
         let (kind, bytes): (u16, &[u8]) = match self {
             Self::History(value) => {
                 cluster = value.to_bytes();
@@ -112,6 +116,10 @@ impl Serialize for More {
             Self::Caller(value) => {
                 caller = value.to_bytes();
                 (Caller::KIND, &caller)
+            }
+            Self::Exit(value) => {
+                exit = value.to_bytes();
+                (ExitNotice::KIND, &exit)
             }
             Self::Unknown { kind, len } => (*kind, &ZEROS[..usize::from(*len).min(ZEROS.len())]),
         };
@@ -139,6 +147,9 @@ impl<'de> Deserialize<'de> for More {
             Reachability::KIND => Reachability::of_bytes(bytes)
                 .map(Self::Reachability)
                 .ok_or_else(|| de::Error::custom("a reachability report is too short or out of range")),
+            ExitNotice::KIND => ExitNotice::of_bytes(bytes)
+                .map(|notice| Self::Exit(Box::new(notice)))
+                .ok_or_else(|| de::Error::custom("an exit notice is too short or out of range")),
             Caller::KIND => Caller::of_bytes(bytes)
                 .map(Self::Caller)
                 .ok_or_else(|| de::Error::custom("a caller is too short")),

@@ -20,6 +20,7 @@
 
 mod broadcast;
 pub(crate) mod classify;
+mod exit_notice;
 mod extensions;
 pub(crate) mod frame;
 mod heartbeat;
@@ -41,5 +42,6 @@ pub use crate::codec::limits::DATAGRAM_MAX;
 pub(crate) use crate::codec::limits::SEAL_LEN;
 pub use crate::core::paxos::{Ballot, RegisterMessage, Round};
 pub use crate::core::quorum::{Envelope, Message, Standing};
+pub use crate::core::types::exit_notice::ExitNotice;
 pub use crate::core::types::identity::{InstanceId, Key, Life};
 pub use crate::core::types::opinion::{Doubt, Doubts, Level, Opinions};

@@ -22,6 +22,7 @@ mod churn;
 mod clocks;
 mod cluster_version;
 mod detection_time;
+mod exits;
 mod fingerprint;
 mod full_tombstones;
 mod handover;

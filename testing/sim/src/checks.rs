@@ -7,6 +7,7 @@ use super::bounds::{FewDatagrams, FewSuspensions, NothingRefused};
 use super::check::{Check, HonestOpinions, OwnPause, OwnerWrites};
 use super::clocks::TruthInside;
 use super::decided::{NoTwoInQuorum, OneViewChain, SuspectedByMajority};
+use super::exits::CommandsAreAlone;
 use super::observed::SuspectedByObservers;
 use super::told::SameOrder;
 use super::world::World;
@@ -62,6 +63,7 @@ impl Check for Checks {
             &mut self.nothing_refused,
             &mut self.truth_inside,
         ];
+        CommandsAreAlone.after(world, host, events)?;
         all.into_iter().try_for_each(|check| check.after(world, host, events))
     }
 }

@@ -21,6 +21,9 @@ pub enum Fault {
     Crash { host: usize, disk: bool },
     /// The process is killed and never restarted.
     Kill(usize),
+    /// The process is killed, and its host sends an exit notice. If it has `commands`, they outlive it under its leases,
+    /// and the notice says so. At the end it may `restart`, and the notice is sent again.
+    Exit { host: usize, commands: bool, restart: bool },
     /// The process is killed and never restarted. At the end a spare host starts under its own
     /// name, perhaps at the same address.
     Replace { host: usize, spare: usize, same_addr: bool },
@@ -140,7 +143,26 @@ impl Scenario {
         let (rests, end) = (seed.is_multiple_of(2), calm + 240 * interval);
         let calm_run = Self::calm(seed, hosts, interval_ms);
         let scenario = Self { voters, record, full_mesh_max, rests, raises, faults, calm, end, ..calm_run };
+        let scenario = if seed % 4 == 1 { scenario.with_exits() } else { scenario };
         if seed % 5 >= 4 || (voters == 0 && seed % 5 >= 2) { scenario.with_churn(&mut rng) } else { scenario }
+    }
+
+    /// Adds exits, most of them of a node that holds a lease which another wants. The rest of the schedule stays the same.
+    #[must_use]
+    pub fn with_exits(mut self) -> Self {
+        let (mut rng, interval) = (Rng::new(!self.seed), self.interval_ms * super::MS);
+        for _ in 0..rng.between(1, 4) {
+            let (host, rival, at) = (rng.index(self.hosts), rng.index(self.hosts), rng.between(40, 170));
+            let exit = Fault::Exit { host, commands: rng.chance(0.3), restart: rng.chance(0.8) };
+            let down = if rng.chance(0.5) { rng.between(1, interval) } else { rng.between(1, 30 * interval) };
+            self.faults.push(Scheduled { from: at * interval, until: at * interval + down, fault: exit });
+            for (host, from) in [(host, at - 20), (rival, at - 10)].into_iter().filter(|_| self.voters > 0) {
+                let fault = Fault::Lease(host, 2);
+                self.faults.push(Scheduled { from: from * interval, until: (at + 20) * interval, fault });
+            }
+        }
+        self.faults.sort_by_key(|fault| fault.from);
+        self
     }
 
     /// Adds waves of replacements under new names, draining, forgetting and, in half of the runs, a long loss of the majority.
@@ -281,6 +303,7 @@ impl World {
             Fault::Net(rule) => self.network.rules.push((number, rule.clone())),
             &Fault::Pause(host) => self.pause(host),
             &Fault::Crash { host, .. } | &Fault::Kill(host) => self.crash(host),
+            &Fault::Exit { host, commands, .. } => self.exit(number, host, commands),
             &Fault::Replace { host, .. } => {
                 self.crash(host);
                 // No other fault starts it again.
@@ -359,6 +382,13 @@ impl World {
             Fault::Crash { host, disk } if self.hosts[host].node.is_none() && !self.hosts[host].leaving => {
                 let incarnation = if disk { self.hosts[host].stored + 1 } else { self.wipe(host) };
                 self.start(host, incarnation);
+                return vec![(host, self.drain(host))];
+            }
+            Fault::Exit { host, restart, .. } => {
+                if restart && self.hosts[host].node.is_none() && !self.hosts[host].leaving {
+                    self.start(host, self.hosts[host].stored + 1);
+                }
+                self.send_notice(number, host);
                 return vec![(host, self.drain(host))];
             }
             Fault::Replace { host, spare, same_addr } => {

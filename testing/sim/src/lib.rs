@@ -26,6 +26,7 @@ pub mod checks;
 pub mod clocks;
 pub mod cpu;
 pub mod decided;
+pub mod exits;
 pub mod fault;
 pub mod fingerprint;
 pub mod frame;

@@ -16,6 +16,7 @@ use gossip::{Config, DATAGRAM_MAX, Event, NodeId, Refusal, Standing, StorageId};
 use super::addrs::Addrs;
 use super::agenda::Agenda;
 use super::cpu::Cpu;
+use super::exits::Exits;
 use super::fingerprint::Fingerprint;
 use super::host::{Host, Packet, SOCKET_BUFFER};
 use super::network::Network;
@@ -128,6 +129,7 @@ pub struct World {
     pub recorder: Option<Recorder>,
     /// When each host was paused, from and until.
     pub pauses: Vec<Vec<(Nanos, Nanos)>>,
+    pub exits: Exits,
     agenda: Agenda<Next>,
     at_once: usize,
 }
@@ -181,6 +183,7 @@ impl World {
             keys: None,
             recorder: None,
             pauses: vec![Vec::new(); count],
+            exits: Exits::default(),
             agenda: Agenda::default(),
             at_once: 0,
         }

@@ -23,7 +23,7 @@ impl Detection {
     ) -> bool {
         let peer = self.peers.at(at);
         let steps = peer.heard.map_or(1, |(seq, _)| beat.seq.get().saturating_sub(seq));
-        if steps == 0 {
+        if steps == 0 || peer.exited {
             cx.counters.heartbeats_stale += 1;
             return false;
         }

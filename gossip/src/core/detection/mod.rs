@@ -4,6 +4,7 @@
 //! opinion ([`Detection::poll`]). It holds neither other observers' opinions nor verdicts. Handling a heartbeat must not allocate.
 
 mod detector;
+mod exit;
 mod heartbeat_rate;
 mod heartbeat_receipt;
 mod heartbeat_schedule;

@@ -79,6 +79,8 @@ pub(crate) struct Peer {
     /// The number of consecutive surveys in which the peer's address differed from its record.
     pub(crate) addr_mismatches: u32,
     pub(crate) clock: PeerClock,
+    /// Whether an exit notice says that the peer's process has ended.
+    pub(crate) exited: bool,
 }
 
 impl Peer {
@@ -128,6 +130,7 @@ impl Peer {
             differs_since: None,
             addr_mismatches: 0,
             clock: PeerClock::default(),
+            exited: false,
         }
     }
 

@@ -183,6 +183,7 @@ impl Detection {
     pub(super) fn form_opinion(&mut self, cx: &mut Context, at: usize, opinion: Opinion) {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         let peer = self.peers.at(at);
+        let opinion = if peer.exited { Opinion::Suspect } else { opinion };
         if peer.opinion == opinion {
             return;
         }

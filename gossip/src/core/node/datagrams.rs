@@ -107,6 +107,10 @@ impl Node {
 impl Node {
     /// Merges what anti-entropy found missing. Other nodes have it already, so only the sender's own new opinions are disseminated.
     fn on_delta(&mut self, from: SocketAddr, frame: &Frame, items: &[Item]) {
+        // The sender of an exit notice is no member.
+        if let [Item::More(More::Exit(notice))] = items {
+            return self.on_exit(notice);
+        }
         if let [Item::More(More::Reachability(_)), Item::Record(_), ..] = items {
             if self.membership.members.by_instance(frame.from).is_some() {
                 self.on_unreachable_members(items);

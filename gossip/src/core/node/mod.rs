@@ -4,6 +4,7 @@ mod auto_voters;
 mod commands;
 mod datagrams;
 mod end_of_incarnation;
+mod exits;
 pub(crate) mod handover;
 mod heartbeats;
 mod join;

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use super::exits::Exits;
 use super::hard_state::Journal;
 use super::message::{Message, Recipient};
 use super::observations::Witness;
@@ -27,6 +28,7 @@ pub(super) struct Context {
     pub(super) newest_hash: u64,
     pub(super) outputs: Outputs,
     pub(super) rng: Rng,
+    pub(super) exits: Exits,
     /// The number of refused messages.
     pub(super) refused: u64,
     /// Whether the cluster version is too high for this release. The node then stays at the last view that it could

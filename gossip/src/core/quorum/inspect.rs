@@ -50,6 +50,7 @@ impl<R: Register + Hash> Quorum<R> {
         cx.hard_state.hash_state(into);
         cx.outputs.hash_state(cx.hard_state.written_version(), into);
         self.vouchers.hash_state(cx, into);
+        cx.exits.hash_state(into);
         self.bootstrap.hash_state(into);
         self.eviction.hash_state(cx.now.boot, into);
         self.requests.hash_state(into);

@@ -8,6 +8,7 @@ use super::catchup::Catchup;
 use super::context::Context;
 use super::deferred::DeferredMessages;
 use super::eviction::{opinion::Evidence, state::Eviction};
+use super::exits::Exits;
 use super::hard_state::{Durable, Journal};
 use super::leases::{holder::Leases, queue::Request, queue::RequestQueue};
 use super::message::{Envelope, Message, Recipient};
@@ -22,6 +23,7 @@ use crate::codec::Minor;
 use crate::core::context::rng::Rng;
 use crate::core::events::event::Event;
 use crate::core::paxos::{Paxos, RegisterMessage};
+use crate::core::types::exit_notice::ExitNotice;
 use crate::core::types::identity::{Identity, StorageId};
 use crate::core::types::time::Now;
 use crate::core::view::{Delta, Epoch, GenesisId, View};
@@ -78,6 +80,7 @@ impl<R: Register> Quorum<R> {
             hard_state: Journal::new(found, identity.storage != StorageId::default()),
             outputs: Outputs::default(),
             rng: Rng::new(rng_seed),
+            exits: Exits::default(),
             duplicate: false,
             refused: 0,
             identity,
@@ -128,6 +131,9 @@ impl<R: Register> Quorum<R> {
     pub fn handle_timeout(&mut self, now: Now, seen: &dyn Witness) {
         self.advance(now);
         self.vouchers.forget_expired(now.into());
+        if let Some(view) = self.cx.hard_state.view() {
+            self.cx.exits.prune(view, seen);
+        }
         if self.store.is_none() {
             let before = self.cx.view().cloned();
             self.bootstrap.handle_timeout(&mut self.cx, seen);
@@ -139,6 +145,22 @@ impl<R: Register> Quorum<R> {
         self.eviction.advance_polls(&mut self.cx, evidence);
         self.run_register(|register, cx| register.handle_timeout(cx));
         self.evaluate(seen);
+    }
+
+    /// Handles a report that a process has ended (X1). Update `seen` first, so that it no longer trusts that process.
+    pub fn handle_exit(&mut self, now: Now, seen: &dyn Witness, notice: &ExitNotice) {
+        self.advance(now);
+        let Some(view) = self.cx.view().filter(|_| notice.process != self.cx.identity).cloned() else {
+            return;
+        };
+        if !self.cx.exits.record(notice, &view, now.boot) {
+            return;
+        }
+        if notice.frees_leases {
+            self.vouchers.void(&notice.process);
+            self.eviction.defer_round(&self.cx, &view, &notice.process);
+        }
+        self.handle_timeout(now, seen);
     }
 
     /// Handles the outcome of the write that [`poll_write`](Self::poll_write) began. `good` is false if it failed.
@@ -186,7 +208,7 @@ impl<R: Register> Quorum<R> {
         // The register is paused while the next view is being written.
         let register =
             self.cx.deciding().filter(|_| self.store.is_none()).and_then(|_| self.register.poll_timeout());
-        let voter = [register, self.eviction.due(), self.reconfig.due(), self.requests.due()];
+        let voter = [register, self.eviction.due(), self.reconfig.due(), self.requests.due(), self.cx.exits.due()];
         voter.into_iter().chain([self.leases.due(), self.vouchers.due(), self.evaluation_due]).flatten().min()
     }
 
@@ -290,6 +312,7 @@ impl<R: Register> Quorum<R> {
     fn propose(&mut self, seen: &dyn Witness) {
         // A voter that cannot propose now need not wake up when a reservation ends.
         self.requests.clear_timer();
+        self.cx.exits.set_due(None);
         let may_decide = self.run_store(seen);
         let Some(view) = self.cx.voting().cloned() else { return };
         if !may_decide || !self.cx.hard_state.is_settled() || self.register.is_busy(self.cx.now.boot) {
@@ -299,6 +322,7 @@ impl<R: Register> Quorum<R> {
         let applies =
             |delta: &Delta| view.after(delta).is_ok() && self.store.iter().all(|store| store.allows(delta));
         let delta = self.eviction.next_eviction(cx, evidence, &view).filter(applies);
+        let delta = delta.or_else(|| Eviction::next_release(cx, evidence, &view).filter(applies));
         let delta = delta.or_else(|| self.eviction.next_suspension(cx, evidence, &view).filter(applies));
         let delta = delta.or_else(|| self.reconfig.next_delta(cx, seen, &view).filter(applies));
         let urgent = |cx: &Context| view.electorate.next.is_some() || self.eviction.is_pending(cx, &view);

@@ -17,7 +17,7 @@
 //! Each folder keeps its state private and shares only the `context`. `machine` owns the parts and routes input to
 //! them, and `api` exposes their commands and queries.
 //!
-//! Comments cite the numbered rules (D, V, I, P, T, E) of `docs/protocol.md`, which also says why each is needed.
+//! Comments cite the numbered rules (D, V, I, P, T, E, X) of `docs/protocol.md`, which also says why each is needed.
 
 mod api;
 mod bootstrap;
@@ -26,6 +26,7 @@ mod context;
 mod deferred;
 mod earlier_names;
 mod eviction;
+mod exits;
 mod handover;
 mod hard_state;
 mod inspect;

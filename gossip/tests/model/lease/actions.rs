@@ -33,6 +33,10 @@ pub enum Action {
     UseLookedAt,
     /// Another node is granted the lease, and uses the resource.
     GrantNext,
+    /// The last holder exits.
+    Exit,
+    /// This voter receives the exit notice.
+    Notice(u8),
 }
 
 impl Model for Leases {
@@ -46,6 +50,7 @@ impl Model for Leases {
     fn actions(&self, state: &State, actions: &mut Vec<Action>) {
         actions.push(Action::Tick);
         self.possible(state, actions);
+        self.exit_actions(state, actions);
         for (host, it) in (0_u8..).zip(&state.hosts) {
             let writing = it.quorum.writing().is_some();
             if !writing && it.epoch() < state.tip().view.epoch {
@@ -109,6 +114,8 @@ impl Model for Leases {
             Action::Look => self.look(s)?,
             Action::UseLookedAt => self.use_looked_at(s)?,
             Action::GrantNext => self.grant_next(s)?,
+            Action::Exit => s.exited = true,
+            Action::Notice(voter) => self.notice(s, voter),
         }
         self.spread(s)?;
         Some(state)

@@ -139,6 +139,7 @@ impl Leases {
             told: BTreeSet::default(),
             restarted: 0,
             resource: None,
+            exited: false,
         };
         if self.scope.resource {
             assert!(self.grant(&mut state).is_some(), "nothing is in the way of the first grant");

@@ -36,6 +36,8 @@ pub struct Scope {
     pub order: &'static [&'static str],
     /// Whether heartbeats may be late, and not only their acknowledgements.
     pub late: bool,
+    /// Whether the last holder may exit and, if so, whether its notice frees its leases.
+    pub exit: Option<bool>,
     pub mutant: Option<Mutant>,
 }
 
@@ -58,6 +60,7 @@ impl Default for Scope {
             epochs: 2,
             order: &[],
             late: full(),
+            exit: None,
             mutant: None,
         }
     }

@@ -13,6 +13,7 @@
 mod actions;
 mod actors;
 mod bounds;
+mod exits;
 mod mutants;
 mod names;
 mod properties;
@@ -112,6 +113,35 @@ fn lease_lives() {
     mutant(Mutant::OldLifeForgotten, lives.clone());
     if full() {
         check("lease, two lives of a name", Scope { holders: vec![("x", 1), ("x", 2)], ..lives });
+    }
+}
+
+#[test]
+fn lease_exits() {
+    // The process that has ended goes on acting here, which only adds runs.
+    let granted = Scope { exit: Some(true), resource: true, restarts: 1, epochs: 3, ..one() };
+    check("exit, a granted lease", granted.clone());
+    caught(
+        "NoticeWhileRunning",
+        Leases::of(Scope { mutant: Some(Mutant::NoticeWhileRunning), ..granted.clone() }),
+        S5,
+    );
+    let commands = Scope { exit: Some(false), ..granted.clone() };
+    check("exit, commands outlive the process", commands.clone());
+    caught(
+        "NoticeDespiteCommands",
+        Leases::of(Scope { mutant: Some(Mutant::NoticeDespiteCommands), ..commands }),
+        S5,
+    );
+    // Another process of the name runs, in an earlier incarnation or in the same one.
+    for incarnation in [2, 1] {
+        let (holders, suspects) = (vec![("x", 1), ("x", incarnation)], vec![("x", incarnation)]);
+        let other = Scope { holders, suspects, exit: Some(true), restarts: 1, vouch_for: vec![1], ..one() };
+        check(&format!("exit, of x@{incarnation} beside x@1"), other.clone());
+        mutant(Mutant::NoticeCoversName, other);
+    }
+    if full() {
+        far("exit, a granted lease, two voters", Scope { voters: vec![1, 2], disks: vec![1, 2], ..granted });
     }
 }
 

@@ -43,4 +43,10 @@ pub enum Mutant {
     NoGate,
     /// An expired handle revives with the next voucher.
     Revives,
+    /// A host reports the exit of a process that runs, or that has handed its incarnation over.
+    NoticeWhileRunning,
+    /// A notice frees the leases although commands still work under them.
+    NoticeDespiteCommands,
+    /// A notice counts for all processes of the name.
+    NoticeCoversName,
 }

@@ -16,7 +16,9 @@ impl Leases {
                 let tip = &state.tip().view;
                 (0_u8..).zip(&state.hosts).filter(|(host, _)| model.is_holder(*host)).all(|(host, it)| {
                     let own = model.identity(host);
-                    !tip.is_gone(&own.id, own.incarnation) || it.quorum.standing() != Standing::InQuorum
+                    let in_quorum =
+                        it.quorum.standing() == Standing::InQuorum && !model.has_ended(state, host);
+                    !tip.is_gone(&own.id, own.incarnation) || !in_quorum
                 })
             }),
             Property::always("S2: death is for ever", |_, state: &State| {

@@ -76,7 +76,7 @@ impl Resource {
 
 impl Leases {
     /// The only holder that is a process of its own.
-    fn first_holder(&self) -> u8 {
+    pub fn first_holder(&self) -> u8 {
         self.scope.disks.len() as u8
     }
 
@@ -109,6 +109,9 @@ impl Leases {
     }
 
     fn held(&self, state: &State) -> Option<Epoch> {
+        if self.has_ended(state, self.first_holder()) {
+            return None;
+        }
         let quorum = &state.hosts[usize::from(self.first_holder())].quorum;
         match self.wanted(state) {
             Some(Wanted::Return { token, .. }) if self.scope.mutant == Some(Mutant::Revives) => {

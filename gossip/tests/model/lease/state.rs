@@ -70,6 +70,8 @@ pub struct State {
     /// How often voters have restarted, if that is limited.
     pub restarted: u32,
     pub resource: Option<Resource>,
+    /// Whether the last holder has exited.
+    pub exited: bool,
 }
 
 #[derive(Clone)]
@@ -98,6 +100,7 @@ impl Hash for State {
         self.told.hash(into);
         self.restarted.hash(into);
         self.resource.hash(into);
+        self.exited.hash(into);
     }
 }
 

@@ -229,6 +229,16 @@ impl Node {
         split!(self, node => node.forget(now, id).map_err(|error| error.to_string()), Err("unknown command".into()))
     }
 
+    /// No release leaves anything from which its host could send a notice.
+    pub fn exit_recipients(&self) -> impl Iterator<Item = SocketAddr> {
+        let recipients: Vec<_> = split!(self, node => node.exit_recipients().collect(), Vec::new());
+        recipients.into_iter()
+    }
+
+    pub fn handle_exit(&mut self, now: Now, notice: &today::wire::ExitNotice) {
+        split!(self, node => node.handle_exit(now, notice), ());
+    }
+
     /// Whether the node has caught up with the cluster.
     pub fn is_ready(&self) -> bool {
         either!(self, is_ready())

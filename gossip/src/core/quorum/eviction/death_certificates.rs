@@ -15,7 +15,7 @@ impl Eviction {
     ///
     /// - this voter observes it and still suspects it;
     /// - if silence is the reason, the silence has lasted for a full lease length (D7);
-    /// - every voucher that this voter gave it has expired on both clocks.
+    /// - every voucher that this voter gave it has expired on both clocks, or is void after an exit notice (X3).
     pub(crate) fn certify(&mut self, cx: &mut Context, ev: Evidence<'_>) {
         let Some(view) = cx.voting().cloned() else { return };
         for (subject, round) in &mut self.rounds {
@@ -29,6 +29,7 @@ impl Eviction {
             let (now, until) = (cx.now, ev.vouchers.given().until(&subject));
             // A suspended subject gets no vouchers, but may still have been heard, so check its silence as well.
             let seen = ev.seen.sight(&subject).filter(Sighting::is_only_silent);
+            let seen = seen.filter(|_| !cx.exits.covers(&subject, ev.seen));
             let silent = seen.map_or(Duration::ZERO, |seen| seen.heard + view.vouch_for.get());
             let expired = until.passed_on_both(now.into()) && now.boot >= silent;
             // Timers use the boot clock. If the raw clock lags, there will be another check.

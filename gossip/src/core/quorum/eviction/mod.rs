@@ -5,6 +5,7 @@
 //! *suspect* answers suspends the node, and a majority of `death_certificates` then evicts it.
 
 mod death_certificates;
+mod early_release;
 mod observer_poll;
 pub(super) mod opinion;
 pub(super) mod state;

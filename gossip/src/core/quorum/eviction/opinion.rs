@@ -27,6 +27,9 @@ impl Evidence<'_> {
             let ended = subject.incarnation < cx.identity.incarnation;
             return Some(if ended { Opinion::Suspect } else { Opinion::Trust });
         }
+        if cx.exits.covers(subject, self.seen) {
+            return Some(Opinion::Suspect);
+        }
         let seen = self.seen.sight(subject)?;
         let zombie = seen.isolated
             && subject.suspended_since(view).is_none()
@@ -59,7 +62,7 @@ impl Evidence<'_> {
         let name = view.electorate.voters.get(asker);
         let heard = name.is_some_and(|name| self.seen.heard_since(asker, name).is_some());
         let cut = (!heard && *asker != cx.identity.storage) || self.is_recovering(cx, view);
-        cut && !ended && subject.suspended_since(view).is_none()
+        cut && !ended && !cx.exits.covers(subject, self.seen) && subject.suspended_since(view).is_none()
     }
 
     /// Whether this voter is recovering from a partition (D6): some voters have only just come back, and there is no

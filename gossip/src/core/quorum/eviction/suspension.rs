@@ -177,7 +177,8 @@ impl Eviction {
     pub(crate) fn is_pending(&self, cx: &Context, view: &View) -> bool {
         let recently = cx.now.boot.saturating_sub(OLD_INTERVALS * cx.settings.interval);
         self.rounds.iter().any(|(subject, round)| {
-            (round.opened >= recently || subject.suspended_since(view).is_some()) && !round.queries.is_empty()
+            let recent = round.opened >= recently || subject.suspended_since(view).is_some();
+            recent && !round.queries.is_empty() && !cx.exits.contains(subject)
         })
     }
 }

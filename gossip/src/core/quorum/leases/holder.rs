@@ -325,8 +325,12 @@ impl Leases {
         if *self.tried_since.get_or_insert(now) + timeout <= now {
             (self.tries, self.tried_since) = (self.tries + 1, Some(now));
         }
-        let voters = &view.electorate.voters;
-        let Some(&voter) = voters.keys().nth(self.tries % voters.len().max(1)) else { return };
+        let (voters, exits) = (&view.electorate.voters, &cx.exits);
+        // A voter whose process has ended comes last (X4).
+        let those = |down: bool| voters.keys().filter(move |voter| exits.is_down(voter) == down);
+        let Some(&voter) = those(false).chain(those(true)).nth(self.tries % voters.len().max(1)) else {
+            return;
+        };
         for (number, wish) in requests {
             cx.send(Recipient::Voter(voter), Message::Request { owner: cx.identity.clone(), number, wish });
         }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 use std::time::Duration;
 
-use crate::core::types::identity::{Identity, Incarnation, NodeId, StorageId};
+use crate::core::types::identity::{BootId, Identity, Incarnation, NodeId, StorageId};
 use crate::core::types::time::Moment;
 use crate::core::view::{Subject, View};
 
@@ -12,8 +12,8 @@ use crate::core::view::{Subject, View};
 #[doc(hidden)]
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Vouching {
-    /// By name and incarnation. An entry is forgotten once its time has passed.
-    until: BTreeMap<(NodeId, Incarnation), Moment>,
+    /// By name, incarnation and boot id. An entry is forgotten once its time has passed.
+    until: BTreeMap<(NodeId, Incarnation, BootId), Moment>,
     /// A restart loses all entries, so every node counts as vouched for until this moment (V3).
     amnesty: Moment,
 }
@@ -33,10 +33,10 @@ impl Vouching {
         }
         let until = receipt.plus(view.vouch_for.get());
         // Only a new incarnation costs an allocation.
-        match self.until.get_mut(&(whom.id.clone(), whom.incarnation)) {
+        match self.until.get_mut(&key(whom)) {
             Some(known) => *known = known.latest(until),
             None => {
-                self.until.insert((whom.id.clone(), whom.incarnation), until);
+                self.until.insert(key(whom), until);
             }
         }
         true
@@ -44,13 +44,19 @@ impl Vouching {
 
     /// When the last voucher for the subject, or for a lower incarnation of it, expires on both clocks.
     pub fn until(&self, subject: &Subject) -> Moment {
-        let range = (subject.id.clone(), Incarnation::FIRST)..=(subject.id.clone(), subject.incarnation);
-        self.until.range(range).fold(self.amnesty, |last, (_, until)| last.latest(*until))
+        let first = (subject.id.clone(), Incarnation::FIRST, BootId([0; 16]));
+        let last = (subject.id.clone(), subject.incarnation, BootId([u8::MAX; 16]));
+        self.until.range(first..=last).fold(self.amnesty, |last, (_, until)| last.latest(*until))
     }
 
     /// When the last voucher of all expires on both clocks.
     pub fn last(&self) -> Moment {
         self.until.values().fold(self.amnesty, |last, until| last.latest(*until))
+    }
+
+    /// Forgets the vouchers of one process, which has ended. Those of other processes of its name remain (X3).
+    pub(crate) fn void(&mut self, process: &Identity) {
+        self.until.remove(&key(process));
     }
 
     /// Forgets expired vouchers.
@@ -68,6 +74,10 @@ impl Vouching {
             }
         }
     }
+}
+
+fn key(process: &Identity) -> (NodeId, Incarnation, BootId) {
+    (process.id.clone(), process.incarnation, process.boot)
 }
 
 impl Moment {

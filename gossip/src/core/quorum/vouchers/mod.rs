@@ -111,6 +111,9 @@ impl Vouchers {
 
     pub(super) fn give(&mut self, cx: &Context, to: &Identity, receipt: Moment) -> Option<(Epoch, VouchFor)> {
         let view = cx.view().filter(|_| !cx.hard_state.is_broken() && !cx.duplicate)?;
+        if cx.exits.freed_at(to).is_some() {
+            return None;
+        }
         let given = self.given.vouch(view, &cx.identity.storage, to, receipt);
         // A node that does not support the cluster version still gets vouchers, and must be able to decode them.
         given.then_some((view.electorate.since, view.vouch_for.at(Minor::FIRST)))
@@ -118,6 +121,10 @@ impl Vouchers {
 
     pub(super) fn receive(&mut self, cx: &Context, by: StorageId, at: Epoch, length: VouchFor, sent: Moment) {
         self.received.count(by, at, sent, usable_length(cx, length));
+    }
+
+    pub(super) fn void(&mut self, process: &Identity) {
+        self.given.void(process);
     }
 
     pub(super) fn forget_expired(&mut self, now: Moment) {

@@ -1,0 +1,106 @@
+//! The exit notices that this node has received (X1).
+
+use std::collections::BTreeMap;
+use std::hash::{Hash, Hasher};
+use std::time::Duration;
+
+use super::observations::Witness;
+use crate::core::types::exit_notice::ExitNotice;
+use crate::core::types::identity::{Identity, StorageId};
+use crate::core::view::{Delta, Subject, View};
+
+/// The maximum number of notices. Beyond that the oldest is dropped, which only makes its eviction as slow as any other.
+const NOTICES_MAX: usize = 256;
+
+#[derive(Debug, Clone, Default)]
+pub(super) struct Exits {
+    /// Each notice, and when it first arrived.
+    notices: BTreeMap<Subject, (ExitNotice, Duration)>,
+    /// The voters whose process has ended and has no known successor. They are not sent requests (X4).
+    down: BTreeMap<StorageId, Identity>,
+    /// When it is this voter's turn to propose a release.
+    due: Option<Duration>,
+}
+
+impl Exits {
+    /// Records a notice. Returns false if it adds nothing.
+    pub(super) fn record(&mut self, notice: &ExitNotice, view: &View, now: Duration) -> bool {
+        let subject = subject_of(&notice.process);
+        let known = self.notices.get(&subject).is_some_and(|(known, _)| known == notice);
+        if known || view.is_gone(&subject.id, subject.incarnation) {
+            return false;
+        }
+        self.notices.insert(subject, (notice.clone(), now));
+        if self.notices.len() > NOTICES_MAX {
+            let oldest = self.notices.iter().min_by_key(|(_, (_, at))| *at).map(|(key, _)| key.clone());
+            oldest.map(|key| self.notices.remove(&key));
+        }
+        if view.electorate.votes(&notice.process.storage) {
+            self.down.insert(notice.process.storage, notice.process.clone());
+        }
+        true
+    }
+
+    /// Drops the notices of evicted processes, and notes which voters run again.
+    pub(super) fn prune(&mut self, view: &View, seen: &dyn Witness) {
+        self.notices.retain(|subject, _| !view.is_gone(&subject.id, subject.incarnation));
+        self.down.retain(|storage, ended| {
+            let replaced = || seen.identity(&ended.id).is_some_and(|heard| heard != *ended);
+            view.electorate.votes(storage) && !replaced()
+        });
+    }
+
+    /// Whether the process of this subject has ended. Not if this node hears another that an eviction would end too.
+    pub(super) fn covers(&self, subject: &Subject, seen: &dyn Witness) -> bool {
+        self.notices.get(subject).is_some_and(|(notice, _)| {
+            let other = |heard: Identity| heard.incarnation <= subject.incarnation && heard != notice.process;
+            !seen.identity(&subject.id).is_some_and(other)
+        })
+    }
+
+    /// Whether there is a notice about this subject.
+    pub(super) fn contains(&self, subject: &Subject) -> bool {
+        self.notices.contains_key(subject)
+    }
+
+    /// When the notice arrived that frees the leases of exactly this process, if one has.
+    pub(super) fn freed_at(&self, process: &Identity) -> Option<Duration> {
+        let (notice, at) = self.notices.get(&subject_of(process))?;
+        (notice.frees_leases && notice.process == *process).then_some(*at)
+    }
+
+    pub(super) fn is_down(&self, voter: &StorageId) -> bool {
+        self.down.contains_key(voter)
+    }
+
+    /// The release of a lease whose owner has ended (X2), and when its notice arrived.
+    pub(super) fn next_release(&self, view: &View) -> Option<(Delta, Duration)> {
+        if self.notices.is_empty() {
+            return None;
+        }
+        view.leases.iter().find_map(|(lease, grant)| {
+            let at = self.freed_at(&grant.owner)?;
+            Some((
+                Delta::Release { lease: lease.clone(), owner: grant.owner.clone(), token: grant.token },
+                at,
+            ))
+        })
+    }
+
+    pub(super) fn due(&self) -> Option<Duration> {
+        self.due
+    }
+
+    pub(super) fn set_due(&mut self, due: Option<Duration>) {
+        self.due = due;
+    }
+
+    pub(super) fn hash_state(&self, into: &mut impl Hasher) {
+        self.notices.values().for_each(|(notice, _)| notice.hash(into));
+        self.down.hash(into);
+    }
+}
+
+pub(super) fn subject_of(process: &Identity) -> Subject {
+    Subject { id: process.id.clone(), incarnation: process.incarnation }
+}
