@@ -26,7 +26,8 @@ fn dir(target: &str) -> PathBuf {
 }
 
 fn datagrams() -> Inputs {
-    sample::heads().map(|head| (sample::name(&head), sample::datagram(1, &head))).collect()
+    let heads = sample::heads().map(|head| (sample::name(&head), sample::datagram(1, &head)));
+    heads.chain([("exit_notice".to_owned(), sample::exit_notice())]).collect()
 }
 
 /// One script for each kind of datagram, sent to a node that has just heard from the sender; and some with all kinds in a
@@ -58,6 +59,9 @@ fn scripts() -> Inputs {
     ] {
         scripts.insert(format!("everything_{name}"), voting(disk, fast));
     }
+    let (heard, exit) = (script::step(1, 5, &heartbeat), script::step(1, 2, &sample::exit_notice()));
+    let exit = [script::header(Disk::Founded, true), heard, exit, script::step(2, 6, &[])];
+    scripts.insert("exit_notice".to_owned(), exit.concat());
     scripts.insert("decisions_while_the_disk_hangs".to_owned(), hanging());
     scripts
 }

@@ -419,11 +419,11 @@ fn what_minor_version_2_adds_has_these_bytes() {
 
 #[test]
 fn an_exit_notice_has_these_bytes() {
-    let process = gossip::Identity {
-        id: gossip::NodeId::new("n1").expect("a name"),
-        storage: gossip::StorageId([3; 16]),
+    let process = Identity {
+        id: NodeId::new("n1").expect("a name"),
+        storage: StorageId([3; 16]),
         incarnation: Incarnation::try_from(9).expect("in range"),
-        boot: gossip::BootId([4; 16]),
+        boot: BootId([4; 16]),
     };
     for frees_leases in [false, true] {
         let notice = gossip::wire::ExitNotice::new(process.clone(), frees_leases);

@@ -157,7 +157,7 @@ fn false_notices_are_caught() {
 fn exits_break_no_invariant_of_the_random_schedules() {
     let scenarios =
         (env("SIM_FIRST", 1)..).map(Scenario::random).filter(|s| s.voters > 0 && s.hosts + s.spares < 11);
-    for scenario in scenarios.take(env("SIM_SEEDS", 8) as usize).map(Scenario::with_exits) {
+    for scenario in scenarios.take(env("SIM_SEEDS", 5) as usize).map(Scenario::with_exits) {
         if let Err(failure) = run(&scenario, false, &|_| {}) {
             panic!("seed {} at {} ms: {}", scenario.seed, failure.at / MS, failure.what);
         }

@@ -41,6 +41,17 @@ pub fn datagram(from: u8, head: &Head) -> Vec<u8> {
     buf[..len].to_vec()
 }
 
+/// An exit notice about node 1, which comes alone in a delta.
+pub fn exit_notice() -> Vec<u8> {
+    let notice = gossip::wire::ExitNotice::new(record(1).identity.clone(), true);
+    let (config, mut buf) = (config(), [0; DATAGRAM_MAX]);
+    let encoder = Encoder::new(&config, &mut buf, life(9), Tag::default(), &Head::Delta);
+    let mut encoder = encoder.to_reader(gossip::wire::Minor::OURS);
+    assert!(encoder.push(&Item::More(gossip::wire::More::Exit(Box::new(notice)))));
+    let len = encoder.finish();
+    buf[..len].to_vec()
+}
+
 fn first() -> Head {
     Head::Heartbeat(Heartbeat {
         seq: Count::clamped(1),

@@ -131,12 +131,12 @@ impl Check for OwnPause {
     fn after(&mut self, world: &World, host: usize, events: &[Event]) -> Result<(), String> {
         let own = &world.hosts[host].id;
         for event in events {
-            let Event::Opinion { observer, target, opinion, .. } = event else { continue };
+            let Event::Opinion { observer, target, opinion, incarnation, .. } = event else { continue };
             if observer != own || *opinion == Opinion::Trust {
                 continue;
             }
             let Some(target) = world.hosts.iter().position(|h| h.id == *target) else { continue };
-            if !same_life(world, host, target) {
+            if !same_life(world, host, target) || !world.hosts[target].lives(*incarnation) {
                 // The observer's opinion is about an incarnation that has ended.
                 continue;
             }

@@ -208,7 +208,8 @@ impl<R: Register> Quorum<R> {
         // The register is paused while the next view is being written.
         let register =
             self.cx.deciding().filter(|_| self.store.is_none()).and_then(|_| self.register.poll_timeout());
-        let voter = [register, self.eviction.due(), self.reconfig.due(), self.requests.due(), self.cx.exits.due()];
+        let voter =
+            [register, self.eviction.due(), self.reconfig.due(), self.requests.due(), self.cx.exits.due()];
         voter.into_iter().chain([self.leases.due(), self.vouchers.due(), self.evaluation_due]).flatten().min()
     }
 

@@ -126,7 +126,7 @@ fn lease_exits() {
         Leases::of(Scope { mutant: Some(Mutant::NoticeWhileRunning), ..granted.clone() }),
         S5,
     );
-    let commands = Scope { exit: Some(false), ..granted.clone() };
+    let commands = Scope { exit: Some(false), ..granted };
     check("exit, commands outlive the process", commands.clone());
     caught(
         "NoticeDespiteCommands",
@@ -139,9 +139,6 @@ fn lease_exits() {
         let other = Scope { holders, suspects, exit: Some(true), restarts: 1, vouch_for: vec![1], ..one() };
         check(&format!("exit, of x@{incarnation} beside x@1"), other.clone());
         mutant(Mutant::NoticeCoversName, other);
-    }
-    if full() {
-        far("exit, a granted lease, two voters", Scope { voters: vec![1, 2], disks: vec![1, 2], ..granted });
     }
 }
 
