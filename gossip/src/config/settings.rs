@@ -172,7 +172,7 @@ settings! {
     /// Sets how long a voter waits for a ballot before it starts another. Default 2 intervals, but at least 100 ms and at most 60 s;
     /// 10 ms to 60 s.
     ///
-    /// Make it longer than a few round trips and fsyncs. After a timeout, later ballots get up to eight times as long.
+    /// A ballot is abandoned after eight of these, so the default also suits distant voters and slow disks.
     ballot_timeout: Duration as Time = (2 * interval).clamp(100 * MS, MINUTE), check duration(10 * MS, MINUTE);
 
     /// Sets how long a node whose heartbeats still arrive may hear no other node, or have no majority, before it counts as silent.

@@ -236,6 +236,7 @@ fn what_was_accepted_in_the_highest_ballot_is_proposed_unchanged() {
         voter.hear(2, Message::Register { base, hash, message: accept });
         let (owner, wish) = (voter.owner(), Wish::Acquire { lease: lease() });
         voter.hear(8, Message::Request { owner, number: 1, wish });
+        voter.wait(400 * MS);
         let accepted = accepted.map(|ballot| (ballot, theirs.clone()));
         assert_eq!(voter.proposal_after(1, accepted.as_ref()).as_ref(), Some(proposed));
     }
@@ -262,9 +263,13 @@ fn an_eviction_that_was_accepted_is_finished_although_its_subject_is_heard_again
     assert!(asked.said().iter().any(accepted));
     // All voters want the node restored, but one of them has accepted its eviction.
     let mut asking = back("a", 1);
-    asking.wait(MS);
+    let ballot = Ballot { proposer: disk(3), ..first_ballot() };
+    let (base, hash) = (asking.chain.epoch, asking.chain.hash());
+    asking.hear(3, Message::Register { base, hash, message: RegisterMessage::Prepare { ballot } });
+    asking.write(true);
+    asking.wait(400 * MS);
     assert_eq!(asking.answer_all(Opinion::Trust), 3);
-    let accepted = (Ballot { proposer: disk(3), ..first_ballot() }, evict.clone());
+    let accepted = (ballot, evict.clone());
     assert_eq!(asking.proposal_after(1, Some(&accepted)), Some(evict));
 }
 
@@ -310,4 +315,66 @@ fn until_the_change_is_stored_the_old_voters_decide() {
     learn(&mut old, &Delta::Change);
     assert_eq!([old.votes_for(1), old.votes_for(5)], [false, false]);
     assert_eq!([new.votes_for(1), new.votes_for(5)], [false, true]);
+}
+
+/// The first message of the ballot that this voter starts for a request.
+fn first_message(voter: &mut Bench, wish: Wish) -> Option<RegisterMessage> {
+    voter.outputs();
+    voter.hear(8, Message::Request { owner: voter.owner(), number: 1, wish });
+    voter.write(true);
+    voter.said().into_iter().find_map(|message| match message {
+        Message::Register { message, .. } => Some(message),
+        _ => None,
+    })
+}
+
+fn skips_phase_1(voter: &mut Bench) -> bool {
+    match first_message(voter, Wish::Acquire { lease: lease() }).expect("a ballot") {
+        RegisterMessage::Accept { ballot, .. } => u64::from(ballot.round) == 0,
+        _ => false,
+    }
+}
+
+/// P6: round 0 is safe only while every view gives it to one voter.
+#[test]
+fn only_the_first_voter_that_is_not_down_skips_phase_1() {
+    let down = [Delta::Suspend(subjects("a", 1)), Delta::Evict(subjects("a", 1))];
+    for (decided, owner) in [(&down[..0], "a"), (&down[..1], "b"), (&down[..], "b")] {
+        for (name, number) in [("a", 1), ("b", 2), ("c", 3)] {
+            let mut voter = Bench::new(name, number, 2);
+            for delta in decided {
+                voter.learn(delta.clone());
+                voter.write(true);
+            }
+            assert_eq!(skips_phase_1(&mut voter), name == owner, "{name} after {decided:?}");
+        }
+    }
+}
+
+/// P6: the earlier incarnation's value may have been chosen.
+#[test]
+fn a_restarted_voter_does_not_use_round_0_again() {
+    let mut voter = Bench::new("a", 1, 1);
+    let (owner, wish) = (voter.owner(), Wish::Acquire { lease: id("other") });
+    voter.hear(8, Message::Request { owner, number: 1, wish });
+    assert_eq!(voter.said(), [], "nothing leaves before the write");
+    let found = voter.quorum.poll_write().cloned().expect("its own acceptance");
+    let identity = Identity { id: id("a"), storage: disk(1), incarnation: life(2), boot: BootId([8; 16]) };
+    let start = Start { identity, settings: settings(), found, register: Paxos::new(200 * MS), rng_seed: 1 };
+    voter.quorum = Quorum::new(Now::from(voter.now), start);
+    assert!(!skips_phase_1(&mut voter));
+}
+
+/// P4: between distant voters, a ballot takes longer than the next voter waits for its turn.
+#[test]
+fn a_voter_waits_for_a_ballot_in_progress_but_not_for_its_retransmissions() {
+    let mut voter = Bench::new("b", 2, 1);
+    for _ in 0..4 {
+        voter.hear_register(RegisterMessage::Prepare { ballot: first_ballot() });
+        voter.write(true);
+        assert_eq!(first_message(&mut voter, Wish::Acquire { lease: lease() }), None);
+        voter.now += 100 * MS;
+    }
+    let first = first_message(&mut voter, Wish::Acquire { lease: lease() });
+    assert!(matches!(first, Some(RegisterMessage::Prepare { .. })), "{first:?}");
 }

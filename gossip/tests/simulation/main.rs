@@ -41,6 +41,7 @@ mod minimum_silence;
 mod names;
 mod partition_recovery;
 mod reconfiguration;
+mod regions;
 mod rejoin_backoff;
 mod rollback;
 mod scale;

@@ -26,7 +26,12 @@ const SUSPICION_WEIGHT: f64 = 0.5;
 
 /// How soon a live neighbour normally replies. It may wait for a CPU, and an older release reads datagrams only periodically.
 pub(super) fn reply_timeout(peer: &Peer, interval: Duration) -> Duration {
-    between_looks(interval).max(3 * peer.rtt.unwrap_or_default())
+    between_looks(interval).max(with_margin(peer.rtt.unwrap_or_default(), interval))
+}
+
+/// Three times a round trip, but at most one interval more than it: most of a long round trip is distance, which does not vary.
+fn with_margin(round_trip: Duration, interval: Duration) -> Duration {
+    round_trip + interval.min(2 * round_trip)
 }
 
 /// The earliest time at which to probe a peer.
@@ -45,7 +50,8 @@ pub(super) fn missed_at(peer: &Peer, interval: Duration) -> Duration {
 
 /// How soon a relay normally replies. Both the relay and the target may leave the datagram unread for a while.
 pub(super) fn relay_timeout(peer: &Peer, interval: Duration) -> Duration {
-    2 * between_looks(interval) + 3 * peer.rtt.unwrap_or_default()
+    let rtt = peer.rtt.unwrap_or_default();
+    2 * between_looks(interval) + 2 * rtt + rtt.min(interval)
 }
 
 impl Detection {

@@ -112,6 +112,10 @@ impl Witness for LocalObservations<'_> {
         self.voter(voter, name).filter(heard).and_then(|peer| peer.returned)
     }
 
+    fn round_trip(&self, voter: &StorageId, name: &NodeId) -> Option<Duration> {
+        self.voter(voter, name).filter(|peer| peer.opinion == Opinion::Trust)?.rtt
+    }
+
     fn identity(&self, name: &NodeId) -> Option<Identity> {
         if *name == self.cx.identity.id {
             return Some(self.cx.identity.clone());

@@ -7,6 +7,7 @@
 mod acceptor;
 mod ballot;
 mod proposer;
+mod round_zero;
 
 pub use acceptor::Ballots;
 pub use ballot::{Ballot, RegisterMessage, Round};

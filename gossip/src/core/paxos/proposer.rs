@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use super::acceptor::Ballots;
 use super::ballot::{Ballot, RegisterMessage, Round};
+use super::round_zero;
 use crate::core::context::rng::Rng;
 use crate::core::types::identity::{Incarnation, StorageId};
 use crate::core::view::{Delta, View, majority};
@@ -45,11 +46,9 @@ pub struct Paxos {
     pub(crate) round: Round,
     /// The number of consecutive failed ballots. Each doubles the backoff.
     failed_ballots: u32,
-    /// How many of those timed out. Each doubles the length of a phase.
-    timed_out_ballots: u32,
     /// The retransmissions left for this phase's request.
     retransmits_left: u32,
-    /// The end of the backoff. This voter starts no ballot before then.
+    /// The end of the backoff, or of the wait for another voter's ballot. This voter starts no ballot before then.
     not_before: Duration,
     /// When to retransmit a request, or to recover an accepted value whose decision never arrived.
     due: Option<Duration>,
@@ -72,14 +71,13 @@ enum Phase {
 }
 
 impl Paxos {
-    /// Creates an engine with this timeout per phase. After ballots have timed out, it allows up to eight times as long.
+    /// Creates an engine with this ballot timeout. It abandons a phase that has lasted for eight of them.
     pub fn new(timeout: Duration) -> Self {
         Self {
             timeout,
             phase: Phase::Idle,
             round: Round::default(),
             failed_ballots: 0,
-            timed_out_ballots: 0,
             retransmits_left: 0,
             not_before: Duration::ZERO,
             due: None,
@@ -88,8 +86,10 @@ impl Paxos {
 
     /// How often a request is sent within the first timeout, so that a lost datagram costs only a fraction of it.
     const SENDS_PER_TIMEOUT: u32 = 3;
-    /// How often the length of a phase may be doubled. Voters reply only after an fsync, which takes long on a slow disk.
-    const PHASE_DOUBLINGS_MAX: u32 = 3;
+    /// How many timeouts a phase lasts beyond the first, for distant voters and slow disks. The request is sent once in each.
+    const EXTRA_TIMEOUTS: u32 = 7;
+    /// For how many timeouts a voter leaves the next step to the proposer whose request it has just granted.
+    const YIELD_TIMEOUTS: u32 = 2;
 
     fn start_ballot(&mut self, cx: &mut PaxosContext<'_>, proposal: Option<Delta>) {
         let Some(round) = self.highest_round(cx).next() else { return };
@@ -100,18 +100,13 @@ impl Paxos {
 
     fn enter_phase(&mut self, cx: &mut PaxosContext<'_>, phase: Phase) {
         self.phase = phase;
-        self.retransmits_left = Self::SENDS_PER_TIMEOUT - 1 + self.extra_timeouts();
+        self.retransmits_left = Self::SENDS_PER_TIMEOUT - 1 + Self::EXTRA_TIMEOUTS;
         self.send_request(cx);
-    }
-
-    /// How many timeouts a phase lasts beyond the first. The request is sent once in each.
-    fn extra_timeouts(&self) -> u32 {
-        (1 << self.timed_out_ballots) - 1
     }
 
     /// Sends this phase's request to the voters that have not replied to it.
     fn send_request(&mut self, cx: &mut PaxosContext<'_>) {
-        let retry_after = if self.retransmits_left < self.extra_timeouts() {
+        let retry_after = if self.retransmits_left < Self::EXTRA_TIMEOUTS {
             self.timeout
         } else {
             self.timeout / Self::SENDS_PER_TIMEOUT
@@ -179,7 +174,7 @@ impl Paxos {
     fn back_off(&mut self, cx: &mut PaxosContext<'_>) {
         self.failed_ballots = (self.failed_ballots + 1).min(6);
         let longest = self.timeout * (1 << self.failed_ballots);
-        self.not_before = cx.now + longest.mul_f64(0.1 + 0.4 * cx.rng.unit());
+        self.not_before = self.not_before.max(cx.now + longest.mul_f64(0.1 + 0.4 * cx.rng.unit()));
         self.abandon_ballot();
         self.schedule_recovery(cx);
     }
@@ -209,7 +204,13 @@ impl Paxos {
         to: StorageId,
         act: impl FnOnce(&mut Ballots) -> RegisterMessage,
     ) {
+        let before = cx.ballots.clone().into_owned();
         let message = act(cx.ballots.to_mut());
+        // A ballot of this voter would only beat the one in progress. Retransmissions do not extend the wait.
+        if to != cx.own && *cx.ballots != before {
+            self.not_before = self.not_before.max(cx.now + Self::YIELD_TIMEOUTS * self.timeout);
+            self.due.take_if(|_| self.phase == Phase::Idle);
+        }
         cx.messages.push((to, message));
         self.schedule_recovery(cx);
     }
@@ -224,9 +225,16 @@ impl Paxos {
 
     /// Starts a ballot for `delta`, unless a ballot or a backoff is in progress.
     pub(crate) fn try_propose(&mut self, cx: &mut PaxosContext<'_>, delta: Delta) {
-        if !self.in_progress(cx.now) {
-            self.start_ballot(cx, Some(delta));
+        if self.in_progress(cx.now) {
+            return;
         }
+        if !round_zero::is_open(cx.view, &cx.own, &cx.ballots, &delta) {
+            return self.start_ballot(cx, Some(delta));
+        }
+        let ballot = Ballot { round: Round::default(), proposer: cx.own, incarnation: cx.incarnation };
+        // The requests leave only once this is persisted, so no later incarnation uses round 0 for another value.
+        cx.ballots.to_mut().accept(ballot, &delta);
+        self.enter_phase(cx, Phase::Accepting { ballot, value: delta, accepted: BTreeSet::new() });
     }
 
     /// Handles a message from any voter, including this one. Returns the decided delta, if the message completes a majority.
@@ -288,10 +296,7 @@ impl Paxos {
                 self.retransmits_left -= 1;
                 self.send_request(cx);
             }
-            _ => {
-                self.timed_out_ballots = (self.timed_out_ballots + 1).min(Self::PHASE_DOUBLINGS_MAX);
-                self.back_off(cx);
-            }
+            _ => self.back_off(cx),
         }
     }
 

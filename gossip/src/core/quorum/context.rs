@@ -29,6 +29,8 @@ pub(super) struct Context {
     pub(super) outputs: Outputs,
     pub(super) rng: Rng,
     pub(super) exits: Exits,
+    /// The round trip to the most distant voter that this node trusts.
+    pub(super) round_trip: Duration,
     /// The number of refused messages.
     pub(super) refused: u64,
     /// Whether the cluster version is too high for this release. The node then stays at the last view that it could
@@ -87,9 +89,17 @@ impl Context {
         before.filter(|(id, name)| !view.suspended.contains(name) && seen.trusts(id, name)).count() as u32
     }
 
-    /// How long a voter of this rank waits for those before it to act.
+    /// How long a voter of this rank waits for those before it to act. Each needs a round trip for its query, and
+    /// its ballot must have arrived here.
     pub(super) fn rank_delay(&self, rank: u32) -> Duration {
-        self.settings.ballot_timeout * rank
+        let timeout = self.settings.ballot_timeout;
+        self.round_trip.saturating_mul(3).clamp(timeout, 8 * timeout) * rank
+    }
+
+    pub(super) fn update_round_trip(&mut self, seen: &dyn Witness) {
+        let voters = self.voting().into_iter().flat_map(|view| view.electorate.voters.iter());
+        let round_trips = voters.filter_map(|(storage, name)| seen.round_trip(storage, name));
+        self.round_trip = round_trips.max().unwrap_or_default();
     }
 
     /// How long a node must have been deaf or isolated to count as silent: W (T4).

@@ -82,6 +82,7 @@ impl<R: Register> Quorum<R> {
             rng: Rng::new(rng_seed),
             exits: Exits::default(),
             duplicate: false,
+            round_trip: Duration::ZERO,
             refused: 0,
             identity,
             settings,
@@ -131,6 +132,7 @@ impl<R: Register> Quorum<R> {
     pub fn handle_timeout(&mut self, now: Now, seen: &dyn Witness) {
         self.advance(now);
         self.vouchers.forget_expired(now.into());
+        self.cx.update_round_trip(seen);
         if let Some(view) = self.cx.hard_state.view() {
             self.cx.exits.prune(view, seen);
         }
@@ -297,6 +299,7 @@ impl<R: Register> Quorum<R> {
         (self.evaluated, self.evaluation_due) = (self.cx.now.boot, None);
         self.eviction.certify(&mut self.cx, Evidence { seen, vouchers: &self.vouchers });
         self.reconfig.announce_progress(&mut self.cx);
+        self.leases.choose_first_voter(&self.cx, seen);
         self.leases.send_requests(&mut self.cx, self.vouchers.standing());
         self.propose(seen);
         self.update_standing();
@@ -322,7 +325,8 @@ impl<R: Register> Quorum<R> {
         let (cx, evidence) = (&mut self.cx, Evidence { seen, vouchers: &self.vouchers });
         let applies =
             |delta: &Delta| view.after(delta).is_ok() && self.store.iter().all(|store| store.allows(delta));
-        let delta = self.eviction.next_eviction(cx, evidence, &view).filter(applies);
+        let delta = self.requests.next_failover(cx, seen, &view).filter(applies);
+        let delta = delta.or_else(|| self.eviction.next_eviction(cx, evidence, &view).filter(applies));
         let delta = delta.or_else(|| Eviction::next_release(cx, evidence, &view).filter(applies));
         let delta = delta.or_else(|| self.eviction.next_suspension(cx, evidence, &view).filter(applies));
         let delta = delta.or_else(|| self.reconfig.next_delta(cx, seen, &view).filter(applies));

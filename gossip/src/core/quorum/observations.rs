@@ -43,6 +43,11 @@ pub trait Witness {
     /// none has arrived since the voter was last suspected.
     fn heard_since(&self, voter: &StorageId, name: &NodeId) -> Option<Duration>;
 
+    /// The round-trip time to a voter that this node trusts, if it is known.
+    fn round_trip(&self, _voter: &StorageId, _name: &NodeId) -> Option<Duration> {
+        None
+    }
+
     /// The process that this node hears directly under this name.
     fn identity(&self, name: &NodeId) -> Option<Identity>;
 

@@ -30,7 +30,9 @@ fn mutant(mutant: Mutant, scope: Scope) {
 
 #[test]
 fn register_one_epoch() {
-    check("register, two proposers, a round", Scope { rounds: 1, ..Scope::default() });
+    let round = Scope { rounds: 1, ..Scope::default() };
+    check("register, two proposers, round 0 against round 1", round.clone());
+    check("register, two proposers, both in round 1", Scope { asked: vec![1, 2], ..round });
     mutant(Mutant::DropsForced, Scope::default());
     mutant(Mutant::TwoValues, Scope::default());
     mutant(Mutant::Alone, Scope::default());
@@ -46,7 +48,10 @@ fn register_crashes() {
         let rounds = Scope { crashes: 1, asked: vec![0], wipes: true, ..Scope::default() };
         check("register, one proposer, two rounds, a crash, a disk lost", rounds);
     }
-    mutant(Mutant::SameLife, one.clone());
+    // The first voter proposes in round 0, and the second one runs both phases.
+    let second = Scope { asked: vec![1], ..one.clone() };
+    check("register, one proposer with both phases, a crash during a write, a disk lost", second.clone());
+    mutant(Mutant::SameLife, second);
     mutant(Mutant::Unwritten, one);
     mutant(Mutant::ForgetsPromise, crashes.clone());
     mutant(Mutant::Amnesiac, crashes);

@@ -29,6 +29,8 @@ pub(crate) struct Eviction {
     pub(super) eviction_ready: Option<Duration>,
     /// Since when a suspension has been ready to propose, during a mass failure.
     pub(super) suspension_ready: Option<Duration>,
+    /// When a view last changed the suspensions.
+    pub(super) last_verdict: Option<Duration>,
     /// Whether there are more subjects than rounds. Subjects then take turns, and `cursor` is the last to get a round.
     pub(super) overloaded: bool,
     pub(super) cursor: Option<Subject>,
@@ -91,6 +93,9 @@ impl Eviction {
         // wait, or an eviction that the first voter cannot propose would be starved by lease requests.
         self.eviction_ready.take_if(|_| before.is_none_or(|before| before.gone != view.gone));
         self.suspension_ready.take_if(|_| before.is_none_or(|before| before.suspended != view.suspended));
+        if before.is_some_and(|before| before.suspended != view.suspended) {
+            self.last_verdict = Some(now);
+        }
         let earlier = |subject: &Subject| before.and_then(|before| subject.suspended_since(before));
         self.polls.retain(|subject, _| earlier(subject) == subject.suspended_since(view));
         for (subject, round) in &mut self.rounds {

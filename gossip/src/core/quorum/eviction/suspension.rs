@@ -162,6 +162,8 @@ impl Eviction {
         // its rank is 0. A voter that is recovering from a partition proposes none (D6).
         let (now, rank) = (cx.now.boot, cx.rank(view, ev.seen));
         let may = view.is_good(&cx.identity.id, cx.identity.incarnation) || rank == 0;
+        // While verdicts follow each other, the first voter has a head start for the next.
+        let may = may && self.last_verdict.is_none_or(|at| now >= at + cx.rank_delay(rank));
         if suspects.is_empty() || !may || ev.is_recovering(cx, view) {
             return None;
         }

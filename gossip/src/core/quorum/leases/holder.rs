@@ -10,7 +10,8 @@ use std::time::Duration;
 use crate::core::events::event::Event;
 use crate::core::quorum::context::Context;
 use crate::core::quorum::message::{Message, Recipient, Wish};
-use crate::core::types::identity::Identity;
+use crate::core::quorum::observations::Witness;
+use crate::core::types::identity::{Identity, NodeId, StorageId};
 use crate::core::types::standing::{Denial, LeaseState, Standing};
 use crate::core::view::{Epoch, Grant, LEASES_MAX, LeaseName, Names, View, Voters, VouchFor};
 
@@ -54,6 +55,8 @@ pub(crate) struct Leases {
     last_number: u64,
     /// When to send the requests again.
     due: Option<Duration>,
+    /// The position of the voter that gets requests first.
+    first_voter: usize,
     /// How many voters have been tried without success, and since when the current one has been tried.
     tries: usize,
     tried_since: Option<Duration>,
@@ -325,10 +328,11 @@ impl Leases {
         if *self.tried_since.get_or_insert(now) + timeout <= now {
             (self.tries, self.tried_since) = (self.tries + 1, Some(now));
         }
-        let (voters, exits) = (&view.electorate.voters, &cx.exits);
-        // A voter whose process has ended comes last (X4).
-        let those = |down: bool| voters.keys().filter(move |voter| exits.is_down(voter) == down);
-        let Some(&voter) = those(false).chain(those(true)).nth(self.tries % voters.len().max(1)) else {
+        let voters = &view.electorate.voters;
+        let mut in_turn = voters.keys().cycle().skip(self.first_voter + self.tries % voters.len().max(1));
+        // A voter whose process has ended is skipped, unless all have (X4).
+        let running = in_turn.clone().take(voters.len()).find(|voter| !cx.exits.is_down(voter));
+        let Some(&voter) = running.or_else(|| in_turn.next()) else {
             return;
         };
         for (number, wish) in requests {
@@ -363,6 +367,16 @@ impl Leases {
         // Name the current voter configuration each time, since a request may outlive the one that it began under.
         let others = self.pending.iter().map(|p| (p.number, p.kind.clone().bound_to(view.electorate.since)));
         leases.chain(others).collect()
+    }
+
+    /// Chooses the voter that gets requests first: the first that this node trusts and that is not suspended, as in D4.
+    pub(crate) fn choose_first_voter(&mut self, cx: &Context, seen: &dyn Witness) {
+        // Changing the order during an attempt could skip a voter again and again (L3).
+        let Some(view) = cx.view().filter(|_| self.tried_since.is_none()) else { return };
+        let is_up = |(storage, name): (&StorageId, &NodeId)| {
+            !view.suspended.contains(name) && (*storage == cx.identity.storage || seen.trusts(storage, name))
+        };
+        self.first_voter = view.electorate.voters.iter().position(is_up).unwrap_or_default();
     }
 
     /// Sends the next request to the first voter again, which so receives the requests of all nodes.

@@ -101,6 +101,23 @@ impl RequestQueue {
         oldest.and_then(|(_, at)| self.queue.remove(at));
     }
 
+    /// The grant of a lease that an eviction has freed, if one is requested. It goes before all other deltas (D2).
+    pub(crate) fn next_failover(
+        &mut self,
+        cx: &mut Context,
+        seen: &dyn Witness,
+        view: &View,
+    ) -> Option<Delta> {
+        let is_failover = |lease| self.waiters.was_freed_by_eviction(lease);
+        let at = self
+            .queue
+            .iter()
+            .position(|(r, _)| matches!(&r.kind, Wish::Acquire { lease } if is_failover(lease)))?;
+        self.queue.make_contiguous()[..=at].rotate_right(1);
+        let delta = self.next_delta(cx, seen, view, |_| false);
+        delta.filter(|delta| matches!(delta, Delta::Acquire { lease, .. } if self.waiters.was_freed_by_eviction(lease)))
+    }
+
     /// The delta of the first request that can be granted, unless it must wait. Drops the requests before it. `urgent`
     /// says whether a verdict or a change of voters is pending.
     pub(crate) fn next_delta(

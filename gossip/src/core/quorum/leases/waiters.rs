@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use crate::core::types::identity::{Identity, Incarnation, NodeId};
-use crate::core::view::{LeaseName, View};
+use crate::core::view::{Grant, LeaseName, View};
 
 /// Nodes that have requested a lease and have not been granted it since.
 ///
@@ -13,8 +13,16 @@ use crate::core::view::{LeaseName, View};
 #[derive(Debug, Clone, Default)]
 pub(super) struct Waiters {
     asked: BTreeMap<(LeaseName, NodeId), Waiter>,
-    /// When these leases became free, and when this voter could first have granted them.
-    freed: BTreeMap<LeaseName, (Duration, Option<Duration>)>,
+    freed: BTreeMap<LeaseName, Freed>,
+}
+
+/// A lease that has become free.
+#[derive(Debug, Clone, Copy)]
+struct Freed {
+    at: Duration,
+    /// When this voter could first have granted it.
+    grantable: Option<Duration>,
+    by_eviction: bool,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -48,14 +56,21 @@ impl Waiters {
             !view.is_gone(id, *incarnation) && !view.leases.get(lease).is_some_and(|grant| owns(&grant.owner))
         });
         self.freed.retain(|lease, _| !view.leases.contains(lease));
-        let held = before.into_iter().flat_map(|before| before.leases.keys());
-        for lease in held.filter(|lease| !view.leases.contains(lease)) {
-            self.freed.insert(lease.clone(), (now, None));
+        let held = before.into_iter().flat_map(|before| before.leases.iter());
+        for (lease, Grant { owner, .. }) in held.filter(|(lease, _)| !view.leases.contains(lease)) {
+            let by_eviction = view.is_gone(&owner.id, owner.incarnation);
+            self.freed.insert(lease.clone(), Freed { at: now, grantable: None, by_eviction });
             if self.freed.len() > Self::MAX {
-                let oldest = self.freed.iter().min_by_key(|(_, at)| **at).map(|(lease, _)| lease.clone());
+                let oldest =
+                    self.freed.iter().min_by_key(|(_, freed)| freed.at).map(|(lease, _)| lease.clone());
                 oldest.map(|lease| self.freed.remove(&lease));
             }
         }
+    }
+
+    /// Whether a lease is free because its last holder has a tombstone.
+    pub(super) fn was_freed_by_eviction(&self, lease: &LeaseName) -> bool {
+        self.freed.get(lease).is_some_and(|freed| freed.by_eviction)
     }
 
     /// Since when a node has waited for a lease.
@@ -72,7 +87,7 @@ impl Waiters {
         now: Duration,
         grace: Duration,
     ) -> Option<Duration> {
-        let (freed, grantable) = self.freed.get_mut(lease)?;
+        let Freed { at: freed, grantable, .. } = self.freed.get_mut(lease)?;
         // If the first voter is down, all requests reach this one late, so the time counts from the first of them.
         let (freed, until) = (*freed, *grantable.get_or_insert(now) + grace);
         let expected = |(of, _): &(LeaseName, NodeId), waiter: &Waiter| {
