@@ -169,7 +169,7 @@ settings! {
     /// Sets how much of a lease its holder leaves unused. Default an eighth of an interval; 0 to a quarter of `lease`.
     lease_margin: Duration as Time = interval / 8;
 
-    /// Sets how long a voter waits for a ballot before it starts another. Default 2 intervals, but at least 100 ms and at most 60 s;
+    /// Sets the unit of the voters' retries and waits. Default 2 intervals, but at least 100 ms and at most 60 s;
     /// 10 ms to 60 s.
     ///
     /// A ballot is abandoned after eight of these, so the default also suits distant voters and slow disks.
