@@ -19,3 +19,8 @@ pub struct Guide;
 #[cfg(doctest)]
 #[doc = include_str!("../../docs/configure.md")]
 pub struct Configure;
+
+/// The code examples on key/value state, likewise.
+#[cfg(doctest)]
+#[doc = include_str!("../../docs/state.md")]
+pub struct State;

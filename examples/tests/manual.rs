@@ -100,6 +100,8 @@ fn value(text: &str, interval: f64) -> f64 {
             "" if number == "`threshold`" => return THRESHOLD,
             "" => 1.0,
             "ms" => 1e-3,
+            "KiB" => 1024.0,
+            "MiB" => 1024.0 * 1024.0,
             "s" => 1.0,
             "min" => 60.0,
             "h" => 3600.0,
@@ -123,7 +125,9 @@ fn value(text: &str, interval: f64) -> f64 {
 #[test]
 fn settings_have_the_defaults_and_ranges_that_the_manual_states() {
     let page = page("configure.md");
-    let table = ["Detection and members", "Voters and leases"].map(|heading| rows(&page, heading)).concat();
+    let table = ["Detection and members", "Voters and leases", "Key/value state"]
+        .map(|heading| rows(&page, heading))
+        .concat();
     let defaults = serde_json::to_value(config(&[]).unwrap()).unwrap();
     let mut documented = BTreeSet::from(["cluster"]);
     for row in &table {

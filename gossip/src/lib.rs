@@ -40,6 +40,7 @@
 //!
 //! To route work to members or place keys on them, use a [`pool`], which needs no voters. To elect a leader, see [`Node::acquire`].
 //! With etcd or Kubernetes as a [`store`], leases need neither disks nor named voters.
+//! To share more than a few hundred bytes for each member, use [`state`].
 //!
 //! # How it works
 //!
@@ -121,6 +122,7 @@ pub mod pool;
 mod range;
 #[cfg(feature = "seal")]
 pub mod seal;
+pub mod state;
 pub mod store;
 pub mod wire;
 

@@ -4,6 +4,8 @@
 
 #[path = "driver/pool.rs"]
 mod pool;
+#[path = "driver/state.rs"]
+mod state;
 #[path = "driver/store.rs"]
 mod store;
 

@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use fuzz::fixture::Disk;
-use fuzz::{decode, fixture, messages, sample, script};
+use fuzz::{decode, fixture, messages, sample, script, state};
 use gossip::Epoch;
 use gossip::core::quorum::{Delta, Message, VouchFor};
 use gossip::wire::{self, Head, Reject};
@@ -27,7 +27,8 @@ fn dir(target: &str) -> PathBuf {
 
 fn datagrams() -> Inputs {
     let heads = sample::heads().map(|head| (sample::name(&head), sample::datagram(1, &head)));
-    heads.chain([("exit_notice".to_owned(), sample::exit_notice())]).collect()
+    let about_state = state::datagrams().into_iter().map(|(name, datagram)| (name.to_owned(), datagram));
+    heads.chain([("exit_notice".to_owned(), sample::exit_notice())]).chain(about_state).collect()
 }
 
 /// One script for each kind of datagram, sent to a node that has just heard from the sender; and some with all kinds in a
@@ -63,7 +64,30 @@ fn scripts() -> Inputs {
     let exit = [script::header(Disk::Founded, true), heard, exit, script::step(2, 6, &[])];
     scripts.insert("exit_notice".to_owned(), exit.concat());
     scripts.insert("decisions_while_the_disk_hangs".to_owned(), hanging());
+    scripts.insert("state".to_owned(), replicating());
     scripts
+}
+
+/// The node writes state, is offered that of another, pulls it, and passes it on.
+fn replicating() -> Vec<u8> {
+    let datagrams = state::datagrams().into_iter().flat_map(|(_, datagram)| script::step(1, 0, &datagram));
+    let datagrams: Vec<u8> = datagrams.collect();
+    let written = script::act(1, 5, script::WRITE_STATE, b"value");
+    let reply = script::act(1, 0, script::STATE_REPLY, state::REPLY);
+    [
+        script::header(Disk::Founded, true),
+        script::step(2, 6, &[]),
+        written,
+        datagrams.clone(),
+        reply,
+        datagrams,
+    ]
+    .concat()
+}
+
+#[test]
+fn the_script_about_state_reaches_the_store() {
+    assert_eq!(script::state_size(&replicating()), 38 + 70);
 }
 
 /// More decisions than a node may keep, all of which would have to be written.

@@ -15,6 +15,8 @@ use crate::core::view::{GenesisId, VouchFor};
 use crate::error::ConfigError;
 use crate::range::{count, duration, number};
 
+const KIB: usize = 1 << 10;
+const MIB: usize = 1 << 20;
 const MS: Duration = Duration::from_millis(1);
 const SECOND: Duration = Duration::from_secs(1);
 const MINUTE: Duration = Duration::from_secs(60);
@@ -137,6 +139,27 @@ settings! {
     /// The member is then forgotten ([`Event::Forgotten`](crate::Event::Forgotten)), and rejoins by itself if it is alive. The
     /// setting has no effect in a cluster with voters, or while a reachable member runs a release before 0.3.0.
     forget_after: Duration as Time = 15 * MINUTE, check duration(SECOND, 720 * HOUR);
+
+    /// Sets the largest key/value [state](crate::state) of one member, in bytes *(same on all)*. Default 4 MiB; 1 KiB to 16 MiB.
+    ///
+    /// Each key counts with its value and 32 bytes more. A write beyond the limit is refused. Of another member whose state is larger,
+    /// this node keeps the last copy that fitted, as [stale](crate::state::Status::Stale).
+    state_member_max: usize = 4 * MIB, check count(KIB, 16 * MIB);
+
+    /// Sets the largest key/value state of all members together, in bytes. Default 256 MiB; `state_member_max` to 4,095 MiB.
+    ///
+    /// Each member counts with 512 bytes more. At the limit, the node first drops the state of members that are gone, and then lets
+    /// no copy grow: it keeps the last that fitted, as [stale](crate::state::Status::Stale). Its own writes are not affected.
+    state_total_max: usize = 256 * MIB, check count(state_member_max, 4095 * MIB);
+
+    /// Sets how long the key/value state of a member stays readable after it has left, was declared dead, was forgotten or was
+    /// restarted. Default 15 min; 0 to 30 days.
+    state_kept: Duration as Time = 15 * MINUTE, check duration(Duration::ZERO, 720 * HOUR);
+
+    /// Sets how many bytes of key/value state a node sends in a second, at most. Default 16 MiB; 16 KiB to 256 MiB.
+    ///
+    /// Below this rate, transfers adapt to the network by themselves.
+    state_rate: usize = 16 * MIB, check count(16 * KIB, 256 * MIB);
 
     // `build` checks `lease`, `lease_margin` and `deaf_after` together, as a running node does for a new lease length.
 

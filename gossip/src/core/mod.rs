@@ -14,6 +14,7 @@
 //! | `quorum` | bootstrap, eviction, vouchers, leases, reconfiguration and catch-up |
 //! | `view`, `paxos` | the decided state, and the consensus on each change to it |
 //! | `status` | verdicts, the health of the voters and the cluster version |
+//! | `state` | each member's key/value state, and its replication |
 //! | `peer_clock`, `clock_offset` | bounds on one neighbour's clock; offsets between all clocks, and cluster time |
 //! | `context` | what all components share: identity, time, timers and output queues |
 //! | `types`, `events` | plain data, events and counters |
@@ -28,6 +29,7 @@ mod node;
 pub(crate) mod paxos;
 pub(crate) mod peer_clock;
 pub mod quorum;
+pub(crate) mod state;
 pub(crate) mod status;
 pub(crate) mod types;
 pub(crate) mod view;

@@ -18,6 +18,7 @@ pub(crate) mod net;
 mod no_voters;
 pub(crate) mod seeds;
 pub(crate) mod shared_status;
+pub(crate) mod state_feed;
 pub(crate) mod storage;
 pub(crate) mod storage_writer;
 pub(crate) mod store_thread;

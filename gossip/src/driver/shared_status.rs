@@ -12,6 +12,7 @@ use tokio::sync::Notify;
 use tokio::time::{Timeout, timeout};
 
 use super::clock::Clocks;
+use super::state_feed::StateFeed;
 use crate::core::Clock;
 use crate::core::quorum::Moment;
 use crate::{Epoch, GenesisId, LeaseName, Now, Standing, StorageState};
@@ -24,6 +25,8 @@ pub(crate) struct SharedStatus {
     /// The runtime whose timers wake lease owners. `None` means the owner's own runtime.
     timers: Option<Handle>,
     published: Mutex<Published>,
+    /// The members' key/value state.
+    pub(crate) state: StateFeed,
 }
 
 #[derive(Debug, Default)]
@@ -38,7 +41,7 @@ struct Published {
 
 impl SharedStatus {
     pub(crate) fn new(timers: Option<Handle>, clocks: Clocks) -> Self {
-        Self { clocks, timers, published: Mutex::default() }
+        Self { clocks, timers, published: Mutex::default(), state: StateFeed::default() }
     }
 
     pub(crate) fn clocks(&self) -> Clocks {

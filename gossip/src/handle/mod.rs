@@ -12,6 +12,7 @@ mod pool;
 mod quorum;
 mod readiness;
 mod start;
+pub(crate) mod state;
 #[cfg(feature = "stream")]
 mod stream;
 mod subscribe;
@@ -34,6 +35,7 @@ use std::time::Duration;
 use tokio::sync::{broadcast, mpsc, oneshot, watch};
 
 use crate::core::Node as Core;
+use crate::core::state::WriteError;
 use crate::driver::error::{KeyFileError, StopReason, Stopped};
 use crate::driver::shared_status::SharedStatus;
 use crate::driver::{Command, Status, ask, feeds};
@@ -128,6 +130,9 @@ pub enum NodeError {
         /// The name of the lease.
         lease: LeaseName,
     },
+    /// The write to the key/value state exceeds a limit, or the node is leaving. Nothing was written.
+    #[error(transparent)]
+    State(#[from] WriteError),
     /// The node no longer runs.
     #[error(transparent)]
     Stopped(#[from] Stopped),

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use super::{Kind, Metric, Metrics};
 use crate::core::Node;
+use crate::core::state::Status;
 use crate::wire::Reject;
 use crate::{Counters, Now, Standing, StorageState, VoterCondition, report};
 
@@ -94,6 +95,7 @@ impl Node {
         self.collect_members(&mut all, now);
         self.collect_quorum(&mut all, now);
         self.store_status(now).iter().for_each(|status| super::store::collect(&mut all, status));
+        self.collect_state(&mut all);
         if let Some(ahead) = self.clock().ahead(now) {
             for (bound, micros) in [("least", ahead.at_least), ("most", ahead.at_most)] {
                 all.add(Kind::Gauge, CLOCK, &[("bound", bound)], micros as f64 / 1e6);
@@ -127,6 +129,48 @@ impl Node {
             if let Some(rtt) = rtt {
                 all.add(Kind::Gauge, RTT, &[("of", of)], rtt.as_secs_f64());
             }
+        }
+    }
+
+    /// A node that knows of no key/value state has none of these metrics.
+    fn collect_state(&self, all: &mut Collector) {
+        let Some(snapshot) = self.state() else { return };
+        for status in [Status::Live, Status::Stale, Status::Gone] {
+            let count = snapshot.iter().filter(|(_, state)| state.status() == status).count();
+            let members = ("gossip_state_members", "Members whose key/value state this node holds");
+            all.add(Kind::Gauge, members, &[("status", &status.to_string())], count as f64);
+        }
+        let own = snapshot.of(&self.identity().id).map_or((0, 0), |own| (own.len(), own.size()));
+        let total = snapshot.iter().fold((0, 0), |(keys, size), (_, of)| (keys + of.len(), size + of.size()));
+        let limits = self.config();
+        for (of, (keys, size), max) in
+            [("own", own, limits.state_member_max), ("all", total, limits.state_total_max)]
+        {
+            for (metric, value) in [
+                (("gossip_state_keys", "Keys in key/value state"), keys),
+                (("gossip_state_bytes", "Size of key/value state, as its limits count it"), size),
+                (("gossip_state_limit_bytes", "Limit on the size of key/value state"), max),
+            ] {
+                all.add(Kind::Gauge, metric, &[("of", of)], value as f64);
+            }
+        }
+        let stats = self.state_stats();
+        for (direction, bytes) in [("received", stats.received_bytes), ("sent", stats.sent_bytes)] {
+            let transferred = ("gossip_state_transfer_bytes_total", "Compressed bytes of key/value state");
+            all.add(Kind::Counter, transferred, &[("direction", direction)], bytes as f64);
+        }
+        for (metric, value) in [
+            (
+                ("gossip_state_pieces_lost_total", "Pieces of state that were requested again"),
+                stats.pieces_lost,
+            ),
+            (
+                ("gossip_state_backoffs_total", "Slowdowns of transfers for delay or heavy loss"),
+                stats.backoffs,
+            ),
+            (("gossip_state_transfers_failed_total", "Transfers that were given up"), stats.transfers_failed),
+        ] {
+            all.add(Kind::Counter, metric, &[], value as f64);
         }
     }
 

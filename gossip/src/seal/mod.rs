@@ -15,7 +15,8 @@
 //! - **Cipher**: AES-256-GCM-SIV (RFC 8452). It tolerates a reused nonce, as after a virtual machine is restored from a snapshot.
 //! - **Nonce**: the count, then the first six bytes of the sender's instance id. Each incarnation has one counter for all
 //!   receivers. It advances to the next even number for a heartbeat and to the next odd one otherwise, so a receiver knows before
-//!   decrypting which datagrams can wait.
+//!   decrypting which datagrams can wait. Datagrams with key/value state have a second counter, of odd numbers from 2⁴⁷, and
+//!   their own replay window.
 //! - **Associated data**: the unencrypted header, then the cluster's name, which is not sent.
 //! - **Encrypted**: everything after the sender's instance id in the plaintext datagram, except the checksum.
 //! - **Flags**: bit 0 is set. If bit 1 is set, the last four bytes of the body advertise a newer entry of the sender's key list;
@@ -36,7 +37,8 @@
 //!
 //! [`Sealer`] rejects a datagram that it has already seen, with two exceptions. A datagram addressed to another incarnation, of
 //! this node or of another, may pass again: the core replies to it but trusts none of its contents. So may a join request without
-//! a specific receiver, because a machine restored from a snapshot reuses its counts.
+//! a specific receiver, because a machine restored from a snapshot reuses its counts. After a handover, the next process may
+//! also accept a datagram with key/value state once more, which at most makes it repeat a reply to that neighbour.
 
 mod entry;
 mod frame;

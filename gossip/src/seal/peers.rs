@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::entry::Entry;
-use super::window::ReplayWindow;
+use super::window::{BULK_FROM, ReplayWindow};
 use crate::core::types::identity::InstanceId;
 use crate::wire::{Minor, Tag};
 
@@ -68,8 +68,8 @@ impl Peers {
         let new = || Peer { offer, latest: 0, seen: ReplayWindow::new(), heard };
         let peer = self.by_id.entry(id.0).or_insert_with(new);
         peer.heard = heard;
-        // A reordered datagram must not overwrite what a newer one revealed.
-        if count.is_none_or(|count| count > peer.latest) {
+        // A reordered datagram must not overwrite what a newer one revealed. Bulk counts are not in order with the others.
+        if count.is_none_or(|count| count > peer.latest && count < BULK_FROM) {
             (peer.offer, peer.latest) = (offer, count.unwrap_or(peer.latest));
         }
         count.into_iter().for_each(|count| peer.seen.mark(count));

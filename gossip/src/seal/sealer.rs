@@ -6,6 +6,7 @@ use super::entry::Entry;
 use super::frame::{self, COUNT_MAX, Header};
 use super::keys::{Keys, Listed};
 use super::peers::{KeyOffer, Peers, by_tag};
+use super::window::BULK_FROM;
 use crate::config::{Cluster, Config};
 use crate::core::types::identity::InstanceId;
 use crate::wire::{self, Minor, Reject, Tag};
@@ -48,6 +49,8 @@ pub struct Sealer {
     instance: InstanceId,
     /// The count of the last datagram that this incarnation encrypted.
     count: u64,
+    /// The same for datagrams with key/value state, less [`BULK_FROM`].
+    bulk_count: u64,
     peers: Peers,
     /// Senders of pending requests that were not addressed to this incarnation, and the entry that each used.
     requesters: BTreeMap<u64, Entry>,
@@ -65,6 +68,7 @@ impl Sealer {
             keys,
             instance: identity.instance_id(),
             count: 0,
+            bulk_count: 0,
             peers: Peers::default(),
             requesters: BTreeMap::new(),
             out: Box::new([0; DATAGRAM_MAX]),
@@ -76,7 +80,7 @@ impl Sealer {
         // Only a new instance id may restart the count, because otherwise nonces would repeat.
         if identity.instance_id() != self.instance {
             self.instance = identity.instance_id();
-            self.count = 0;
+            (self.count, self.bulk_count) = (0, 0);
             self.peers = Peers::default();
             self.requesters.clear();
         }
@@ -115,11 +119,11 @@ pub(crate) struct Counts {
 #[cfg(feature = "tokio")]
 impl Sealer {
     pub(crate) fn counts(&self) -> Counts {
-        Counts { sent: self.count, received: self.peers.next_floors() }
+        Counts { sent: self.count.max(self.bulk_count), received: self.peers.next_floors() }
     }
 
     pub(crate) fn continue_after(&mut self, counts: Counts) {
-        (self.count, self.peers.floors) = (counts.sent, counts.received);
+        (self.count, self.bulk_count, self.peers.floors) = (counts.sent, counts.sent, counts.received);
     }
 }
 
@@ -224,13 +228,16 @@ impl Sealer {
             (Listed::Plain, None) => return send(plain),
             (Listed::Plain, Some(entry)) => frame::advertise(&self.cluster, plain, entry, &mut self.out),
             (Listed::Key(key), advertises) => {
+                let is_bulk = wire::classify::is_state_message(plain);
+                let (count, first) =
+                    if is_bulk { (&mut self.bulk_count, BULK_FROM) } else { (&mut self.count, 0) };
                 // Stop sending rather than reuse a nonce.
-                if self.count >= COUNT_MAX {
+                if *count >= COUNT_MAX - BULK_FROM {
                     return;
                 }
-                self.count += 1;
-                self.count += u64::from(self.count.is_multiple_of(2) != wire::looks_like_heartbeat(plain));
-                frame::seal(key, plain, self.count, advertises, &mut self.out)
+                *count += 1;
+                *count += u64::from(count.is_multiple_of(2) != wire::looks_like_heartbeat(plain));
+                frame::seal(key, plain, first + *count, advertises, &mut self.out)
             }
         };
         debug_assert!(sealed.is_some(), "the node leaves room for this");

@@ -1,21 +1,30 @@
 //! The replay window: which datagrams of one peer incarnation have been seen.
 
-/// Separate windows for even and odd counts, because after a pause a node reads all queued heartbeats before other datagrams.
+/// The counts of datagrams with key/value state start here. A transfer would otherwise use up a window in a tenth of a second, and a
+/// ballot that was delayed for so long would count as a replay.
+pub(super) const BULK_FROM: u64 = 1 << 47;
+
+/// Separate windows for even and odd counts, because after a pause a node reads all queued heartbeats before other datagrams. The
+/// third is for counts from [`BULK_FROM`].
 #[derive(Debug, Clone)]
-pub(super) struct ReplayWindow([Window; 2]);
+pub(super) struct ReplayWindow([Window; 3]);
 
 impl ReplayWindow {
     pub(super) fn new() -> Self {
-        Self([Window::new(), Window::new()])
+        Self([Window::new(), Window::new(), Window::new()])
+    }
+
+    fn class(count: u64) -> usize {
+        if count >= BULK_FROM { 2 } else { (count % 2) as usize }
     }
 
     pub(super) fn is_new(&self, count: u64) -> bool {
-        self.0[(count % 2) as usize].is_new(count.div_ceil(2))
+        self.0[Self::class(count)].is_new(count.div_ceil(2))
     }
 
     /// Marks a count as seen. Call it only after the datagram has been authenticated.
     pub(super) fn mark(&mut self, count: u64) {
-        self.0[(count % 2) as usize].mark(count.div_ceil(2));
+        self.0[Self::class(count)].mark(count.div_ceil(2));
     }
 }
 

@@ -19,3 +19,12 @@ pub fn looks_like_heartbeat(bytes: &[u8]) -> bool {
             _ => at(KIND_AT) == Some(0),
         }
 }
+
+/// Whether a plaintext datagram is a [`Head::Delta`](super::Head::Delta) that starts with a [`StateMessage`](super::StateMessage).
+#[cfg(any(test, feature = "seal"))]
+pub(crate) fn is_state_message(plain: &[u8]) -> bool {
+    const DELTA: u8 = 12;
+    const MORE: u8 = 5;
+    let kinds = super::state::Message::KINDS;
+    matches!(plain.get(usize::from(KIND_AT)..), Some(&[DELTA, MORE, kind, ..]) if kinds.contains(&kind.into()))
+}

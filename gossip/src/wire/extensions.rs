@@ -19,6 +19,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 use super::heartbeat::{Pace, Time};
 use super::membership::{Caller, Reachability};
+use super::state::{Message, StateMessage, StateSummary};
 use crate::core::types::exit_notice::ExitNotice;
 use crate::core::view::GenesisId;
 use crate::wire::broadcast::Hint;
@@ -43,6 +44,10 @@ pub enum More {
     Caller(Caller),
     /// A report that a process has ended, alone in a delta.
     Exit(Box<ExitNotice>),
+    /// Which key/value state the sender holds, in heartbeats.
+    StateSummary(StateSummary),
+    /// An offer, a request or a piece of key/value state.
+    State(StateMessage),
     /// A kind that this release does not know. Its bytes were skipped.
     Unknown {
         /// The kind.
@@ -95,6 +100,7 @@ impl Serialize for More {
 
         let (cluster, time, pace, reachability, caller);
         let exit;
+        let (mut summary, state);
         let (kind, bytes): (u16, &[u8]) = match self {
             Self::History(value) => {
                 cluster = value.to_bytes();
@@ -120,6 +126,14 @@ impl Serialize for More {
             Self::Exit(value) => {
                 exit = value.to_bytes();
                 (ExitNotice::KIND, &exit)
+            }
+            Self::StateSummary(value) => {
+                summary = [0; 16];
+                (StateSummary::KIND, value.encode(&mut summary))
+            }
+            Self::State(message) => {
+                state = message.0.encode();
+                (state.0, &state.1)
             }
             Self::Unknown { kind, len } => (*kind, &ZEROS[..usize::from(*len).min(ZEROS.len())]),
         };
@@ -153,6 +167,12 @@ impl<'de> Deserialize<'de> for More {
             Caller::KIND => Caller::of_bytes(bytes)
                 .map(Self::Caller)
                 .ok_or_else(|| de::Error::custom("a caller is too short")),
+            StateSummary::KIND => StateSummary::decode(bytes)
+                .map(Self::StateSummary)
+                .ok_or_else(|| de::Error::custom("a summary of state is too short or out of range")),
+            _ if Message::KINDS.contains(&kind) => Message::decode(kind, bytes)
+                .map(|message| Self::State(StateMessage(Box::new(message))))
+                .ok_or_else(|| de::Error::custom("a message about state is too short or out of range")),
             _ => {
                 let len =
                     u16::try_from(bytes.len()).map_err(|_| de::Error::custom("longer than a datagram"))?;

@@ -26,6 +26,8 @@ pub(crate) mod frame;
 mod heartbeat;
 pub(crate) mod membership;
 mod message;
+pub(crate) mod state;
+pub(crate) mod varint;
 
 pub use crate::codec::bounded::{Age, Bytes, Count, HeartbeatInterval, Micros, Padding, Tag};
 pub use crate::codec::minor::Minor;
@@ -37,6 +39,7 @@ pub use frame::{Encoder, Frame, Reject, decode, reseal};
 pub use heartbeat::{Ack, Contact, Heartbeat, Pace, Survey, Time, Voucher};
 pub use membership::{Caller, Reach, Reachability};
 pub use message::{Bucket, Head, Item, Stamp, Sums};
+pub use state::{StateMessage, StateSummary};
 
 pub use crate::codec::limits::DATAGRAM_MAX;
 pub(crate) use crate::codec::limits::SEAL_LEN;

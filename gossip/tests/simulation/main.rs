@@ -46,6 +46,7 @@ mod rejoin_backoff;
 mod rollback;
 mod scale;
 mod sealed;
+mod state;
 mod store;
 mod switch;
 mod targets;

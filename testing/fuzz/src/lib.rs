@@ -10,3 +10,4 @@ pub mod fixture;
 pub mod messages;
 pub mod sample;
 pub mod script;
+pub mod state;

@@ -10,11 +10,12 @@ use std::time::Duration;
 use allocation_counter::measure;
 use gossip::core::Node;
 use gossip::core::quorum::{Load, Message, View};
-use gossip::wire::{self, Head, Life, reseal};
+use gossip::state::Batch;
+use gossip::wire::{self, Head, Life, Tag, reseal};
 use gossip::{Counters, DATAGRAM_MAX, NodeId, Now};
 
 use super::fixture::{self, Disk, EVENTS_MAX, MEMBERS_MAX, addr, config};
-use super::{messages, sample};
+use super::{messages, sample, state};
 
 /// The peak memory of a node: a full outbox of 1,024 datagrams of 1,200 bytes, its membership state and, while a write hangs, a
 /// few thousand messages of about that size and some views.
@@ -32,16 +33,22 @@ const LOAD_MAX: Load = Load {
 /// How many datagrams may wait to be sent.
 const OUTBOX_MAX: usize = 1024;
 
+/// The size of the key/value state that a script leaves the node with.
+pub fn state_size(script: &[u8]) -> usize {
+    let size = |node: Node| Some(node.state()?.iter().map(|(_, state)| state.size()).sum());
+    run(script).and_then(size).unwrap_or(0)
+}
+
 /// Runs a script on a node that knows a few others. Returns the node's counters.
 pub fn check(script: &[u8]) -> Counters {
     let mut counters = Counters::default();
-    let peak = measure(|| counters = run(script)).bytes_max;
+    let peak = measure(|| counters = run(script).map(|node| node.counters()).unwrap_or_default()).bytes_max;
     assert!(peak <= MEMORY_MAX, "{peak} bytes");
     counters
 }
 
-fn run(script: &[u8]) -> Counters {
-    let Some((&setting, mut script)) = script.split_first() else { return Counters::default() };
+fn run(script: &[u8]) -> Option<Node> {
+    let (&setting, mut script) = script.split_first()?;
     let disks = [Disk::None, Disk::New, Disk::Founded, Disk::Later];
     let mut driver = Driver {
         node: fixture::node(disks[usize::from(setting) % disks.len()]),
@@ -49,6 +56,7 @@ fn run(script: &[u8]) -> Counters {
         fast: setting & 4 == 0,
         writing: false,
         newest: None,
+        pulled: Tag(0),
     };
     while let Some((&[sender, action, len_low, len_high], rest)) = script.split_first_chunk() {
         let len = usize::from(u16::from_le_bytes([len_low, len_high])).min(rest.len());
@@ -62,7 +70,7 @@ fn run(script: &[u8]) -> Counters {
         }
     }
     driver.drain();
-    driver.node.counters()
+    Some(driver.node)
 }
 
 /// The header of a script: the node's stored state, and whether writes complete immediately.
@@ -95,6 +103,9 @@ pub const RELEASE: u8 = 13;
 pub const CHANGE: u8 = 14;
 const MESSAGE: u8 = 15;
 const ADAPTED_MESSAGE: u8 = 16;
+/// The bytes are the reply to the node's last pull.
+pub const STATE_REPLY: u8 = 17;
+pub const WRITE_STATE: u8 = 18;
 
 struct Driver {
     node: Node,
@@ -105,6 +116,8 @@ struct Driver {
     writing: bool,
     /// The newest view that adapted `Decided` messages have led to.
     newest: Option<Arc<View>>,
+    /// The last transfer of state that the node has started.
+    pulled: Tag,
 }
 
 impl Driver {
@@ -161,6 +174,10 @@ impl Driver {
                 let message = if action == ADAPTED_MESSAGE { self.adapt(message) } else { message };
                 let head = Head::Quorum(Box::new(messages::envelope(sender, message)));
                 self.deliver(now, sender, sample::datagram(sender, &head));
+            }
+            STATE_REPLY => self.deliver(now, sender, state::piece(sender, self.pulled, datagram)),
+            WRITE_STATE => {
+                _ = node.write_state(now, &Batch::new().set_with_ttl(sender.to_string(), datagram, self.now))
             }
             // Any other action delivers a datagram.
             _ => self.deliver(now, sender, datagram.to_vec()),
@@ -226,6 +243,7 @@ impl Driver {
         let mut sent = 0;
         while let Some(transmit) = self.node.poll_transmit(&mut buf) {
             sent += 1;
+            self.pulled = state::pulled(&buf[..transmit.len]).unwrap_or(self.pulled);
             assert!(transmit.len <= DATAGRAM_MAX && sent <= OUTBOX_MAX, "{sent} datagrams, {transmit:?}");
         }
         let events = std::iter::from_fn(|| self.node.poll_event()).take(EVENTS_MAX + 2).count();

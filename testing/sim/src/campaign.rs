@@ -7,6 +7,14 @@ use super::writes::{Crashed, choose, crash_at_writes};
 /// Runs a random scenario, then continues from copies with a crash at each of up to `writes` of its writes. Returns the
 /// number of writes that were tried. If something fails, it shrinks the faults and explains the failure.
 pub fn run_seed(scenario: &Scenario, writes: u64) -> Result<u64, String> {
+    if scenario.seed % 4 == 3 {
+        // The same schedule, while applications write key/value state.
+        let writing: Mutation<'_> = &|world| world.write_state(scenario);
+        run(scenario, false, writing).map_err(|failure| explain(scenario, &failure, writing))?;
+        if writes == 0 {
+            return Ok(0);
+        }
+    }
     let mut whole = Run::new(scenario, false, &|_| {});
     whole.finish().map_err(|failure| explain(scenario, &failure, &|_| {}))?;
     let chosen = choose(&whole.writes, writes, scenario.seed);

@@ -9,6 +9,7 @@ use super::clocks::TruthInside;
 use super::decided::{NoTwoInQuorum, OneViewChain, SuspectedByMajority};
 use super::exits::CommandsAreAlone;
 use super::observed::SuspectedByObservers;
+use super::state::CopiesWereStates;
 use super::told::SameOrder;
 use super::world::World;
 
@@ -26,6 +27,7 @@ pub struct Checks {
     few_suspensions: FewSuspensions,
     nothing_refused: NothingRefused,
     truth_inside: TruthInside,
+    copies_were_states: CopiesWereStates,
 }
 
 impl Checks {
@@ -43,13 +45,14 @@ impl Checks {
             few_suspensions: FewSuspensions::default(),
             nothing_refused: NothingRefused,
             truth_inside: TruthInside::now_and_then(),
+            copies_were_states: CopiesWereStates::default(),
         }
     }
 }
 
 impl Check for Checks {
     fn after(&mut self, world: &World, host: usize, events: &[Event]) -> Result<(), String> {
-        let all: [&mut dyn Check; 12] = [
+        let all: [&mut dyn Check; _] = [
             &mut self.owner_writes,
             &mut self.honest_opinions,
             &mut self.own_pause,
@@ -62,6 +65,7 @@ impl Check for Checks {
             &mut self.few_suspensions,
             &mut self.nothing_refused,
             &mut self.truth_inside,
+            &mut self.copies_were_states,
         ];
         CommandsAreAlone.after(world, host, events)?;
         all.into_iter().try_for_each(|check| check.after(world, host, events))

@@ -291,6 +291,9 @@ impl Host {
                 rng_seed: rng.word(),
             },
         ));
+        if let Some((node, mut previous)) = self.node.as_mut().zip(previous) {
+            node.inherit_state(&mut previous);
+        }
     }
 
     /// Whether the host runs in this incarnation.

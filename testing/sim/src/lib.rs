@@ -45,6 +45,7 @@ pub mod rng;
 pub mod run;
 pub mod scale;
 pub mod sealed;
+pub mod state;
 pub mod tamper;
 pub mod told;
 pub mod traffic;

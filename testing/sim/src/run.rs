@@ -11,6 +11,7 @@ use super::decided::settled;
 use super::fault::Scenario;
 use super::fingerprint::Fingerprint;
 use super::pools::pools_are_exact;
+use super::state::state_has_converged;
 use super::world::{self, Next, Step, World};
 
 /// A violation, when it happened, and the log if one was kept.
@@ -171,6 +172,7 @@ impl<'a> Run<'a> {
             settled(&self.world)?;
         }
         converged(&self.world)?;
+        state_has_converged(&self.world)?;
         pools_are_exact(&self.world)
     }
 

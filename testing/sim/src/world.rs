@@ -22,6 +22,7 @@ use super::host::{Host, Packet, SOCKET_BUFFER};
 use super::network::Network;
 use super::recorder::Recorder;
 use super::rng::Rng;
+use super::state::Writers;
 use super::tamper::Tamper;
 use super::traffic::Traffic;
 use super::{MS, Nanos};
@@ -130,6 +131,8 @@ pub struct World {
     /// When each host was paused, from and until.
     pub pauses: Vec<Vec<(Nanos, Nanos)>>,
     pub exits: Exits,
+    /// The applications that write key/value state, if there are any.
+    pub writers: Option<Writers>,
     agenda: Agenda<Next>,
     at_once: usize,
 }
@@ -184,6 +187,7 @@ impl World {
             recorder: None,
             pauses: vec![Vec::new(); count],
             exits: Exits::default(),
+            writers: None,
             agenda: Agenda::default(),
             at_once: 0,
         }
@@ -407,6 +411,7 @@ impl World {
 
     /// Does what a driver does after each input: writes, sends, and collects events.
     pub fn drain(&mut self, index: usize) -> Vec<Event> {
+        self.run_writer(index);
         self.begin_write(index);
         let mut buf = [0; DATAGRAM_MAX];
         while let Some(transmit) = self.hosts[index].node.as_mut().and_then(|n| n.poll_transmit(&mut buf)) {

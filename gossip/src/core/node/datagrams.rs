@@ -19,6 +19,9 @@ impl Node {
             self.cx.counters.senseless += 1;
             return;
         }
+        if let (Head::Delta, [Item::More(More::State(message))]) = (&frame.head, items) {
+            return self.on_state_message(from, frame, message);
+        }
         if !matches!(frame.head, Head::Heartbeat(_)) {
             self.last_exchange = self.cx.now.boot;
         }

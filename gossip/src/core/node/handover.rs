@@ -21,6 +21,8 @@ pub struct Handover {
     opinions_version: Option<Version>,
     heartbeat_seq: u64,
     broadcast_seq: u32,
+    /// The latest change number of key/value state and the version of the node's own, if it had any. The keys are not handed over.
+    state: Option<(u64, u64)>,
     quorum: QuorumHandover,
 }
 
@@ -55,6 +57,7 @@ impl Node {
             opinions_version: self.membership.own_opinions().map(|opinions| opinions.version),
             heartbeat_seq: self.detection.schedule.seq(),
             broadcast_seq: self.broadcasts.count,
+            state: self.state.replicator.as_ref().map(|state| state.counters()),
         })
     }
 
@@ -75,6 +78,7 @@ impl Node {
         let mut node = Self::new(now, setup);
         node.detection.schedule.continue_after(handover.heartbeat_seq);
         node.broadcasts.count = handover.broadcast_seq;
+        handover.state.into_iter().for_each(|counters| node.continue_state_after(counters));
         // Both get the next version, which replaces what the previous process has published.
         node.membership.rewrite(&mut node.cx, |record| record.version = handover.record_version);
         if let Some(version) = handover.opinions_version {

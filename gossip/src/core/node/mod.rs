@@ -14,6 +14,7 @@ mod observations;
 mod queries;
 mod quorum;
 mod reachability;
+mod state;
 mod store;
 mod transmit;
 mod views;
@@ -143,6 +144,7 @@ pub struct Node {
     own_address: OwnAddress,
     retries: Retries,
     clocks: Clocks,
+    state: state::State,
     /// When a datagram other than a heartbeat was last sent or received.
     last_exchange: Duration,
     scratch: Vec<Item>,
@@ -193,6 +195,7 @@ impl Node {
             own_address: OwnAddress::new(addr),
             retries: Retries::default(),
             clocks: Clocks::default(),
+            state: state::State::default(),
             last_exchange: now.boot,
             scratch: Vec::new(),
             cx,
@@ -257,6 +260,7 @@ impl Node {
     pub fn handle_timeout(&mut self, now: Now) {
         self.advance(now);
         let now = self.cx.now.boot;
+        self.state.replicator.iter_mut().for_each(|replicator| replicator.handle_timeout(now));
         while let Some(timer) = self.cx.timers.expire(now) {
             match timer {
                 Timer::Tick => self.on_tick(),
@@ -318,6 +322,7 @@ impl Node {
         }
         self.join_absent_voters();
         self.update_clocks();
+        self.tick_state();
         self.membership.members.forget_left(self.cx.now.boot, self.cx.config.left_kept);
         if self.is_voter() && !self.membership.is_full_mesh() {
             self.detection.sweep_members(&mut self.cx, &self.membership.members);
@@ -391,7 +396,14 @@ impl Node {
 
     /// When to call [`handle_timeout`](Self::handle_timeout) next, on the `boot` clock. `None` once the node has stopped.
     pub fn poll_timeout(&self) -> Option<Duration> {
-        self.cx.timers.next()
+        let next = self.cx.timers.next()?;
+        Some(
+            self.state
+                .replicator
+                .as_ref()
+                .and_then(|state| state.poll_timeout())
+                .map_or(next, |at| at.min(next)),
+        )
     }
 
     /// The next event, if there is one.

@@ -26,7 +26,8 @@ impl Node {
 
     /// Recomputes the neighbours after the members or voters have changed.
     pub(super) fn update_neighbours(&mut self) {
-        let wanted = self.membership.neighbours(self.needed());
+        let wanted =
+            self.membership.neighbours(self.needed().into_iter().chain(self.state_relay()).collect());
         self.detection.observe(&wanted, self.cx.now.boot);
         self.report_opinions();
         for &key in &wanted {

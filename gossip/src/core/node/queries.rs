@@ -174,7 +174,8 @@ impl Node {
     pub fn can_wait(&self, now: Duration) -> bool {
         let interval = self.cx.config.interval;
         let looks = interval.as_secs_f64() / between_looks(interval).as_secs_f64();
-        self.heartbeats_can_wait(now) && self.detection.peers.len() as f64 >= 1.5 * looks
+        let downloads = self.state.replicator.as_ref().is_some_and(|state| state.is_downloading());
+        !downloads && self.heartbeats_can_wait(now) && self.detection.peers.len() as f64 >= 1.5 * looks
     }
 
     /// A number that changes whenever the records or opinions known here change.

@@ -4,14 +4,17 @@ use super::Node;
 use crate::core::context::outbox::{Outgoing, Transmit};
 use crate::core::types::identity::InstanceId;
 use crate::wire::{
-    Count, DATAGRAM_MAX, Encoder, Head, Heartbeat, HeartbeatInterval, Item, Micros, More, Pace, Survey, Tag,
+    Count, DATAGRAM_MAX, Encoder, Head, Heartbeat, HeartbeatInterval, Item, Micros, Minor, More, Pace,
+    Survey, Tag,
 };
 
 impl Node {
     /// Writes the next datagram to send into `buf`.
     pub fn poll_transmit(&mut self, buf: &mut [u8; DATAGRAM_MAX]) -> Option<Transmit> {
         let transmit = loop {
-            match self.cx.outbox.pop()? {
+            // State goes last, so that it delays no heartbeat, probe or ballot.
+            let Some(outgoing) = self.cx.outbox.pop() else { break self.write_state_message(buf)? };
+            match outgoing {
                 Outgoing::Heartbeat(instance, seq) => {
                     if let Some(transmit) = self.write_heartbeat(instance, seq, buf) {
                         break transmit;
@@ -69,6 +72,11 @@ impl Node {
         let (to, listens) = (peer.addr, peer.listens());
         if let Some(pace) = pace {
             encoder.push(&Item::More(More::Pace(pace)));
+        }
+        if let Some(summary) = self.state.replicator.as_ref().and_then(|state| state.summary())
+            && reads >= Minor::REACHABILITY
+        {
+            encoder.push(&Item::More(More::StateSummary(summary)));
         }
         if listens {
             self.membership.piggyback(&mut encoder, self.cx.config.retransmit, self.detection.peers.len());

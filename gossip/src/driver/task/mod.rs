@@ -157,7 +157,7 @@ pub(crate) fn start(
     };
     let inherited_counts =
         launch.handover.as_ref().map(|Handover(parts)| parts.counts.clone()).unwrap_or_default();
-    let core = match launch.handover {
+    let mut core = match launch.handover {
         Some(Handover(parts)) => {
             encryption.iter_mut().for_each(|encryption| encryption.continue_after(parts.counts.clone()));
             #[expect(clippy::expect_used, reason = "invariant: `Launch::handover` has been checked")]
@@ -166,6 +166,8 @@ pub(crate) fn start(
         None if launch.store.is_some() => Core::with_store(clocks.now(), setup, None),
         None => Core::new(clocks.now(), setup),
     };
+    core.set_receive_capacity(launch.capacity.min);
+    let shared_status = launch.shared_status.clone();
     let leases = Leases::new(launch.shared_status, handles.sender.clone()).inherit(&core);
     status.send_modify(|s| s.incarnation = Some(core.identity().incarnation));
     let seed_changes = launch.seeds.can_change().then(|| {
@@ -188,6 +190,7 @@ pub(crate) fn start(
         backoff: Comebacks::default(),
         rejoin_at: None,
         feeds: Feeds::default(),
+        shared_status,
         no_voters: NoVotersWarning::default(),
         leases,
         rng_seed,
@@ -231,6 +234,7 @@ struct Task {
     rejoin_at: Option<Duration>,
     leases: Leases,
     feeds: Feeds,
+    shared_status: Arc<SharedStatus>,
     no_voters: NoVotersWarning,
     rng_seed: u64,
     handles: Handles,
@@ -486,6 +490,7 @@ impl Task {
         self.link.flush();
         self.link.update_counters(self.core.counters_mut());
         self.feeds.refresh(&self.core, || self.clocks.boot());
+        self.shared_status.state.publish(&self.core);
         self.no_voters.check(&self.core, || self.clocks.now());
         while let Some(event) = self.core.poll_event() {
             self.publish(event);
@@ -589,10 +594,12 @@ impl Task {
         // The previous incarnation holds no leases any more, so its handles must be invalid before the next one starts.
         self.leases.invalidate_all();
         let (counters, follows) = (self.core.counters(), self.core.follows_place());
-        self.core = match self.store {
+        let core = match self.store {
             Some(_) => Core::with_store(self.clocks.now(), setup, Some(&self.core)),
             None => Core::new(self.clocks.now(), setup),
         };
+        let mut previous = std::mem::replace(&mut self.core, core);
+        self.core.inherit_state(&mut previous);
         self.core.count_on(counters);
         if let Some(encryption) = &mut self.encryption {
             encryption.begin(self.core.identity());

@@ -239,6 +239,20 @@ impl Node {
         split!(self, node => node.handle_exit(now, notice), ());
     }
 
+    pub fn write_state(&mut self, now: Now, batch: &today::state::Batch) -> Result<u64, String> {
+        split!(self, node => node.write_state(now, batch).map_err(|error| error.to_string()), Err("unknown command".into()))
+    }
+
+    pub fn state(&self) -> Option<&today::state::Snapshot> {
+        split!(self, node => node.state(), None)
+    }
+
+    pub fn inherit_state(&mut self, previous: &mut Self) {
+        if let (Self::Today(node), Self::Today(previous)) = (self, previous) {
+            node.inherit_state(previous);
+        }
+    }
+
     /// Whether the node has caught up with the cluster.
     pub fn is_ready(&self) -> bool {
         either!(self, is_ready())

@@ -1,0 +1,197 @@
+//! Connects the replication of [state](crate::state) to the node. Until some member has state, there is no replicator.
+
+use std::net::SocketAddr;
+use std::time::Duration;
+
+use super::Node;
+use crate::core::context::Context;
+use crate::core::context::outbox::Transmit;
+use crate::core::detection::{Detection, is_same_addr};
+use crate::core::membership::Membership;
+use crate::core::state::{Batch, Cluster, Members, Replicator, Snapshot, Stats, WriteError};
+use crate::core::types::identity::{Identity, InstanceId, Key};
+use crate::core::types::time::Now;
+use crate::wire::{DATAGRAM_MAX, Encoder, Frame, Head, Item, Minor, More, StateMessage};
+
+/// The first minor version that replicates state.
+const SINCE: Minor = Minor::REACHABILITY;
+
+#[derive(Debug, Clone, Default)]
+pub(super) struct State {
+    pub(super) replicator: Option<Box<Replicator>>,
+    /// How many datagrams the socket's receive buffer holds, if the driver has said.
+    receive_capacity: Option<usize>,
+    /// The result of [`Node::state_relay`] when the neighbours were last chosen for its sake.
+    relay: Option<Key>,
+}
+
+impl State {
+    fn activate(&mut self, cluster: &Surroundings<'_>) -> &mut Replicator {
+        self.replicator.get_or_insert_with(|| {
+            let cx = cluster.cx;
+            // A clone, so that state does not change the node's other random choices.
+            let mut replicator = Replicator::new(&cx.config, &cx.identity, cx.rng.clone().word(), cluster);
+            self.receive_capacity
+                .into_iter()
+                .for_each(|datagrams| replicator.set_receive_capacity(datagrams));
+            Box::new(replicator)
+        })
+    }
+}
+
+struct Surroundings<'a> {
+    cx: &'a Context,
+    membership: &'a Membership,
+    detection: &'a Detection,
+}
+
+impl Members for Surroundings<'_> {
+    fn find(&self, key: Key) -> Option<(&Identity, bool)> {
+        let members = &self.membership.members;
+        Some((&members.listed(key)?.record.identity, members.of(key).is_some()))
+    }
+}
+
+impl Cluster for Surroundings<'_> {
+    fn neighbours(&self) -> impl Iterator<Item = (InstanceId, Option<Duration>)> {
+        let peers = self.detection.peers.iter().filter(|peer| peer.reads >= SINCE && peer.heard.is_some());
+        peers.map(|peer| (peer.instance, peer.rtt))
+    }
+
+    fn revision(&self) -> u64 {
+        self.cx.revision
+    }
+}
+
+/// Key/value [state](crate::state).
+impl Node {
+    /// Applies a batch to this node's own state, and returns its [version](crate::state::MemberState::version).
+    ///
+    /// # Errors
+    ///
+    /// [`WriteError`] if the batch exceeds a limit, or the node is leaving or has stopped. The state is then unchanged.
+    pub fn write_state(&mut self, now: Now, batch: &Batch) -> Result<u64, WriteError> {
+        self.advance(now);
+        self.check_running().map_err(|_| WriteError::NotRunning)?;
+        let (state, cluster) = self.state_and_cluster();
+        state.activate(&cluster).write(cluster.cx.now.boot, batch)
+    }
+
+    /// The state of all members, as far as this node has it. `None` while it knows of none.
+    pub fn state(&self) -> Option<&Snapshot> {
+        self.state.replicator.as_ref().map(|replicator| replicator.snapshot())
+    }
+
+    /// The counters of replication.
+    pub fn state_stats(&self) -> Stats {
+        self.state.replicator.as_ref().map(|replicator| replicator.stats()).unwrap_or_default()
+    }
+
+    /// Whether this node is [ready](Self::is_ready), and has a copy of each member's state that its neighbours have offered, except
+    /// those that exceed its limits.
+    pub fn is_state_caught_up(&self) -> bool {
+        let cluster = Surroundings { cx: &self.cx, membership: &self.membership, detection: &self.detection };
+        // A heartbeat says whether its sender has state, so one must have arrived.
+        let is_informed = || {
+            cluster.neighbours().next().is_some()
+                || self.detection.peers.iter().all(|peer| peer.reads < SINCE)
+        };
+        self.is_ready()
+            && is_informed()
+            && self.state.replicator.as_ref().is_none_or(|replicator| replicator.is_caught_up(&cluster))
+    }
+
+    /// Tells the node how many full datagrams its socket's receive buffer holds. It requests at most half as many pieces of state at a
+    /// time. Without this call it assumes the default of Linux, about a hundred.
+    pub fn set_receive_capacity(&mut self, datagrams: usize) {
+        self.state.receive_capacity = Some(datagrams);
+        self.state.replicator.iter_mut().for_each(|replicator| replicator.set_receive_capacity(datagrams));
+    }
+
+    /// Takes all state from the previous incarnation of the same process, so that none is lost or sent again. Call it right after
+    /// [`new`](Self::new). It does nothing but drop that state if `previous` has another name or boot id.
+    pub fn inherit_state(&mut self, previous: &mut Self) {
+        let State { replicator, receive_capacity, .. } = std::mem::take(&mut previous.state);
+        let mut replicator =
+            replicator.and_then(|replicator| replicator.rejoin(self.cx.now.boot, &self.cx.identity));
+        if let Some(replicator) = replicator.as_mut().filter(|_| previous.is_rewound()) {
+            replicator.skip_lost_versions();
+        }
+        self.state = State { replicator, receive_capacity, relay: None };
+    }
+
+    /// Continues the numbers of the process that has handed over this incarnation.
+    pub(super) fn continue_state_after(&mut self, counters: (u64, u64)) {
+        let (state, cluster) = self.state_and_cluster();
+        state.activate(&cluster).continue_after(counters);
+    }
+
+    fn state_and_cluster(&mut self) -> (&mut State, Surroundings<'_>) {
+        let Self { state, cx, membership, detection, .. } = self;
+        (state, Surroundings { cx, membership, detection })
+    }
+
+    pub(super) fn tick_state(&mut self) {
+        let (State { replicator: Some(replicator), .. }, cluster) = self.state_and_cluster() else { return };
+        replicator.tick(cluster.cx.now.boot, &cluster);
+        let relay = self.state_relay();
+        if std::mem::replace(&mut self.state.relay, relay) != relay {
+            self.update_neighbours();
+        }
+    }
+
+    /// A further neighbour while some members run a release that passes on no state: the next member that does. These links form a
+    /// ring, so state reaches all such members even if their other neighbours are old.
+    pub(super) fn state_relay(&self) -> Option<Key> {
+        let members = &self.membership.members;
+        if self.state.replicator.is_none() || !members.has_legacy() || self.membership.is_full_mesh() {
+            return None;
+        }
+        let after = |key: Key| members.at_or_after(Key(key.0.wrapping_add(1)));
+        let mut others =
+            std::iter::successors(after(self.cx.key), |(key, _)| after(*key)).take(members.len() - 1);
+        others.find(|(_, slot)| Minor::announced(slot.record.identity.boot) >= SINCE).map(|(key, _)| key)
+    }
+
+    /// Takes the summary from a neighbour's fresh heartbeat.
+    pub(super) fn on_state_summary(&mut self, from: InstanceId, items: &[Item]) {
+        for item in items {
+            if let Item::More(More::StateSummary(summary)) = item {
+                let (state, cluster) = self.state_and_cluster();
+                state.activate(&cluster).on_summary(from, *summary);
+            }
+        }
+    }
+
+    /// Accepts a message only from the address of a neighbour that has acknowledged a heartbeat, and only for this incarnation. All
+    /// replies go to that address, so a forged or replayed request cannot direct them elsewhere.
+    pub(super) fn on_state_message(&mut self, from: SocketAddr, frame: &Frame, message: &StateMessage) {
+        let peer = self.detection.peers.by_instance(frame.from);
+        let is_neighbour = peer.is_some_and(|peer| peer.acked.is_some() && is_same_addr(peer.addr, from));
+        if is_neighbour && frame.to == self.cx.instance.tag() {
+            let (state, cluster) = self.state_and_cluster();
+            state.activate(&cluster).on_message(cluster.cx.now.boot, frame.from, &message.0, &cluster);
+        }
+    }
+
+    /// Encodes the next message about state. The caller has sent everything else first.
+    pub(super) fn write_state_message(&mut self, buf: &mut [u8; DATAGRAM_MAX]) -> Option<Transmit> {
+        if self.is_stopped() {
+            return None;
+        }
+        let (State { replicator: Some(replicator), .. }, cluster) = self.state_and_cluster() else {
+            return None;
+        };
+        let Surroundings { cx, detection, .. } = cluster;
+        loop {
+            let (instance, message) = replicator.poll(cx.now.boot, &cluster)?;
+            if let Some((to, tag)) = detection.address(instance) {
+                let mut encoder =
+                    Encoder::new(&cx.config, buf, cx.instance, tag, &Head::Delta).to_reader(SINCE);
+                let fits = encoder.push(&Item::More(More::State(StateMessage(Box::new(message)))));
+                debug_assert!(fits, "the limits of the messages leave room");
+                return Some(Transmit { to, len: encoder.finish() });
+            }
+        }
+    }
+}

@@ -1,0 +1,171 @@
+//! What this node and one neighbour have told each other about their copies.
+//!
+//! Each node numbers the changes to its copies. A neighbour keeps a cursor into these numbers, and asks for what lies beyond it when a
+//! heartbeat shows a higher number and another digest. So a lost offer is noticed, and no regular message lists all members.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use super::congestion::RoundTrip;
+use super::download::Download;
+use super::store::{Members, Need, Store};
+use crate::core::types::identity::Key;
+use crate::wire::StateSummary;
+use crate::wire::state::{Message, Offer, Offered};
+
+#[derive(Debug, Clone, Default)]
+pub(super) struct Link {
+    /// This node knows of all the neighbour's changes up to this number.
+    cursor: u64,
+    /// The highest change number that the neighbour has shown.
+    shown: u64,
+    /// Whether the cursor has ever reached that number.
+    listed: bool,
+    list_due: bool,
+    /// The neighbour's latest offer for each owner, with the change number up to which that offer went.
+    offered: BTreeMap<Key, (Offered, u64)>,
+    /// The neighbour has been sent this node's changes up to `sent`, and needs none of those from there up to `skipped`.
+    sent: u64,
+    skipped: u64,
+    /// The neighbour has asked for the changes after this number.
+    asked: Option<u64>,
+    pub(super) push_due: bool,
+    pub(super) round_trip: RoundTrip,
+    pub(super) download: Option<Download>,
+    /// A transfer whose end is to be reported.
+    pub(super) finished: Option<u32>,
+    /// After a failed transfer, other neighbours are asked until then.
+    pub(super) avoided_until: Duration,
+}
+
+impl Link {
+    /// A new neighbour asks for the changes up to `latest` itself, if it needs them.
+    pub(super) fn new(latest: u64) -> Self {
+        Self { sent: latest, skipped: latest, ..Self::default() }
+    }
+
+    pub(super) fn on_summary(&mut self, summary: StateSummary, store: &Store) {
+        self.download.iter_mut().for_each(Download::on_heartbeat);
+        self.shown = self.shown.max(summary.latest);
+        if summary.digest == store.digest {
+            self.cursor = self.cursor.max(summary.latest);
+            self.skipped = store.latest;
+        }
+        self.list_due = self.cursor < summary.latest;
+        self.listed |= self.cursor >= self.shown;
+    }
+
+    pub(super) fn on_list(&mut self, after: u64) {
+        self.asked = Some(after);
+    }
+
+    /// Records an offer. It keeps the offers of at most `max` owners.
+    pub(super) fn on_offer(&mut self, offer: &Offer, max: usize, store: &Store, members: &impl Members) {
+        if self.offered.len() + offer.copies.len() > max {
+            self.offered
+                .retain(|_, (copy, _)| !matches!(store.need(*copy, members), Need::Nothing | Need::Unknown));
+        }
+        for &copy in &offer.copies {
+            match self.offered.get(&copy.at.owner) {
+                Some(&(_, until)) if until > offer.until => {}
+                None if self.offered.len() >= max => {}
+                _ => _ = self.offered.insert(copy.at.owner, (copy, offer.until)),
+            }
+        }
+        self.shown = self.shown.max(offer.latest);
+        if (offer.after..offer.until).contains(&self.cursor) {
+            self.cursor = offer.until;
+            self.list_due = offer.until < offer.latest;
+        }
+        self.listed |= self.cursor >= self.shown;
+    }
+
+    /// Whether this node has been told all that the neighbour had at some time.
+    pub(super) fn is_listed(&self) -> bool {
+        self.listed || self.shown == 0
+    }
+
+    /// Starts again from the neighbour's first change, because this node has dropped a copy that it may need again.
+    pub(super) fn rewind(&mut self) {
+        self.cursor = 0;
+    }
+
+    pub(super) fn offers(&self) -> impl Iterator<Item = Offered> {
+        self.offered.values().map(|(copy, _)| *copy)
+    }
+
+    /// Replaces an offer by what a reply has shown, unless the neighbour has offered something newer.
+    pub(super) fn correct(&mut self, copy: Offered) {
+        if let Some((known, _)) = self.offered.get_mut(&copy.at.owner)
+            && known.at.run == copy.at.run
+            && known.at.version <= copy.at.version
+        {
+            *known = copy;
+        }
+    }
+
+    /// Forgets an offer that the neighbour did not honour. If it still has the copy, its next listing says so.
+    pub(super) fn retract(&mut self, owner: Key) {
+        self.offered.remove(&owner);
+        self.rewind();
+    }
+
+    /// Forgets the offers that this node needs neither to pull nor to omit from its own.
+    pub(super) fn prune(&mut self, store: &Store, members: &impl Members) {
+        self.offered.retain(|owner, (copy, _)| {
+            store.last_change(*owner) > self.skipped || store.need(*copy, members) != Need::Nothing
+        });
+    }
+
+    fn has(&self, copy: &Offered) -> bool {
+        let known = self.offered.get(&copy.at.owner).map(|(known, _)| known.at);
+        known.is_some_and(|known| known.run == copy.at.run && known.version >= copy.at.version)
+    }
+
+    /// Whether the neighbour may lack a change that it has not been offered.
+    pub(super) fn may_lack(&mut self, store: &Store) -> bool {
+        let lacks = store.changes_after(self.skipped).any(|(_, copy)| !self.has(&copy));
+        if !lacks {
+            self.skipped = store.latest;
+        }
+        lacks
+    }
+
+    /// When the transfer from this neighbour needs attention.
+    pub(super) fn next_timeout(&self, now: Duration) -> Option<Duration> {
+        let download = self.download.as_ref()?;
+        download.deadline(&self.round_trip).into_iter().chain(download.paused_until(now)).min()
+    }
+
+    /// The next message that is not part of a running transfer.
+    pub(super) fn poll(&mut self, store: &Store) -> Option<Message> {
+        if let Some(transfer) = self.finished.take() {
+            return Some(Message::Fetch { transfer, stamp: 0, pieces: Vec::new() });
+        }
+        if std::mem::take(&mut self.list_due) {
+            return Some(Message::List { after: self.cursor });
+        }
+        let offer = if let Some(after) = self.asked.take().filter(|&after| after < store.latest) {
+            offer(after, store.changes_after(after), store.latest)
+        } else if std::mem::take(&mut self.push_due) && self.may_lack(store) {
+            offer(
+                self.sent,
+                store.changes_after(self.skipped).filter(|(_, copy)| !self.has(copy)),
+                store.latest,
+            )
+        } else {
+            return None;
+        };
+        // If the offer is incomplete, the neighbour asks for the rest.
+        if offer.after <= self.skipped {
+            (self.sent, self.skipped) = (store.latest, store.latest);
+        }
+        Some(Message::Offer(offer))
+    }
+}
+
+/// An offer of as many of `changes` as fit.
+fn offer(after: u64, mut changes: impl Iterator<Item = (u64, Offered)>, latest: u64) -> Offer {
+    let copies = changes.by_ref().take(Message::COPIES_MAX).map(|(_, copy)| copy).collect();
+    Offer { after, until: changes.next().map_or(latest, |(change, _)| change - 1), latest, copies }
+}

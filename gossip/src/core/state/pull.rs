@@ -1,0 +1,179 @@
+//! Decides what to pull from which neighbour, shares the window between the transfers, and applies their replies.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use super::congestion::Window;
+use super::download::{Download, Progress};
+use super::link::Link;
+use super::replica::{Header, Replica};
+use super::stats::Stats;
+use super::store::{Members, Need, Store};
+use super::upload::REPLY_TARGET;
+use crate::config::Config;
+use crate::core::types::identity::{InstanceId, Key};
+use crate::wire::state::{Message, Offered, Piece, Position};
+use crate::wire::varint::Reader;
+
+/// The most transfers at a time. Each buffers at most one member's state and [`REPLY_TARGET`].
+const DOWNLOADS_MAX: usize = 8;
+/// How long a neighbour is not asked after a failed transfer.
+const AVOIDED: Duration = Duration::from_secs(1);
+
+pub(super) type Links = BTreeMap<InstanceId, Link>;
+
+#[derive(Debug, Clone)]
+pub(super) struct Puller {
+    pub(super) window: Window,
+    next_transfer: u32,
+    plain_max: usize,
+}
+
+impl Puller {
+    pub(super) fn new(config: &Config, first_transfer: u32) -> Self {
+        let plain_max = REPLY_TARGET + 4 + Replica::delta_max(config.state_member_max);
+        Self { window: Window::new(config.interval), next_transfer: first_transfer, plain_max }
+    }
+
+    /// Starts transfers from idle neighbours, the nearest first. Each owner's state comes from one neighbour at a time.
+    pub(super) fn start(
+        &mut self,
+        now: Duration,
+        links: &mut Links,
+        store: &mut Store,
+        members: &impl Members,
+    ) {
+        let running = || links.values().filter_map(|link| link.download.as_ref());
+        let mut free = DOWNLOADS_MAX.saturating_sub(running().count());
+        let mut pulled: BTreeSet<Key> =
+            running().flat_map(|download| &download.after).map(|at| at.owner).collect();
+        let is_idle = |link: &&mut Link| link.download.is_none() && link.avoided_until <= now;
+        let mut idle: Vec<&mut Link> = links.values_mut().filter(is_idle).collect();
+        idle.sort_by_key(|link| link.round_trip.mean());
+        for link in idle {
+            let (mut after, mut expected) = (Vec::new(), 0);
+            for copy in link.offers() {
+                if free == 0 || after.len() == Message::COPIES_MAX || expected >= REPLY_TARGET {
+                    break;
+                }
+                match store.need(copy, members) {
+                    Need::After(version) if pulled.insert(copy.at.owner) => {
+                        let held = store.replica(copy.at).map_or(0, |replica| replica.table.size());
+                        expected += (copy.size as usize).saturating_sub(held);
+                        after.push(Position { version, ..copy.at });
+                    }
+                    Need::TooLarge => store.mark_stale(copy.at, members),
+                    _ => {}
+                }
+            }
+            if !after.is_empty() {
+                self.next_transfer = self.next_transfer.wrapping_add(1);
+                link.download = Some(Download::new(now, self.next_transfer, after, self.plain_max));
+                free -= 1;
+            }
+        }
+    }
+
+    /// The next request. The transfer with the fewest pieces in flight goes first.
+    pub(super) fn poll(&mut self, now: Duration, links: &mut Links) -> Option<(InstanceId, Message)> {
+        let (window, in_flight) = (self.window.size(), in_flight(links));
+        let free = window.saturating_sub(in_flight);
+        let (to, download, round_trip) = links
+            .iter_mut()
+            .filter_map(|(to, link)| Some((*to, link.download.as_mut()?, &link.round_trip)))
+            .filter(|(_, download, _)| download.wants(now, free, window) > 0)
+            .min_by_key(|(_, download, _)| download.in_flight())?;
+        let mut count = download.wants(now, free, window);
+        if download.has_begun() {
+            // The window may shrink here.
+            self.window.on_request(now);
+            count = count.min(self.window.size());
+            download.pause(now, self.window.spacing(count, round_trip));
+        }
+        Some((to, download.request(now, count)))
+    }
+
+    /// Takes a piece. Returns whether its transfer has ended.
+    pub(super) fn on_piece(
+        &mut self,
+        now: Duration,
+        (from, piece): (InstanceId, &Piece),
+        links: &mut Links,
+        (store, members): (&mut Store, &impl Members),
+        stats: &mut Stats,
+    ) -> bool {
+        let in_flight = in_flight(links);
+        let Some(link) = links.get_mut(&from) else { return false };
+        let Some(mut download) = link.download.take_if(|download| download.transfer == piece.transfer) else {
+            return false;
+        };
+        let valid = match download.on_piece(now, piece, &mut link.round_trip, (&mut self.window, in_flight)) {
+            Progress::Pending => {
+                link.download = Some(download);
+                return false;
+            }
+            Progress::Done(reply) => {
+                link.finished = download.is_large().then_some(download.transfer);
+                apply(&reply, &download.after, link, store, members).is_some()
+            }
+            Progress::Cancelled => true,
+            Progress::Invalid => false,
+        };
+        if !valid {
+            stats.transfers_failed += 1;
+            link.avoided_until = now + AVOIDED;
+        }
+        true
+    }
+
+    /// Handles timeouts. Returns whether a transfer has failed.
+    pub(super) fn expire(&mut self, now: Duration, links: &mut Links, stats: &mut Stats) -> bool {
+        let before = stats.transfers_failed;
+        for link in links.values_mut() {
+            let Some(download) = &mut link.download else { continue };
+            stats.pieces_lost += download.expire(now, &link.round_trip, &mut self.window) as u64;
+            if download.has_failed() {
+                (link.download, link.avoided_until) = (None, now + AVOIDED);
+                stats.transfers_failed += 1;
+            }
+        }
+        stats.transfers_failed > before
+    }
+}
+
+fn in_flight(links: &Links) -> usize {
+    links.values().filter_map(|link| link.download.as_ref()).map(Download::in_flight).sum()
+}
+
+/// Applies the deltas of a reply. Returns `None` at the first that is invalid.
+fn apply(
+    reply: &[u8],
+    after: &[Position],
+    link: &mut Link,
+    store: &mut Store,
+    members: &impl Members,
+) -> Option<()> {
+    let mut rest = reply;
+    for &at in after {
+        let (len, deltas) = rest.split_first_chunk()?;
+        let (delta, next) = deltas.split_at_checked(u32::from_le_bytes(*len) as usize)?;
+        if delta.is_empty() {
+            link.retract(at.owner);
+        } else {
+            let mut delta = Reader(delta);
+            let Header { version, size } =
+                Header::read(&mut delta).filter(|header| header.version > at.version)?;
+            let copy = Offered { at: Position { version, ..at }, size };
+            link.correct(copy);
+            // The copy may have grown since it was offered, and this node's members and free space may have changed.
+            if store.need(copy, members) == Need::After(at.version) {
+                store.apply(copy, delta, members)?;
+            }
+        }
+        rest = next;
+        if rest.is_empty() {
+            break;
+        }
+    }
+    rest.is_empty().then_some(())
+}

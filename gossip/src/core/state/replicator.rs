@@ -1,0 +1,274 @@
+//! [`Replicator`]: the inputs and outputs of replication.
+
+use std::time::Duration;
+
+use super::batch::{Batch, WriteError};
+use super::expiry::Expiry;
+use super::link::Link;
+use super::pull::{Links, Puller};
+use super::snapshot::Snapshot;
+use super::stats::Stats;
+use super::store::{Members, Need, Store};
+use super::upload::Uploads;
+use crate::config::Config;
+use crate::core::context::rng::Rng;
+use crate::core::types::identity::{Identity, InstanceId};
+use crate::wire::StateSummary;
+use crate::wire::state::Message;
+
+/// To how many neighbours a node offers another member's change at once. The others have it by then, or see it in a heartbeat.
+const FANOUT: usize = 4;
+/// In heartbeat intervals: how long a node that rejoins may take to learn the members again, before their state counts as gone.
+const REJOIN_INTERVALS: u32 = 10;
+
+/// More than a process writes between a snapshot of its machine and the restoration.
+const LOST_VERSIONS_MAX: u64 = 1 << 32;
+
+/// The cluster as replication sees it.
+pub(crate) trait Cluster: Members {
+    /// The neighbours that replicate state, each with the round trip of its heartbeats.
+    fn neighbours(&self) -> impl Iterator<Item = (InstanceId, Option<Duration>)>;
+    /// A number that changes whenever the members do.
+    fn revision(&self) -> u64;
+}
+
+/// One node's state and its copies of the others', as a state machine without I/O. After any input, drain [`poll`](Self::poll).
+#[derive(Debug, Clone)]
+pub(crate) struct Replicator {
+    store: Store,
+    expiry: Expiry,
+    links: Links,
+    puller: Puller,
+    uploads: Uploads,
+    stats: Stats,
+    rng: Rng,
+    interval: Duration,
+    kept: Duration,
+    members_max: usize,
+    /// The latest change, and this node's own version, when changes were last pushed; and the earliest time of the next push.
+    pushed: (u64, u64),
+    push_at: Duration,
+    /// The revision of the members that the copies were last compared with, and when one of them is to be dropped.
+    reviewed: Option<u64>,
+    review_at: Option<Duration>,
+    rejoining_until: Duration,
+    /// Whether there may be something new to pull, and anything to send.
+    may_pull: bool,
+    may_send: bool,
+    wake_at: Option<Duration>,
+}
+
+impl Replicator {
+    pub(crate) fn new(config: &Config, own: &Identity, seed: u64, cluster: &impl Cluster) -> Self {
+        let mut rng = Rng::new(seed);
+        let mut replicator = Self {
+            store: Store::new(config, own),
+            expiry: Expiry::default(),
+            links: Links::new(),
+            puller: Puller::new(config, rng.word() as u32),
+            uploads: Uploads::new(config.state_rate, rng.word() as u32),
+            stats: Stats::default(),
+            rng,
+            interval: config.interval,
+            kept: config.state_kept,
+            members_max: config.members_max,
+            pushed: (0, 0),
+            push_at: Duration::ZERO,
+            reviewed: None,
+            review_at: None,
+            rejoining_until: Duration::ZERO,
+            may_pull: false,
+            may_send: false,
+            wake_at: None,
+        };
+        replicator.update_links(cluster);
+        replicator
+    }
+
+    pub(crate) fn snapshot(&self) -> &Snapshot {
+        &self.store.snapshot
+    }
+
+    pub(crate) fn stats(&self) -> Stats {
+        Stats { backoffs: self.puller.window.reductions, ..self.stats }
+    }
+
+    /// Sets how many datagrams the socket's receive buffer holds.
+    pub(crate) fn set_receive_capacity(&mut self, datagrams: usize) {
+        self.puller.window.set_receive_capacity(datagrams);
+    }
+
+    /// What to put in heartbeats.
+    pub(crate) fn summary(&self) -> Option<StateSummary> {
+        (self.store.latest > 0)
+            .then_some(StateSummary { latest: self.store.latest, digest: self.store.digest })
+    }
+
+    /// Whether this node has some version of every member's state that its neighbours have offered, as far as its limits allow.
+    pub(crate) fn is_caught_up(&self, cluster: &impl Cluster) -> bool {
+        let is_complete =
+            |link: &Link| link.offers().all(|copy| self.store.need(copy, cluster) != Need::After(0));
+        self.links.values().all(|link| link.is_listed() && is_complete(link))
+    }
+
+    pub(crate) fn is_downloading(&self) -> bool {
+        self.links.values().any(|link| link.download.is_some())
+    }
+
+    /// The latest change number and this node's own version, which a process with the same boot id must not repeat.
+    pub(crate) fn counters(&self) -> (u64, u64) {
+        (self.store.latest, self.store.own_version())
+    }
+
+    pub(crate) fn continue_after(&mut self, (latest, version): (u64, u64)) {
+        self.store.latest = latest;
+        self.store.overtake(version);
+        self.may_send = true;
+    }
+
+    /// Skips the versions that this process may have written before it was restored from a snapshot.
+    pub(crate) fn skip_lost_versions(&mut self) {
+        self.store.overtake(self.store.own_version() + LOST_VERSIONS_MAX);
+    }
+
+    /// Prepares for a new incarnation of the process, which keeps all state. `None` if `identity` is another process.
+    pub(crate) fn rejoin(mut self: Box<Self>, now: Duration, identity: &Identity) -> Option<Box<Self>> {
+        self.links.clear();
+        self.uploads.tick(now, |_| false);
+        (self.reviewed, self.rejoining_until) = (None, now + REJOIN_INTERVALS * self.interval);
+        self.store.is_of(identity).then_some(self)
+    }
+
+    /// Applies a write to this node's own state, and returns the resulting version.
+    pub(crate) fn write(&mut self, now: Duration, batch: &Batch) -> Result<u64, WriteError> {
+        self.store.write(batch)?;
+        self.expiry.record(now, batch);
+        self.may_send = true;
+        Ok(self.store.own_version())
+    }
+
+    pub(crate) fn on_summary(&mut self, from: InstanceId, summary: StateSummary) {
+        let link = self.links.entry(from).or_insert_with(|| Link::new(self.store.latest));
+        link.on_summary(summary, &self.store);
+        self.may_send |= summary.digest != self.store.digest;
+    }
+
+    /// Handles a message from a neighbour. The caller has checked that it came from that neighbour's address.
+    pub(crate) fn on_message(
+        &mut self,
+        now: Duration,
+        from: InstanceId,
+        message: &Message,
+        cluster: &impl Cluster,
+    ) {
+        let link = self.links.entry(from).or_insert_with(|| Link::new(self.store.latest));
+        self.may_send = true;
+        match message {
+            Message::List { after } => link.on_list(*after),
+            Message::Offer(offer) => {
+                link.on_offer(offer, self.members_max + Message::COPIES_MAX, &self.store, cluster);
+                self.may_pull = true;
+                // As with records, the owner must have the newest version.
+                if let Some(copy) = offer.copies.iter().find(|copy| self.store.is_ahead_of_own(copy.at)) {
+                    self.store.overtake(copy.at.version);
+                }
+            }
+            Message::Pull { transfer, stamp, credit, after } => {
+                self.uploads.on_pull(now, from, (*transfer, *stamp), (*credit, after), &self.store);
+            }
+            Message::Fetch { transfer, stamp, pieces } => {
+                self.uploads.on_fetch(now, from, (*transfer, *stamp), pieces)
+            }
+            Message::Piece(piece) => {
+                self.stats.received_bytes += piece.bytes.len() as u64;
+                let (links, stats) = (&mut self.links, &mut self.stats);
+                self.may_pull |=
+                    self.puller.on_piece(now, (from, piece), links, (&mut self.store, cluster), stats);
+            }
+        }
+    }
+
+    /// Follows changes of the neighbours and members. Call it once in each heartbeat interval.
+    pub(crate) fn tick(&mut self, now: Duration, cluster: &impl Cluster) {
+        self.update_links(cluster);
+        self.uploads.tick(now, |to| self.links.contains_key(&to));
+        let is_due = self.reviewed != Some(cluster.revision()) || self.review_at.is_some_and(|at| at <= now);
+        if is_due && now >= self.rejoining_until {
+            self.reviewed = Some(cluster.revision());
+            self.review_at = self.store.review(now, self.kept, cluster);
+        }
+        self.links.values_mut().for_each(|link| link.prune(&self.store, cluster));
+        self.may_pull |= self.links.values().any(|link| link.offers().next().is_some());
+        self.may_send = true;
+    }
+
+    fn update_links(&mut self, cluster: &impl Cluster) {
+        self.links.retain(|known, _| cluster.neighbours().any(|(instance, _)| instance == *known));
+        for (instance, round_trip) in cluster.neighbours() {
+            let link = self.links.entry(instance).or_insert_with(|| Link::new(self.store.latest));
+            if let Some(sample) = round_trip.filter(|_| !link.round_trip.is_known()) {
+                link.round_trip.record(sample);
+            }
+        }
+    }
+
+    /// When to call [`handle_timeout`](Self::handle_timeout). It is current once [`poll`](Self::poll) has returned `None`.
+    pub(crate) fn poll_timeout(&self) -> Option<Duration> {
+        self.wake_at
+    }
+
+    pub(crate) fn handle_timeout(&mut self, now: Duration) {
+        if self.wake_at.take_if(|at| *at <= now).is_none() {
+            return;
+        }
+        self.may_send = true;
+        self.may_pull |= self.puller.expire(now, &mut self.links, &mut self.stats);
+        let expired = self.expiry.due(now);
+        if !expired.is_empty() {
+            // Removing keys exceeds no limit.
+            _ = self.write(now, &expired);
+        }
+    }
+
+    /// The next message to send. Offers and requests go before pieces.
+    pub(crate) fn poll(&mut self, now: Duration, cluster: &impl Cluster) -> Option<(InstanceId, Message)> {
+        if !self.may_send {
+            return None;
+        }
+        if std::mem::take(&mut self.store.dropped) {
+            self.links.values_mut().for_each(Link::rewind);
+        }
+        if std::mem::take(&mut self.may_pull) {
+            self.puller.start(now, &mut self.links, &mut self.store, cluster);
+        }
+        if self.pushed.0 < self.store.latest && self.push_at <= now {
+            self.push(now);
+        }
+        let message = (self.links.iter_mut().find_map(|(to, link)| Some((*to, link.poll(&self.store)?))))
+            .or_else(|| self.puller.poll(now, &mut self.links))
+            .or_else(|| {
+                let (to, piece) = self.uploads.poll(now)?;
+                self.stats.sent_bytes += piece.bytes.len() as u64;
+                Some((to, Message::Piece(piece)))
+            });
+        if message.is_none() {
+            let deadlines = self.links.values().filter_map(|link| link.next_timeout(now));
+            let push = (self.pushed.0 < self.store.latest).then_some(self.push_at);
+            self.wake_at =
+                deadlines.chain(push).chain(self.uploads.next_poll()).chain(self.expiry.next()).min();
+            self.may_send = false;
+        }
+        message
+    }
+
+    /// Chooses the neighbours that are offered the latest changes: all if this node has written, and otherwise a few.
+    fn push(&mut self, now: Duration) {
+        let has_written = self.pushed.1 < self.store.own_version();
+        (self.pushed, self.push_at) = (self.counters(), now + self.interval / 2);
+        let mut lacking: Vec<&mut Link> =
+            self.links.values_mut().filter_map(|link| link.may_lack(&self.store).then_some(link)).collect();
+        for _ in 0..if has_written { lacking.len() } else { lacking.len().min(FANOUT) } {
+            lacking.swap_remove(self.rng.below(lacking.len())).push_due = true;
+        }
+    }
+}

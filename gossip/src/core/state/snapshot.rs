@@ -1,0 +1,124 @@
+//! What readers see: immutable copies of every member's state.
+
+use std::collections::BTreeMap;
+use std::fmt;
+use std::sync::Arc;
+
+use super::table::Table;
+use crate::core::types::identity::NodeId;
+
+/// Whether a copy follows its owner's writes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
+#[non_exhaustive]
+pub enum Status {
+    /// The owner is a reachable member, and the copy follows its writes.
+    #[default]
+    Live,
+    /// The owner has a newer state that exceeds this node's limits. This is the last whole copy that fitted, which may be empty.
+    Stale,
+    /// The process that wrote the state is unreachable, has left, was declared dead or was restarted.
+    Gone,
+}
+
+impl fmt::Display for Status {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.pad(match self {
+            Self::Live => "live",
+            Self::Stale => "stale",
+            Self::Gone => "gone",
+        })
+    }
+}
+
+/// One member's keys and values, exactly as that member had them after one of its writes. A clone does not copy them.
+#[derive(Clone, Default)]
+pub struct MemberState {
+    pub(super) table: Table,
+    pub(super) version: u64,
+    pub(super) status: Status,
+}
+
+impl MemberState {
+    /// The value of a key.
+    pub fn get(&self, key: &str) -> Option<&[u8]> {
+        self.table.get(key).map(|row| row.value)
+    }
+
+    /// The value of a key, if it exists and is UTF-8.
+    pub fn get_str(&self, key: &str) -> Option<&str> {
+        str::from_utf8(self.get(key)?).ok()
+    }
+
+    /// All keys and values, in key order.
+    pub fn iter(&self) -> impl Iterator<Item = (&str, &[u8])> {
+        self.with_prefix("")
+    }
+
+    /// The keys that start with `prefix`, and their values, in key order.
+    pub fn with_prefix<'a>(&'a self, prefix: &str) -> impl Iterator<Item = (&'a str, &'a [u8])> {
+        self.table
+            .rows_from(prefix)
+            .map(|row| (row.key, row.value))
+            .take_while(move |(key, _)| key.starts_with(prefix))
+    }
+
+    /// The number of keys.
+    pub fn len(&self) -> usize {
+        self.table.len()
+    }
+
+    /// Whether there are no keys.
+    pub fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+
+    /// The size as limits count it: the bytes of keys and values, and [`KEY_OVERHEAD`](super::KEY_OVERHEAD) for each key.
+    pub fn size(&self) -> usize {
+        self.table.size()
+    }
+
+    /// A number that rises with each write of the owner, and starts again when its process does.
+    pub fn version(&self) -> u64 {
+        self.version
+    }
+
+    /// Whether this copy follows its owner's writes.
+    pub fn status(&self) -> Status {
+        self.status
+    }
+}
+
+impl fmt::Debug for MemberState {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { table, version, status } = self;
+        write!(f, "MemberState({status}, version {version}, {} keys, {} bytes)", table.len(), table.size())
+    }
+}
+
+/// The state of all members that have any, this node included, at one moment. A clone does not copy it.
+#[derive(Debug, Clone, Default)]
+pub struct Snapshot(pub(super) Arc<BTreeMap<NodeId, MemberState>>);
+
+impl Snapshot {
+    /// The state of one member.
+    pub fn of(&self, member: &NodeId) -> Option<&MemberState> {
+        self.0.get(member)
+    }
+
+    /// The state of each member, in the order of their names.
+    pub fn iter(&self) -> impl ExactSizeIterator<Item = (&NodeId, &MemberState)> {
+        self.0.iter()
+    }
+
+    /// Member, key and value for each key that starts with `prefix`, except those of members that are [gone](Status::Gone).
+    pub fn with_prefix<'a>(&'a self, prefix: &str) -> impl Iterator<Item = (&'a NodeId, &'a str, &'a [u8])> {
+        let present = self.0.iter().filter(|(_, state)| state.status != Status::Gone);
+        present
+            .flat_map(move |(id, state)| state.with_prefix(prefix).map(move |(key, value)| (id, key, value)))
+    }
+
+    /// Whether both are clones of one snapshot.
+    pub(crate) fn is_same(&self, other: &Self) -> bool {
+        Arc::ptr_eq(&self.0, &other.0)
+    }
+}

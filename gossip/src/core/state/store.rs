@@ -1,0 +1,309 @@
+//! All copies that this node holds, with their limits, the log of changes that neighbours follow, and the snapshot for readers.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use super::batch::{Batch, WriteError};
+use super::replica::{Header, Replica};
+use super::snapshot::{MemberState, Snapshot, Status};
+use crate::config::Config;
+use crate::core::types::identity::{Identity, Key, NodeId};
+use crate::hash;
+use crate::wire::state::{COUNTER_MAX, Offered, Position};
+use crate::wire::varint::Reader;
+
+/// What `state_total_max` counts for each copy in addition to its size.
+const COPY_OVERHEAD: usize = 512;
+
+/// The members, as far as replication needs them.
+pub(crate) trait Members {
+    /// A listed member, and whether it is reachable.
+    fn find(&self, key: Key) -> Option<(&Identity, bool)>;
+}
+
+/// Identifies a process. It stays the same when the process rejoins in a new incarnation, so its state is not sent again.
+pub(super) fn run_of(identity: &Identity) -> u64 {
+    hash::bytes(&identity.boot.0)
+}
+
+#[derive(Debug, Clone)]
+struct Held {
+    id: NodeId,
+    run: u64,
+    replica: Replica,
+    /// The number of the last change, and the copy's key in the log. Zero if there was none.
+    change: u64,
+    stale: bool,
+    gone: bool,
+    /// Since when the process that wrote it is not listed any more.
+    unlisted: Option<Duration>,
+}
+
+impl Held {
+    fn cost(&self) -> usize {
+        self.replica.table.size() + COPY_OVERHEAD
+    }
+
+    /// Nodes drop the copies of gone members at different times, so the digest omits them.
+    fn digest(&self, owner: Key) -> u64 {
+        let counts = !self.gone && self.replica.version > 0;
+        if counts { hash::words(&[owner.0, self.run, self.replica.version]) } else { 0 }
+    }
+
+    fn offered(&self, owner: Key) -> Offered {
+        let at = Position { owner, run: self.run, version: self.replica.version };
+        Offered { at, size: self.replica.table.size() as u32 }
+    }
+}
+
+/// What this node can do with an offered copy.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Need {
+    /// It has that version or a later one.
+    Nothing,
+    /// The process that wrote it is not a known member, though it may become one.
+    Unknown,
+    TooLarge,
+    /// It needs the changes after this version.
+    After(u64),
+}
+
+#[derive(Debug, Clone)]
+pub(super) struct Store {
+    own: Identity,
+    own_key: Key,
+    member_max: usize,
+    total_max: usize,
+    copies: BTreeMap<Key, Held>,
+    /// The last change of each copy, by number.
+    log: BTreeMap<u64, Key>,
+    /// The number of the latest change.
+    pub(super) latest: u64,
+    pub(super) digest: u64,
+    /// The cost of all copies, and of those of gone members, which make way for others.
+    cost: usize,
+    gone_cost: usize,
+    /// Whether a copy was dropped since the flag was last cleared.
+    pub(super) dropped: bool,
+    pub(super) snapshot: Snapshot,
+}
+
+impl Store {
+    pub(super) fn new(config: &Config, own: &Identity) -> Self {
+        Self {
+            own: own.clone(),
+            own_key: own.id.key(),
+            member_max: config.state_member_max,
+            total_max: config.state_total_max,
+            copies: BTreeMap::new(),
+            log: BTreeMap::new(),
+            latest: 0,
+            digest: 0,
+            cost: 0,
+            gone_cost: 0,
+            dropped: false,
+            snapshot: Snapshot::default(),
+        }
+    }
+
+    /// Whether this store belongs to the same process as `identity`.
+    pub(super) fn is_of(&self, identity: &Identity) -> bool {
+        (&self.own.id, self.own.boot) == (&identity.id, identity.boot)
+    }
+
+    pub(super) fn own_version(&self) -> u64 {
+        self.copies.get(&self.own_key).map_or(0, |held| held.replica.version)
+    }
+
+    /// The copy of this run, if this node has one.
+    pub(super) fn replica(&self, at: Position) -> Option<&Replica> {
+        self.copies.get(&at.owner).filter(|held| held.run == at.run).map(|held| &held.replica)
+    }
+
+    /// The copies that changed after change `after`, each with the number of its last change.
+    pub(super) fn changes_after(&self, after: u64) -> impl Iterator<Item = (u64, Offered)> {
+        let offered = |(&change, &owner)| Some((change, self.copies.get(&owner)?.offered(owner)));
+        self.log.range(after + 1..).filter_map(offered)
+    }
+
+    /// The number of a copy's last change.
+    pub(super) fn last_change(&self, owner: Key) -> u64 {
+        self.copies.get(&owner).map_or(0, |held| held.change)
+    }
+
+    pub(super) fn write(&mut self, batch: &Batch) -> Result<(), WriteError> {
+        let (max, id, run) = (self.member_max, self.own.id.clone(), run_of(&self.own));
+        self.update(self.own_key, &id, run, |held| held.replica.write(batch, max))
+    }
+
+    /// Gives this node's own state a version above `version`, which other nodes may hold with other contents.
+    pub(super) fn overtake(&mut self, version: u64) {
+        // Only a forged version is so high, and it must not use up the numbers.
+        if (1..COUNTER_MAX / 2).contains(&version) {
+            let (id, run) = (self.own.id.clone(), run_of(&self.own));
+            self.update(self.own_key, &id, run, |held| held.replica.renumber(version));
+        }
+    }
+
+    /// Whether `at` is a version of this process's state that it has not reached.
+    pub(super) fn is_ahead_of_own(&self, at: Position) -> bool {
+        at.owner == self.own_key && at.run == run_of(&self.own) && at.version > self.own_version()
+    }
+
+    pub(super) fn need(&self, Offered { at, size }: Offered, members: &impl Members) -> Need {
+        let have = self.replica(at).map(|replica| replica.version);
+        if at.owner == self.own_key || have.unwrap_or(0) >= at.version {
+            return Need::Nothing;
+        }
+        let reachable = reachability(members, at.owner, at.run);
+        // The last writes of a member that has gone still reach the nodes that have its earlier ones.
+        if reachable.is_none() && have.is_none() {
+            return Need::Unknown;
+        }
+        let held = self.copies.get(&at.owner);
+        let (old, new) = (held.map_or(0, Held::cost), size as usize + COPY_OVERHEAD);
+        let others_gone = self.gone_cost - if held.is_some_and(|held| held.gone) { old } else { 0 };
+        let freed = old + if reachable == Some(true) { others_gone } else { 0 };
+        let fits =
+            size as usize <= self.member_max && (new <= old || self.cost - freed + new <= self.total_max);
+        if fits { Need::After(have.unwrap_or(0)) } else { Need::TooLarge }
+    }
+
+    /// Notes that a member has a state that does not fit.
+    pub(super) fn mark_stale(&mut self, at: Position, members: &impl Members) {
+        let Some((identity, true)) =
+            members.find(at.owner).filter(|(identity, _)| run_of(identity) == at.run)
+        else {
+            return;
+        };
+        if !self.copies.get(&at.owner).is_some_and(|held| held.stale) {
+            self.update(at.owner, &identity.id, at.run, |held| held.stale = true);
+        }
+    }
+
+    /// Applies a delta that [`need`](Self::need) has asked for. Returns `None` if it is invalid.
+    pub(super) fn apply(
+        &mut self,
+        offered: Offered,
+        delta: Reader<'_>,
+        members: &impl Members,
+    ) -> Option<()> {
+        let Offered { at: Position { owner, run, version }, size } = offered;
+        let known = self.copies.get(&owner).map(|held| &held.id);
+        let id = known.or(members.find(owner).map(|(identity, _)| &identity.id))?.clone();
+        let reachable = reachability(members, owner, run);
+        self.update(owner, &id, run, |held| {
+            if held.run == run {
+                held.replica.apply(Header { version, size }, delta)?;
+            } else {
+                // The state of the previous process stays until the whole new one is here.
+                let mut replica = Replica::default();
+                replica.apply(Header { version, size }, delta)?;
+                (held.run, held.replica, held.unlisted) = (run, replica, None);
+            }
+            held.stale = false;
+            held.gone &= reachable != Some(true);
+            held.gone |= reachable == Some(false);
+            Some(())
+        })?;
+        self.make_room(owner);
+        Some(())
+    }
+
+    /// Drops copies of gone members, those unlisted longest first, until the total is within its limit.
+    fn make_room(&mut self, keep: Key) {
+        while self.cost > self.total_max && self.gone_cost > 0 {
+            let gone = self.copies.iter().filter(|(owner, held)| held.gone && **owner != keep);
+            let oldest = gone.min_by_key(|(_, held)| held.unlisted.unwrap_or(Duration::MAX));
+            let Some((&owner, _)) = oldest else { return };
+            self.drop_copy(owner);
+        }
+    }
+
+    /// Marks the copies of members that have gone or returned, and drops those that have been unlisted for `kept`. Returns when the
+    /// next one is due.
+    pub(super) fn review(
+        &mut self,
+        now: Duration,
+        kept: Duration,
+        members: &impl Members,
+    ) -> Option<Duration> {
+        let (mut changed, mut expired, mut next) = (Vec::new(), Vec::new(), None::<Duration>);
+        for (&owner, held) in self.copies.iter_mut().filter(|(owner, _)| **owner != self.own_key) {
+            let reachable = reachability(members, owner, held.run);
+            held.unlisted = reachable.is_none().then(|| held.unlisted.unwrap_or(now));
+            let until = held.unlisted.map(|since| since + kept);
+            if until.is_some_and(|until| until <= now || held.replica.version == 0) {
+                expired.push(owner);
+                continue;
+            }
+            next = next.into_iter().chain(until).min();
+            if held.gone == (reachable == Some(true)) {
+                changed.push((owner, held.id.clone(), held.run));
+            }
+        }
+        expired.into_iter().for_each(|owner| self.drop_copy(owner));
+        changed
+            .into_iter()
+            .for_each(|(owner, id, run)| self.update(owner, &id, run, |held| held.gone = !held.gone));
+        next
+    }
+
+    fn drop_copy(&mut self, owner: Key) {
+        if let Some(held) = self.take(owner) {
+            self.log.remove(&held.change);
+            Arc::make_mut(&mut self.snapshot.0).remove(&held.id);
+            self.dropped = true;
+        }
+    }
+
+    /// Removes a copy from the map and the sums.
+    fn take(&mut self, owner: Key) -> Option<Held> {
+        let held = self.copies.remove(&owner)?;
+        self.digest ^= held.digest(owner);
+        self.cost -= held.cost();
+        self.gone_cost -= if held.gone { held.cost() } else { 0 };
+        Some(held)
+    }
+
+    /// Changes a copy, which starts empty with `id` and `run` if there is none, and updates all that depends on it.
+    fn update<T>(&mut self, owner: Key, id: &NodeId, run: u64, change: impl FnOnce(&mut Held) -> T) -> T {
+        let mut held = self.take(owner).unwrap_or_else(|| {
+            let (id, replica) = (id.clone(), Replica::default());
+            Held { id, run, replica, change: 0, stale: false, gone: false, unlisted: None }
+        });
+        let (before, was_stale, was_gone) = (held.offered(owner), held.stale, held.gone);
+        let result = change(&mut held);
+        let is_new = held.offered(owner) != before;
+        if held.replica.version == 0 && !held.stale {
+            return result;
+        }
+        // While the member was gone, equal digests hid any difference in its copies, so its return is offered too.
+        if held.replica.version > 0 && (is_new || (was_gone && !held.gone)) {
+            self.latest += 1;
+            self.log.remove(&std::mem::replace(&mut held.change, self.latest));
+            self.log.insert(self.latest, owner);
+        }
+        if is_new || (was_stale, was_gone) != (held.stale, held.gone) {
+            let status = match (held.gone, held.stale) {
+                (true, _) => Status::Gone,
+                (false, true) => Status::Stale,
+                (false, false) => Status::Live,
+            };
+            let state =
+                MemberState { table: held.replica.table.clone(), version: held.replica.version, status };
+            Arc::make_mut(&mut self.snapshot.0).insert(held.id.clone(), state);
+        }
+        self.digest ^= held.digest(owner);
+        self.cost += held.cost();
+        self.gone_cost += if held.gone { held.cost() } else { 0 };
+        self.copies.insert(owner, held);
+        result
+    }
+}
+
+/// Whether the process with this run is reachable. `None` if it is not listed.
+fn reachability(members: &impl Members, owner: Key, run: u64) -> Option<bool> {
+    members.find(owner).filter(|(identity, _)| run_of(identity) == run).map(|(_, reachable)| reachable)
+}

@@ -1,0 +1,266 @@
+//! An immutable sorted map whose versions share memory.
+//!
+//! Rows are packed into pages of about 4 KiB, so a row costs 24 bytes and no allocation. An edit copies the pages that it touches and
+//! the list of pages. A tree with a node for each row would take twice the memory for rows of 100 bytes.
+
+use std::cmp::Ordering;
+use std::sync::Arc;
+
+/// What limits count for each key, in addition to the bytes of the key and its value.
+pub const KEY_OVERHEAD: usize = 32;
+
+const PAGE_LEN: usize = 4096;
+/// An edit joins a page with the next if it leaves less than this.
+const PAGE_MIN: usize = PAGE_LEN / 4;
+/// A longer value has its own allocation, so that an edit of its page does not copy it.
+const INLINE_MAX: usize = 1024;
+
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Row<'a> {
+    pub(super) key: &'a str,
+    pub(super) value: &'a [u8],
+    /// The version at which the key was created. It is unique, and stands for the key in deltas.
+    pub(super) id: u64,
+    /// The version at which the value was written.
+    pub(super) version: u64,
+    shared: Option<&'a Arc<[u8]>>,
+}
+
+impl<'a> Row<'a> {
+    pub(super) fn new(key: &'a str, value: &'a [u8], id: u64, version: u64) -> Self {
+        Self { key, value, id, version, shared: None }
+    }
+
+    /// The size as limits count it.
+    pub(super) fn size(&self) -> usize {
+        self.key.len() + self.value.len() + KEY_OVERHEAD
+    }
+
+    /// The bytes that it takes in a page.
+    fn packed_len(&self) -> usize {
+        self.size() - if self.value.len() > INLINE_MAX { self.value.len() } else { 0 }
+    }
+}
+
+#[derive(Debug, Clone, Copy)]
+pub(super) enum Edit<'a> {
+    Put(Row<'a>),
+    Remove(&'a str),
+}
+
+impl<'a> Edit<'a> {
+    pub(super) fn key(&self) -> &'a str {
+        match self {
+            Self::Put(row) => row.key,
+            Self::Remove(key) => key,
+        }
+    }
+}
+
+#[derive(Debug, Clone, Copy, Default)]
+struct Slot {
+    id: u64,
+    version: u64,
+    key_end: u16,
+    value_end: u16,
+    /// The index of the value in `Page::large`.
+    large: Option<u8>,
+}
+
+/// At least one row, in key order.
+#[derive(Debug)]
+struct Page {
+    slots: Box<[Slot]>,
+    keys: Box<str>,
+    values: Box<[u8]>,
+    large: Box<[Arc<[u8]>]>,
+    size: usize,
+    newest: u64,
+}
+
+impl Page {
+    /// `rows` have less than two pages of bytes and at most 129 rows, so the casts lose nothing.
+    fn new(rows: &[Row<'_>]) -> Self {
+        let inline = rows.iter().map(|row| row.value.len()).filter(|&len| len <= INLINE_MAX).sum();
+        let mut keys = String::with_capacity(rows.iter().map(|row| row.key.len()).sum());
+        let (mut values, mut large) = (Vec::with_capacity(inline), Vec::new());
+        let pack = |row: &Row<'_>| {
+            keys.push_str(row.key);
+            let index = (row.value.len() > INLINE_MAX).then_some(large.len() as u8);
+            match index {
+                Some(_) => large.push(row.shared.cloned().unwrap_or_else(|| row.value.into())),
+                None => values.extend_from_slice(row.value),
+            }
+            let (key_end, value_end) = (keys.len() as u16, values.len() as u16);
+            Slot { id: row.id, version: row.version, key_end, value_end, large: index }
+        };
+        Self {
+            slots: rows.iter().map(pack).collect(),
+            keys: keys.into(),
+            values: values.into(),
+            large: large.into(),
+            size: rows.iter().map(Row::size).sum(),
+            newest: rows.iter().map(|row| row.version).max().unwrap_or(0),
+        }
+    }
+
+    fn row(&self, at: usize) -> Row<'_> {
+        let (slot, before) =
+            (self.slots[at], at.checked_sub(1).map_or_else(Slot::default, |at| self.slots[at]));
+        let shared = slot.large.map(|index| &self.large[usize::from(index)]);
+        let inline = &self.values[before.value_end.into()..slot.value_end.into()];
+        let key = &self.keys[usize::from(before.key_end)..usize::from(slot.key_end)];
+        Row { key, value: shared.map_or(inline, |value| value), id: slot.id, version: slot.version, shared }
+    }
+
+    fn rows(&self) -> impl Iterator<Item = Row<'_>> {
+        (0..self.slots.len()).map(|at| self.row(at))
+    }
+}
+
+#[derive(Debug, Clone, Default)]
+pub(super) struct Table {
+    pages: Arc<[Arc<Page>]>,
+    len: usize,
+    size: usize,
+}
+
+impl Table {
+    pub(super) fn len(&self) -> usize {
+        self.len
+    }
+
+    /// The sum of the rows' sizes.
+    pub(super) fn size(&self) -> usize {
+        self.size
+    }
+
+    pub(super) fn get(&self, key: &str) -> Option<Row<'_>> {
+        self.rows_from(key).next().filter(|row| row.key == key)
+    }
+
+    /// The rows whose keys are `first` or later.
+    pub(super) fn rows_from(&self, first: &str) -> Rows<'_> {
+        let pages =
+            &self.pages[self.pages.partition_point(|page| page.row(page.slots.len() - 1).key < first)..];
+        let at = pages.first().map_or(0, |page| page.rows().take_while(|row| row.key < first).count());
+        Rows { pages, at }
+    }
+
+    /// The rows that were written after `version`, in key order.
+    pub(super) fn rows_after(&self, version: u64) -> impl Iterator<Item = Row<'_>> {
+        let pages = self.pages.iter().filter(move |page| page.newest > version);
+        pages.flat_map(|page| page.rows()).filter(move |row| row.version > version)
+    }
+
+    /// The rows with an id that `wanted` accepts, in key order.
+    pub(super) fn rows_by_id(&self, wanted: impl Fn(u64) -> bool) -> impl Iterator<Item = Row<'_>> {
+        let slots =
+            self.pages.iter().flat_map(|page| page.slots.iter().enumerate().map(move |slot| (page, slot)));
+        slots.filter(move |(_, (_, slot))| wanted(slot.id)).map(|(page, (at, _))| page.row(at))
+    }
+
+    /// The table with `edits` applied. They must be sorted by key, with one for each key.
+    pub(super) fn with(&self, mut edits: &[Edit<'_>]) -> Self {
+        let (mut pages, mut rows) = (Vec::with_capacity(self.pages.len() + 1), Vec::new());
+        for (at, page) in self.pages.iter().enumerate() {
+            let next = self.pages.get(at + 1).filter(|_| !edits.is_empty()).map(|next| next.row(0).key);
+            let count = next.map_or(edits.len(), |next| edits.partition_point(|edit| edit.key() < next));
+            if count == 0 && rows.is_empty() {
+                pages.push(page.clone());
+                continue;
+            }
+            merge(page.rows(), &edits[..count], &mut rows);
+            edits = &edits[count..];
+            if rows.iter().map(Row::packed_len).sum::<usize>() >= PAGE_MIN {
+                pack(&mut rows, &mut pages);
+            }
+        }
+        merge(std::iter::empty(), edits, &mut rows);
+        pack(&mut rows, &mut pages);
+        let (len, size) =
+            pages.iter().fold((0, 0), |(len, size), page| (len + page.slots.len(), size + page.size));
+        Self { pages: pages.into(), len, size }
+    }
+
+    /// Reports each key with this prefix whose value differs in `newer`, with its value there. It skips the pages that both share.
+    pub(super) fn diff(&self, newer: &Self, prefix: &str, mut report: impl FnMut(&str, Option<&[u8]>)) {
+        if Arc::ptr_eq(&self.pages, &newer.pages) {
+            return;
+        }
+        let (mut old, mut new) = (self.rows_from(prefix), newer.rows_from(prefix));
+        loop {
+            let matches = |row: &Row<'_>| row.key.starts_with(prefix);
+            let (before, after) = (old.clone().next().filter(matches), new.clone().next().filter(matches));
+            let order = match (before, after) {
+                (None, None) => return,
+                (Some(_), None) => Ordering::Less,
+                (None, Some(_)) => Ordering::Greater,
+                (Some(_), Some(_)) if old.at == new.at && Arc::ptr_eq(&old.pages[0], &new.pages[0]) => {
+                    (old, new) =
+                        (Rows { pages: &old.pages[1..], at: 0 }, Rows { pages: &new.pages[1..], at: 0 });
+                    continue;
+                }
+                (Some(before), Some(after)) => before.key.cmp(after.key),
+            };
+            let before = if order.is_le() { old.next() } else { None };
+            let after = if order.is_ge() { new.next() } else { None };
+            if let Some(row) = after.or(before)
+                && before.map(|row| row.value) != after.map(|row| row.value)
+            {
+                report(row.key, after.map(|row| row.value));
+            }
+        }
+    }
+}
+
+/// Appends the rows that `edits` make of `old`.
+fn merge<'a>(old: impl Iterator<Item = Row<'a>>, edits: &[Edit<'a>], to: &mut Vec<Row<'a>>) {
+    let mut old = old.peekable();
+    for edit in edits {
+        while let Some(row) = old.next_if(|row| row.key <= edit.key()) {
+            to.extend(Some(row).filter(|row| row.key != edit.key()));
+        }
+        if let Edit::Put(row) = edit {
+            to.push(*row);
+        }
+    }
+    to.extend(old);
+}
+
+/// Moves `rows` into pages of equal size.
+fn pack(rows: &mut Vec<Row<'_>>, pages: &mut Vec<Arc<Page>>) {
+    let total: usize = rows.iter().map(Row::packed_len).sum();
+    let target = total.div_ceil(total.div_ceil(PAGE_LEN).max(1));
+    let (mut first, mut len) = (0, 0);
+    for (at, row) in rows.iter().enumerate() {
+        len += row.packed_len();
+        if len >= target || at + 1 == rows.len() {
+            pages.push(Arc::new(Page::new(&rows[first..=at])));
+            (first, len) = (at + 1, 0);
+        }
+    }
+    rows.clear();
+}
+
+/// The rows from some key on.
+#[derive(Debug, Clone)]
+pub(super) struct Rows<'a> {
+    pages: &'a [Arc<Page>],
+    /// A valid position in the first page.
+    at: usize,
+}
+
+impl<'a> Iterator for Rows<'a> {
+    type Item = Row<'a>;
+
+    fn next(&mut self) -> Option<Row<'a>> {
+        let (page, rest) = self.pages.split_first()?;
+        let row = page.row(self.at);
+        self.at += 1;
+        if self.at == page.slots.len() {
+            (self.pages, self.at) = (rest, 0);
+        }
+        Some(row)
+    }
+}

@@ -1,0 +1,269 @@
+//! Replication between several nodes: convergence, limits, members that go, and congestion.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use super::super::{Batch, MemberState, Replicator, Status};
+use super::net::{MS, Net, config};
+use super::{Model, Rng, model_of, random_batch, random_bytes};
+use crate::BootId;
+use crate::core::context::tests::identity;
+
+const SECOND: Duration = Duration::from_secs(1);
+
+/// A value that does not compress.
+fn blob(len: usize) -> Batch {
+    Batch::new().set("blob", random_bytes(&mut Rng::new(len as u64), len))
+}
+
+fn status(net: &Net, at: usize, owner: usize) -> Option<(Status, usize)> {
+    net.copy(at, owner).map(|copy| (copy.status(), copy.get("blob").map_or(0, <[u8]>::len)))
+}
+
+#[test]
+fn copies_converge_through_states_that_their_owners_had() {
+    for (seed, loss) in (0..9).zip([0.0, 0.05, 0.5].into_iter().cycle()) {
+        let mut net = Net::new(5, 2, MS, &config(), seed);
+        (net.loss, net.jitter) = (loss, 30 * MS * (seed % 2) as u32);
+        let (mut models, mut history) = (vec![Model::new(); 5], BTreeMap::new());
+        for round in 0..60 {
+            let owner = net.rng.below(5);
+            let batch = random_batch(&mut net.rng, 40, &mut models[owner]);
+            history.insert((owner, net.write(owner, &batch)), models[owner].clone());
+            net.isolated = (10..45).contains(&round).then_some(seed as usize % 5);
+            let pause = 100 * MS * net.rng.below(3) as u32;
+            net.run(pause);
+            for (at, copy) in (0..5).filter_map(|at| Some((at, net.copy(at, owner)?))) {
+                assert_eq!(model_of(&copy.table), history[&(owner, copy.version())], "n{at}, seed {seed}");
+            }
+        }
+        net.converge();
+        for (at, owner) in (0..25).map(|pair| (pair / 5, pair % 5)) {
+            assert_eq!(
+                net.copy(at, owner).map(|copy| model_of(&copy.table)).unwrap_or_default(),
+                models[owner]
+            );
+        }
+        net.loss = 0.0;
+        net.run(2 * SECOND);
+        let messages = net.messages;
+        net.run(10 * SECOND);
+        assert_eq!(net.messages, messages, "nothing is sent once all agree");
+    }
+}
+
+#[test]
+fn a_newcomer_gets_many_small_states_in_few_messages() {
+    let mut net = Net::new(2, 1, MS, &config(), 1);
+    net.isolated = Some(1);
+    let built = config().build().expect("valid");
+    // Node 0 gets the state of each owner from a process in place 1.
+    for owner in (2..102).map(identity) {
+        (0..2).for_each(|at| net.list(at, &owner, Some(true)));
+    }
+    let newcomer = net.nodes[1].clone();
+    for owner in (2..102).map(identity) {
+        (net.nodes[1], net.isolated) = (Replicator::new(&built, &owner, 0, &net.views[1]), None);
+        net.nodes[0] =
+            *Box::new(net.nodes[0].clone()).rejoin(net.now, &identity(0)).expect("the same process");
+        net.write(1, &Batch::new().set("role", "search"));
+        net.run(5 * MS);
+    }
+    (net.nodes[1], net.messages) = (newcomer, 0);
+    net.nodes[0] = *Box::new(net.nodes[0].clone()).rejoin(net.now, &identity(0)).expect("the same process");
+    net.run(200 * MS);
+    assert_eq!(net.nodes[1].snapshot().with_prefix("role").count(), 100);
+    assert!(net.nodes[1].is_caught_up(&net.views[1]) && net.messages < 20, "{} messages", net.messages);
+}
+
+#[test]
+fn the_owner_removes_an_expired_key_unless_it_was_set_again() {
+    let mut net = Net::new(2, 1, MS, &config(), 1);
+    let expiring =
+        ["a", "b", "c"].into_iter().fold(Batch::new(), |all, key| all.set_with_ttl(key, "1", SECOND));
+    net.write(0, &expiring.set_with_ttl("d", "1", Duration::MAX));
+    net.run(999 * MS);
+    net.write(0, &Batch::new().set("b", "1").set_with_ttl("c", "1", SECOND));
+    let keys = |net: &Net| net.copy(1, 0).expect("arrived").iter().map(|(key, _)| key).collect::<String>();
+    assert_eq!(keys(&net), "abcd");
+    net.run(10 * MS);
+    assert_eq!(keys(&net), "bcd");
+    net.run(SECOND);
+    assert_eq!(keys(&net), "bd");
+}
+
+#[test]
+fn at_its_limit_a_node_keeps_the_last_copy_that_fitted() {
+    let mut net = Net::new(4, 3, MS, &config(), 1);
+    let small = config().state_member_max(6000).state_total_max(10_000).build().expect("valid");
+    net.nodes[0] = Replicator::new(&small, &identity(0), 0, &net.views[0]);
+    let mut write = |owner, len| {
+        net.write(owner, &blob(len));
+        net.run(SECOND);
+        status(&net, 0, owner).expect("known")
+    };
+    assert_eq!(write(1, 5000), (Status::Live, 5000));
+    assert_eq!(write(1, 7000), (Status::Stale, 5000), "the limit for a member");
+    assert_eq!(write(2, 5000), (Status::Stale, 0), "the limit for all");
+    assert_eq!(write(1, 100), (Status::Live, 100));
+    assert_eq!(write(3, 5000), (Status::Stale, 0));
+    assert_eq!(status(&net, 0, 2), Some((Status::Live, 5000)), "there was room again");
+    assert!(net.nodes[0].stats().received_bytes < 10_400, "what does not fit is not fetched");
+    assert!(net.nodes[0].is_caught_up(&net.views[0]));
+
+    net.list(0, &identity(2), None);
+    net.run(SECOND);
+    assert_eq!(
+        (status(&net, 0, 2), status(&net, 0, 3)),
+        (None, Some((Status::Live, 5000))),
+        "the gone make way"
+    );
+}
+
+#[test]
+fn the_state_of_a_gone_member_stays_for_a_while_and_returns_with_it() {
+    let mut net = Net::new(3, 1, MS, &config().state_kept(10 * SECOND), 1);
+    net.write(0, &blob(10));
+    let mut after = |reachable, seconds| {
+        net.list(2, &identity(0), reachable);
+        net.run(seconds * SECOND);
+        status(&net, 2, 0)
+    };
+    assert_eq!(after(None, 1), None, "state is taken only for members");
+    assert_eq!(after(Some(true), 1), Some((Status::Live, 10)));
+    assert_eq!(after(Some(false), 60), Some((Status::Gone, 10)), "an unreachable member is still listed");
+    assert_eq!(after(None, 9), Some((Status::Gone, 10)));
+    assert_eq!(after(None, 2), None);
+    assert_eq!(after(Some(true), 1), Some((Status::Live, 10)));
+}
+
+#[test]
+fn a_new_process_replaces_the_state_and_a_new_incarnation_sends_none_again() {
+    let mut net = Net::new(3, 1, MS, &config(), 1);
+    net.write(0, &blob(5000).set("old", ""));
+    net.converge();
+    net.nodes[0] = *Box::new(net.nodes[0].clone()).rejoin(net.now, &identity(0)).expect("the same process");
+    net.write(0, &Batch::new().set("more", ""));
+    net.converge();
+    assert!(net.nodes[0].stats().sent_bytes < 5100);
+
+    let restarted = crate::Identity { boot: BootId([9; 16]), ..identity(0) };
+    assert!(Box::new(net.nodes[0].clone()).rejoin(net.now, &restarted).is_none());
+    net.nodes[0] = Replicator::new(&config().build().expect("valid"), &restarted, 7, &net.views[0]);
+    (0..3).for_each(|at| net.list(at, &restarted, Some(true)));
+    // The new process has another instance id, and so another link.
+    net.nodes[1] = *Box::new(net.nodes[1].clone()).rejoin(net.now, &identity(1)).expect("the same process");
+    net.run(2 * SECOND);
+    assert_eq!((status(&net, 2, 0), status(&net, 0, 0)), (Some((Status::Gone, 5000)), None));
+    net.write(0, &blob(10));
+    net.run(SECOND);
+    assert_eq!(
+        (status(&net, 2, 0), net.copy(2, 0).map(MemberState::len)),
+        (Some((Status::Live, 10)), Some(1))
+    );
+}
+
+/// As after a virtual machine was restored from a snapshot.
+#[test]
+fn an_owner_that_was_rolled_back_overtakes_its_lost_writes() {
+    for writes in [0, 5] {
+        let mut net = Net::new(2, 1, MS, &config(), 1);
+        net.write(0, &Batch::new().set("kept", ""));
+        let saved = Box::new(net.nodes[0].clone());
+        net.write(0, &Batch::new().set("lost", "").remove("kept"));
+        net.converge();
+        net.nodes[0] = *saved.rejoin(net.now, &identity(0)).expect("the same process");
+        net.nodes[1] =
+            *Box::new(net.nodes[1].clone()).rejoin(net.now, &identity(1)).expect("the same process");
+        if writes > 0 {
+            (0..writes).for_each(|value| _ = net.nodes[0].write(net.now, &Batch::new().set("kept", [value])));
+            net.nodes[0].skip_lost_versions();
+        }
+        net.run(SECOND);
+        let keys = net.copy(1, 0).expect("known").iter().map(|(key, _)| key).collect::<String>();
+        assert!(net.has_converged() && keys == "kept", "{keys}");
+    }
+}
+
+#[test]
+fn a_transfer_goes_on_from_another_neighbour_if_its_sender_falls_silent() {
+    let mut net = Net::new(3, 2, 10 * MS, &config(), 1);
+    net.isolated = Some(2);
+    net.write(0, &blob(200_000));
+    net.run(2 * SECOND);
+    net.isolated = None;
+    while net.nodes[2].stats().received_bytes == 0 {
+        net.run(MS);
+    }
+    net.isolated = Some(usize::from(net.nodes[1].stats().sent_bytes > 0));
+    assert!(net.converge() < 3 * SECOND);
+    assert_eq!(net.nodes[2].stats().transfers_failed, 1);
+}
+
+/// How long 1 MB takes from one node to another.
+fn transfer(net: &mut Net) -> Duration {
+    net.nodes[1].set_receive_capacity(2048);
+    net.write(0, &blob(1_000_000));
+    net.converge()
+}
+
+#[test]
+fn random_loss_causes_retransmission_and_no_backoff() {
+    let mut net = Net::new(2, 1, 50 * MS, &config(), 1);
+    net.loss = 0.05;
+    let (took, stats) = (transfer(&mut net), net.nodes[1].stats());
+    assert!(took < 2500 * MS && stats.pieces_lost > 20 && stats.backoffs == 0, "{took:?}, {stats:?}");
+    assert!(stats.received_bytes < 1_020_000, "{stats:?}");
+}
+
+#[test]
+fn a_slow_link_is_used_well_and_its_queue_stays_short() {
+    for (rate, delay) in [(125_000, MS), (1_250_000, MS), (1_250_000, 25 * MS)] {
+        let mut net = Net::new(2, 1, delay, &config(), 1);
+        net.bottleneck = Some((rate, 10 * SECOND));
+        let (took, ideal) = (transfer(&mut net), Duration::from_secs(1_000_000) / rate);
+        assert!(took < ideal * 5 / 4 + 16 * delay, "{took:?} at {rate} B/s: {:?}", net.nodes[1].stats());
+        assert!(net.queued_max < 100 * MS, "{:?} at {rate} B/s", net.queued_max);
+    }
+}
+
+#[test]
+fn a_link_that_drops_and_does_not_queue_causes_backoff() {
+    let mut net = Net::new(2, 1, 25 * MS, &config(), 1);
+    net.bottleneck = Some((500_000, 10 * MS));
+    net.nodes[1].set_receive_capacity(2048);
+    net.write(0, &blob(1_000_000).set("more", random_bytes(&mut net.rng.clone(), 1_000_000)));
+    // Slow start overshoots, as that of TCP does. What counts is the loss that lasts.
+    net.run(2 * SECOND);
+    let (dropped, received) = (net.dropped, net.nodes[1].stats().received_bytes);
+    let took = net.converge();
+    let (dropped, arrived) = (net.dropped - dropped, (2_000_000 - received) / 1120);
+    assert!(dropped < arrived / 8 && took < 4 * SECOND, "{took:?}, {dropped} dropped, {arrived} arrived");
+}
+
+#[test]
+fn a_sender_keeps_to_its_rate() {
+    let mut net = Net::new(2, 1, MS, &config().state_rate(500_000), 1);
+    let took = transfer(&mut net);
+    assert!((2000..2200).contains(&took.as_millis()), "{took:?}");
+}
+
+/// Checksums stop damage in transit, so this stands for a faulty or hostile member. The copies may then be wrong.
+#[test]
+fn damaged_messages_cause_no_panic_and_exceed_no_limit() {
+    let mut failed = 0;
+    for seed in 0..8 {
+        let mut net = Net::new(3, 2, MS, &config().state_member_max(30_000).state_total_max(30_000), seed);
+        net.damage = 0.3;
+        for _ in 0..80 {
+            let owner = net.rng.below(3);
+            let batch = random_batch(&mut net.rng, 20, &mut Model::new());
+            net.write(owner, &batch);
+            net.run(50 * MS);
+            let others = (0..3).filter(|&other| other != owner).filter_map(|other| net.copy(owner, other));
+            assert!(others.map(MemberState::size).sum::<usize>() <= 30_000);
+        }
+        failed += net.nodes.iter().map(|node| node.stats().transfers_failed).sum::<u64>();
+    }
+    assert!(failed > 10, "the damage has too little effect: {failed}");
+}

@@ -1,0 +1,38 @@
+//! Publishes the members' key/value state, so that handles read it without asking the task.
+
+use tokio::sync::watch;
+
+use crate::core::Node as Core;
+use crate::core::state::{Snapshot, Status};
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Published {
+    pub(crate) snapshot: Snapshot,
+    /// Whether the core has ever been caught up.
+    pub(crate) caught_up: bool,
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct StateFeed(pub(crate) watch::Sender<Published>);
+
+impl StateFeed {
+    /// Publishes what has changed. Only the task calls this.
+    pub(crate) fn publish(&self, core: &Core) {
+        let old = self.0.borrow();
+        let changed = core.state().filter(|snapshot| !snapshot.is_same(&old.snapshot));
+        let caught_up = old.caught_up || core.is_state_caught_up();
+        if changed.is_none() && caught_up == old.caught_up {
+            return;
+        }
+        let snapshot = changed.unwrap_or(&old.snapshot).clone();
+        drop(old);
+        // The old snapshot is freed after the lock that readers take is released.
+        let old = self.0.send_replace(Published { snapshot: snapshot.clone(), caught_up }).snapshot;
+        for (member, _) in snapshot.iter().filter(|(_, state)| state.status() == Status::Stale) {
+            if old.of(member).is_none_or(|state| state.status() != Status::Stale) {
+                let advice = "its state does not fit: raise state_member_max or state_total_max on this node";
+                tracing::warn!(%member, advice, "gossip.state_stale");
+            }
+        }
+    }
+}

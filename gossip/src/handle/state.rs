@@ -1,0 +1,151 @@
+//! The key/value state of a running node: writing its own, and reading and following that of all members.
+
+use std::time::Duration;
+
+use tokio::sync::watch;
+
+use super::{Node, NodeError};
+use crate::NodeId;
+use crate::core::state::{Batch, Change, Cursor, MemberState, Snapshot, Stats};
+use crate::driver::error::Stopped;
+use crate::driver::state_feed::Published;
+
+/// Key/value state.
+impl Node {
+    /// The key/value [state](crate::state) of this node and all other members.
+    pub fn state(&self) -> State {
+        State { node: self.clone() }
+    }
+}
+
+/// Writes this node's key/value state, and reads that of all members. Created by [`Node::state`]; the module [`state`](crate::state)
+/// has an example.
+///
+/// Like a [`Node`], it keeps the node running. Reading never involves the node's task, and after the node has stopped it returns what
+/// the node had last.
+#[derive(Debug, Clone)]
+pub struct State {
+    node: Node,
+}
+
+impl State {
+    /// Applies a batch atomically, and returns the [version](MemberState::version) of this node's state. Readers on this node see the
+    /// batch when this returns, and other nodes get it in the background.
+    ///
+    /// # Errors
+    ///
+    /// [`NodeError::State`] if the batch exceeds a limit or the node is leaving. Nothing is written then.
+    pub async fn write(&self, batch: Batch) -> Result<u64, NodeError> {
+        let shared = self.node.shared.shared_status.clone();
+        let written = self.node.ask(move |core, now| {
+            let written = core.write_state(now, &batch);
+            shared.state.publish(core);
+            written
+        });
+        Ok(written.await??)
+    }
+
+    /// [Writes](Self::write) one key.
+    pub async fn set(&self, key: impl Into<String>, value: impl Into<Vec<u8>>) -> Result<u64, NodeError> {
+        self.write(Batch::new().set(key, value)).await
+    }
+
+    /// [Writes](Self::write) one key that this node removes after `ttl`, unless it is set again before.
+    pub async fn set_with_ttl(
+        &self,
+        key: impl Into<String>,
+        value: impl Into<Vec<u8>>,
+        ttl: Duration,
+    ) -> Result<u64, NodeError> {
+        self.write(Batch::new().set_with_ttl(key, value, ttl)).await
+    }
+
+    /// [Writes](Self::write) the removal of one key. It is no error if the key does not exist.
+    pub async fn remove(&self, key: impl Into<String>) -> Result<u64, NodeError> {
+        self.write(Batch::new().remove(key)).await
+    }
+
+    /// The state of all members at this moment. This does not allocate.
+    pub fn snapshot(&self) -> Snapshot {
+        self.node.shared.shared_status.state.0.borrow().snapshot.clone()
+    }
+
+    /// The state of one member at this moment, which may be this node. `None` if it has written none, or none has arrived yet.
+    pub fn of(&self, member: &NodeId) -> Option<MemberState> {
+        self.snapshot().of(member).cloned()
+    }
+
+    /// Follows the keys that start with `prefix`, of all members and this node: first those that exist, then each change.
+    pub fn subscribe(&self, prefix: impl Into<String>) -> Subscription {
+        Subscription { node: self.node.clone(), published: self.published(), cursor: Cursor::new(prefix) }
+    }
+
+    /// Waits until the node has joined, and has a copy of each member's state that its neighbours had then. A state that exceeds this
+    /// node's limits is not waited for.
+    pub async fn caught_up(&self) -> Result<(), Stopped> {
+        self.wait(|published| published.caught_up).await.map(drop)
+    }
+
+    /// Waits until the state meets a condition, which it may do already, and returns it.
+    pub async fn wait_for(&self, mut condition: impl FnMut(&Snapshot) -> bool) -> Result<Snapshot, Stopped> {
+        self.wait(|published| condition(&published.snapshot)).await
+    }
+
+    /// The counters of replication.
+    pub async fn stats(&self) -> Result<Stats, Stopped> {
+        self.node.ask(|core, _| core.state_stats()).await
+    }
+
+    async fn wait(&self, mut condition: impl FnMut(&Published) -> bool) -> Result<Snapshot, Stopped> {
+        let mut published = self.published();
+        loop {
+            // The condition runs outside the lock, so that it cannot hold up the node.
+            let latest = published.borrow_and_update().clone();
+            if condition(&latest) {
+                return Ok(latest.snapshot);
+            }
+            changed(&self.node, &mut published).await?;
+        }
+    }
+
+    fn published(&self) -> watch::Receiver<Published> {
+        self.node.shared.shared_status.state.0.subscribe()
+    }
+}
+
+/// Waits for the next publication. Fails once the node has stopped and its last one was seen.
+async fn changed(node: &Node, published: &mut watch::Receiver<Published>) -> Result<(), Stopped> {
+    tokio::select! {
+        biased;
+        Ok(()) = published.changed() => Ok(()),
+        reason = node.stopped() => if published.has_changed().unwrap_or(false) { Ok(()) } else { Err(Stopped(reason)) },
+    }
+}
+
+/// The changes of the keys with one prefix. Created by [`State::subscribe`].
+///
+/// It never lags and never holds up the node. A slow reader gets the difference between what it was last told and the present state,
+/// and misses only the values in between. Applying the changes in order to an empty map gives the state.
+#[derive(Debug)]
+pub struct Subscription {
+    node: Node,
+    published: watch::Receiver<Published>,
+    cursor: Cursor,
+}
+
+impl Subscription {
+    /// Waits for the next change. Returns `None` once the node has stopped and all changes are reported.
+    ///
+    /// # Cancel safety
+    ///
+    /// Cancel safe: no change is lost.
+    pub async fn next(&mut self) -> Option<Change> {
+        loop {
+            let latest = self.published.borrow_and_update().snapshot.clone();
+            if let Some(change) = self.cursor.next(&latest) {
+                return Some(change);
+            }
+            changed(&self.node, &mut self.published).await.ok()?;
+        }
+    }
+}

@@ -1,0 +1,268 @@
+//! The messages that replicate [state](crate::state). `docs/state.md` describes the protocol.
+
+use super::varint::{Reader, put, put_bytes};
+use crate::core::types::identity::Key;
+
+/// The largest version or change number. It is far above any real one, so that arithmetic on them cannot overflow.
+pub(crate) const COUNTER_MAX: u64 = 1 << 48;
+
+/// What a node holds, in its heartbeats. A node that has never held any state sends none.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct StateSummary {
+    /// The number of the latest change to the sender's copies.
+    pub latest: u64,
+    /// A hash of the versions that the sender has of reachable members.
+    pub digest: u64,
+}
+
+impl StateSummary {
+    pub(super) const KIND: u16 = 16;
+
+    /// Encodes without an allocation, because heartbeats make none.
+    pub(super) fn encode(self, to: &mut [u8; 16]) -> &[u8] {
+        to[..8].copy_from_slice(&self.digest.to_le_bytes());
+        let (mut rest, mut len) = (self.latest.min(COUNTER_MAX), 8);
+        while rest >= 0x80 {
+            to[len] = rest as u8 | 0x80;
+            (rest, len) = (rest >> 7, len + 1);
+        }
+        to[len] = rest as u8;
+        &to[..=len]
+    }
+
+    pub(super) fn decode(bytes: &[u8]) -> Option<Self> {
+        let mut from = Reader(bytes);
+        Some(Self { digest: u64::from_le_bytes(from.array()?), latest: from.up_to(COUNTER_MAX)? })
+    }
+}
+
+/// A message about state, as the only item of a [`Head::Delta`](super::Head::Delta).
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct StateMessage(pub(crate) Box<Message>);
+
+/// One version of one member's state.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Position {
+    pub(crate) owner: Key,
+    /// A hash of the owner's boot id. Versions count within one run.
+    pub(crate) run: u64,
+    pub(crate) version: u64,
+}
+
+/// A copy that the sender can supply.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Offered {
+    pub(crate) at: Position,
+    /// The size of the whole copy, as limits count it.
+    pub(crate) size: u32,
+}
+
+/// The sender's copies whose last change has a number in `after + 1..=until`. It may omit those that the receiver has.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Offer {
+    pub(crate) after: u64,
+    pub(crate) until: u64,
+    /// The number of the sender's latest change. It is above `until` if not all copies fitted.
+    pub(crate) latest: u64,
+    pub(crate) copies: Vec<Offered>,
+}
+
+/// A part of the reply to a pull.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Piece {
+    pub(crate) transfer: u32,
+    /// The stamp of the request that asked for this piece.
+    pub(crate) stamp: u32,
+    /// Identifies the reply, because a repeated pull may get a newer one.
+    pub(crate) reply: u32,
+    /// How many pieces the reply has. Zero if the sender no longer has the reply.
+    pub(crate) count: u32,
+    pub(crate) index: u32,
+    pub(crate) bytes: Vec<u8>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Message {
+    /// Asks for an offer of the changes after this number.
+    List {
+        after: u64,
+    },
+    Offer(Offer),
+    /// Starts a transfer of the changes after each position, and asks for its first `credit` pieces. The stamp is the
+    /// sender's clock in microseconds, modulo 2³², so that each piece gives a round trip even if it was asked for twice.
+    Pull {
+        transfer: u32,
+        stamp: u32,
+        credit: u32,
+        after: Vec<Position>,
+    },
+    /// Asks for pieces by index. Without any, it ends the transfer.
+    Fetch {
+        transfer: u32,
+        stamp: u32,
+        pieces: Vec<u32>,
+    },
+    Piece(Piece),
+}
+
+impl Message {
+    pub(super) const KINDS: std::ops::RangeInclusive<u16> = 17..=21;
+    /// The most copies in an offer or a pull. With this and the next two limits, every message fits in an encrypted datagram.
+    pub(crate) const COPIES_MAX: usize = 38;
+    /// The most pieces that one message asks for.
+    pub(crate) const FETCH_MAX: usize = 32;
+    /// The length of each piece but the last.
+    pub(crate) const PIECE_LEN: usize = 1120;
+
+    pub(crate) fn encode(&self) -> (u16, Vec<u8>) {
+        let mut bytes = Vec::new();
+        let to = &mut bytes;
+        let kind = match self {
+            Self::List { after } => {
+                put(to, *after);
+                17
+            }
+            Self::Offer(Offer { after, until, latest, copies }) => {
+                [*after, *until, *latest, copies.len() as u64].into_iter().for_each(|number| put(to, number));
+                for copy in copies {
+                    copy.at.encode(to);
+                    put(to, copy.size.into());
+                }
+                18
+            }
+            Self::Pull { transfer, stamp, credit, after } => {
+                to.extend([transfer, stamp].map(|id| id.to_le_bytes()).as_flattened());
+                put(to, (*credit).into());
+                put(to, after.len() as u64);
+                after.iter().for_each(|position| position.encode(to));
+                19
+            }
+            Self::Fetch { transfer, stamp, pieces } => {
+                to.extend([transfer, stamp].map(|id| id.to_le_bytes()).as_flattened());
+                put(to, pieces.len() as u64);
+                pieces.iter().for_each(|&index| put(to, index.into()));
+                20
+            }
+            Self::Piece(Piece { transfer, stamp, reply, count, index, bytes }) => {
+                to.reserve(bytes.len() + 24);
+                to.extend([transfer, stamp, reply].map(|id| id.to_le_bytes()).as_flattened());
+                put(to, (*count).into());
+                put(to, (*index).into());
+                put_bytes(to, bytes);
+                21
+            }
+        };
+        (kind, bytes)
+    }
+
+    pub(crate) fn decode(kind: u16, bytes: &[u8]) -> Option<Self> {
+        let from = &mut Reader(bytes);
+        let id = |from: &mut Reader<'_>| from.array().map(u32::from_le_bytes);
+        Some(match kind {
+            17 => Self::List { after: from.up_to(COUNTER_MAX)? },
+            18 => {
+                let (after, until) = (from.up_to(COUNTER_MAX)?, from.up_to(COUNTER_MAX)?);
+                let latest = from.up_to(COUNTER_MAX).filter(|&latest| after <= until && until <= latest)?;
+                let copy =
+                    |from: &mut Reader<'_>| Some(Offered { at: Position::decode(from)?, size: from.u32()? });
+                Self::Offer(Offer { after, until, latest, copies: from.list(Self::COPIES_MAX, copy)? })
+            }
+            19 => Self::Pull {
+                transfer: id(from)?,
+                stamp: id(from)?,
+                credit: from.len(Self::FETCH_MAX)? as u32,
+                after: from.list(Self::COPIES_MAX, Position::decode)?,
+            },
+            20 => Self::Fetch {
+                transfer: id(from)?,
+                stamp: id(from)?,
+                pieces: from.list(Self::FETCH_MAX, Reader::u32)?,
+            },
+            21 => Self::Piece(Piece {
+                transfer: id(from)?,
+                stamp: id(from)?,
+                reply: id(from)?,
+                count: from.u32()?,
+                index: from.u32()?,
+                bytes: from.bytes(Self::PIECE_LEN)?.to_vec(),
+            }),
+            _ => return None,
+        })
+    }
+}
+
+impl Position {
+    fn encode(&self, to: &mut Vec<u8>) {
+        to.extend(self.owner.0.to_le_bytes());
+        to.extend(self.run.to_le_bytes());
+        put(to, self.version);
+    }
+
+    fn decode(from: &mut Reader<'_>) -> Option<Self> {
+        let (owner, run) = (Key(u64::from_le_bytes(from.array()?)), u64::from_le_bytes(from.array()?));
+        Some(Self { owner, run, version: from.up_to(COUNTER_MAX)? })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::wire::{Encoder, Head, InstanceId, Item, Minor, More, Tag, classify, decode};
+    use crate::{Config, DATAGRAM_MAX};
+
+    fn samples(number: u64, copies: usize, len: usize) -> [Message; 5] {
+        let (at, small) =
+            (Position { owner: Key(1), run: 2, version: number }, number.min(u32::MAX.into()) as u32);
+        let offered = vec![Offered { at, size: small }; copies];
+        [
+            Message::List { after: number },
+            Message::Offer(Offer { after: number, until: number, latest: number, copies: offered }),
+            Message::Pull { transfer: 3, stamp: 6, credit: 4, after: vec![at; copies] },
+            Message::Fetch { transfer: 3, stamp: 6, pieces: vec![small; copies.min(Message::FETCH_MAX)] },
+            Message::Piece(Piece {
+                transfer: 3,
+                stamp: 6,
+                reply: 5,
+                count: small,
+                index: small,
+                bytes: vec![0xab; len],
+            }),
+        ]
+    }
+
+    #[test]
+    fn the_encoding_never_changes() {
+        let hex = |bytes: &[u8]| bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>();
+        let encoded =
+            samples(300, 1, 2).map(|message| message.encode()).map(|(kind, bytes)| (kind, hex(&bytes)));
+        let golden = [
+            (17, "ac02"),
+            (18, "ac02ac02ac020101000000000000000200000000000000ac02ac02"),
+            (19, "0300000006000000040101000000000000000200000000000000ac02"),
+            (20, "030000000600000001ac02"),
+            (21, "030000000600000005000000ac02ac0202abab"),
+        ];
+        assert_eq!(encoded, golden.map(|(kind, hex)| (kind, hex.to_owned())));
+        let summary = StateSummary { latest: 300, digest: 7 };
+        assert_eq!(hex(summary.encode(&mut [0; 16])), "0700000000000000ac02");
+        assert_eq!(StateSummary::decode(summary.encode(&mut [0; 16])), Some(summary));
+    }
+
+    #[test]
+    fn the_largest_messages_fit_in_an_encrypted_datagram_and_no_prefix_of_them_decodes() {
+        let config = Config::builder("state").sealed(true).build().unwrap();
+        for message in samples(COUNTER_MAX, Message::COPIES_MAX, Message::PIECE_LEN) {
+            let (kind, bytes) = message.encode();
+            assert!((0..bytes.len()).all(|len| Message::decode(kind, &bytes[..len]).is_none()));
+            let (item, mut buf) = (Item::More(More::State(StateMessage(message.into()))), [0; DATAGRAM_MAX]);
+            let mut encoder =
+                Encoder::new(&config, &mut buf, InstanceId(1), Tag(2), &Head::Delta).to_reader(Minor::OURS);
+            assert!(encoder.push(&item), "{kind}");
+            let (len, mut items) = (encoder.finish(), Vec::new());
+            decode(&config, &buf[..len], &mut items).unwrap();
+            assert_eq!(items, [item]);
+            assert!(classify::is_state_message(&buf[..len]));
+        }
+    }
+}

@@ -1,0 +1,178 @@
+//! Key/value state in whole nodes. A quarter of the random schedules writes state too, and `core/state/tests` has the details.
+
+use std::net::SocketAddr;
+use std::time::Duration;
+
+use gossip::DATAGRAM_MAX;
+use gossip::core::{Node, Setup};
+use gossip::state::Batch;
+use gossip::wire::{Head, Item, More, Reject, decode};
+use gossip_sim::MS;
+use gossip_sim::fault::{Fault, Scenario};
+use gossip_sim::network::Rule;
+use gossip_sim::rng::Rng;
+use gossip_sim::run::{env, run};
+use gossip_sim::sealed::Recorder;
+use gossip_sim::state::state_has_converged;
+use gossip_sim::world::World;
+
+fn node(world: &mut World, host: usize) -> &mut Node {
+    world.hosts[host].node.as_mut().expect("it is up")
+}
+
+/// Writes a value that does not compress, and sends nothing yet.
+fn write(world: &mut World, host: usize, len: usize) {
+    let (now, mut rng) = (world.hosts[host].now(world.now), Rng::new(host as u64));
+    let value: Vec<u8> = (0..len / 8).flat_map(|_| rng.word().to_le_bytes()).collect();
+    node(world, host).write_state(now, &Batch::new().set("blob", value)).expect("fits");
+}
+
+fn calm(scenario: &Scenario) -> World {
+    run(scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what))
+}
+
+fn sent(world: &mut World, host: usize) -> Vec<(SocketAddr, Vec<u8>)> {
+    let mut buf = [0; DATAGRAM_MAX];
+    let next = || node(world, host).poll_transmit(&mut buf).map(|sent| (sent.to, buf[..sent.len].to_vec()));
+    std::iter::from_fn(next).collect()
+}
+
+fn is_about_state(world: &World, datagram: &[u8]) -> bool {
+    let mut items = Vec::new();
+    let head = decode(&world.config, datagram, &mut items).expect("valid").head;
+    matches!((head, &items[..]), (Head::Delta, [Item::More(More::State(_))]))
+}
+
+#[test]
+fn state_converges_on_encrypted_links_with_replays() {
+    let first = env("SIM_FIRST", 1);
+    for scenario in (first..first + env("SIM_SEEDS", 4)).map(Scenario::random) {
+        let world = run(&scenario, false, &|world| {
+            world.seal(&scenario, Some(Recorder::new(0.2, scenario.seed)));
+            world.write_state(&scenario);
+        });
+        world.unwrap_or_else(|failure| panic!("seed {}: {failure:?}", scenario.seed));
+    }
+}
+
+/// The pause ends in an eviction and a new incarnation. The checkers see each copy after each step.
+#[test]
+fn state_survives_an_eviction_and_the_checker_notices_a_missing_write() {
+    let scenario = Scenario::calm(1, 5, 100).voters(3).with(60, 160, Fault::Pause(3));
+    let world = run(&scenario, false, &|world| world.write_state(&scenario));
+    let mut world = world.unwrap_or_else(|failure| panic!("{}", failure.what));
+    assert!(world.hosts[3].stored > 1, "it was not evicted");
+    assert_eq!(node(&mut world, 0).state().map(|all| all.iter().len()), Some(4));
+    write(&mut world, 3, 8);
+    assert!(state_has_converged(&world).is_err());
+    world.run_for(Duration::from_secs(1));
+    let before = node(&mut world, 3).state_stats();
+    world.start(3, 99);
+    world.drain(3);
+    world.run_for(Duration::from_secs(5));
+    assert_eq!((state_has_converged(&world), node(&mut world, 3).state_stats()), (Ok(()), before));
+}
+
+#[test]
+fn without_state_there_is_no_replicator() {
+    let mut world = calm(&Scenario::calm(1, 3, 100));
+    assert!(
+        (0..3)
+            .all(|host| node(&mut world, host).state().is_none()
+                && node(&mut world, host).is_state_caught_up())
+    );
+}
+
+#[test]
+fn a_large_transfer_on_a_lossy_link_costs_no_suspicion_and_no_lease() {
+    let mut world = calm(&Scenario::calm(1, 4, 100).voters(3));
+    let (now, lease) = (world.hosts[3].now(world.now), gossip::LeaseName::new("db").expect("a name"));
+    node(&mut world, 3).acquire(now, &lease).expect("runs");
+    world.network.rules.extend([(0, Rule::Loss(0.05)), (1, Rule::Late(50 * MS))]);
+    world.run_for(Duration::from_secs(10));
+    let counted = |world: &mut World| (0..4).map(|host| node(world, host).counters().suspicions).sum::<u64>();
+    let (token, suspicions) = (node(&mut world, 3).quorum().holds(&lease), counted(&mut world));
+    (0..3).for_each(|host| write(&mut world, host, 300_000));
+    world.run_for(Duration::from_secs(5));
+    let size = node(&mut world, 3).state().map(|all| all.iter().map(|(_, copy)| copy.size()).sum::<usize>());
+    assert_eq!((size, counted(&mut world)), (Some(3 * 300_036), suspicions));
+    assert!(token.is_some() && node(&mut world, 3).quorum().holds(&lease) == token);
+}
+
+/// Returns the pull that node 1 sends for a write of node 0.
+fn pull(world: &mut World) -> Vec<u8> {
+    write(world, 0, 10_000);
+    let (now, from, to) = (world.hosts[1].now(world.now), world.hosts[0].addr, world.hosts[1].addr);
+    for (_, offer) in sent(world, 0).iter().filter(|(addr, _)| *addr == to) {
+        node(world, 1).handle_datagram(now, from, offer);
+    }
+    sent(world, 1).pop().expect("a pull").1
+}
+
+#[test]
+fn a_pull_is_answered_only_at_the_address_of_its_sender_and_after_heartbeats() {
+    let mut world = calm(&Scenario::calm(1, 3, 100));
+    let (pull, now) = (pull(&mut world), world.hosts[0].now(world.now));
+    for elsewhere in [SocketAddr::from(([192, 0, 2, 1], 7000)), world.hosts[2].addr] {
+        node(&mut world, 0).handle_datagram(now, elsewhere, &pull);
+        assert_eq!(sent(&mut world, 0), []);
+    }
+    let (from, now) = (world.hosts[1].addr, world.hosts[0].now(world.now + 100 * MS));
+    node(&mut world, 0).handle_datagram(now, from, &pull);
+    node(&mut world, 0).handle_timeout(now);
+    let all = sent(&mut world, 0);
+    let kinds: Vec<bool> = all.iter().map(|(_, datagram)| is_about_state(&world, datagram)).collect();
+    assert!(kinds.is_sorted() && !kinds[0], "{kinds:?}");
+    assert_eq!(all.iter().filter(|(to, datagram)| *to == from && datagram.len() > 1000).count(), 4);
+}
+
+#[test]
+fn state_does_not_push_other_datagrams_out_of_the_replay_window() {
+    let mut world = calm(&Scenario::calm(1, 2, 100));
+    let (pull, keys) = (pull(&mut world), b"key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=");
+    let [to, from] = [0, 1].map(|host| node(&mut world, host).identity().clone());
+    let keys = gossip::seal::Keys::parse(keys, "sim").expect("a key");
+    let [mut receiver, mut sender] =
+        [&to, &from].map(|of| gossip::seal::Sealer::new(&world.config, keys.clone(), of));
+    let mut seal = |plain: &[u8]| {
+        let mut sealed = Vec::new();
+        sender.seal(plain, |bytes| sealed = bytes.to_vec());
+        sealed
+    };
+    let mut buf = [0; DATAGRAM_MAX];
+    let len = gossip::wire::Encoder::new(&world.config, &mut buf, from.life(), to.life().tag(), &Head::Who)
+        .finish();
+    let mut delayed = seal(&buf[..len]);
+    for mut bulk in (0..1100).map(|_| seal(&pull)) {
+        assert!(receiver.open(&mut bulk.clone()).is_ok());
+        assert_eq!(receiver.open(&mut bulk), Err(Reject::Replay));
+    }
+    assert_eq!((receiver.open(&mut seal(&buf[..len])), receiver.open(&mut delayed)), (Ok(len), Ok(len)));
+}
+
+/// The successor has the same boot id, so it must not use a version twice.
+#[test]
+fn after_a_handover_the_state_of_the_next_process_replaces_the_old() {
+    let mut world = calm(&Scenario::calm(1, 4, 100).voters(3));
+    let (now, lease) = (world.hosts[3].now(world.now), gossip::LeaseName::new("db").expect("a name"));
+    node(&mut world, 3).acquire(now, &lease).expect("runs");
+    write(&mut world, 3, 8);
+    world.run_for(Duration::from_secs(3));
+    let (now, record) = (world.hosts[3].now(world.now), node(&mut world, 3).record().clone());
+    let setup = Setup {
+        config: world.config.clone(),
+        identity: record.identity.clone(),
+        addr: record.addr,
+        seeds: world.seeds(),
+        metadata: record.metadata.clone(),
+        durable: world.hosts[3].durable.clone(),
+        rng_seed: 7,
+    };
+    let handover = node(&mut world, 3).handover(now).expect("it holds a lease");
+    world.hosts[3].node = Node::take_over(now, setup, handover);
+    node(&mut world, 3).write_state(now, &Batch::new().set("new", "")).expect("fits");
+    world.drain(3);
+    world.run_for(Duration::from_secs(3));
+    let copy = node(&mut world, 0).state().and_then(|all| all.of(&record.identity.id)).expect("known");
+    assert_eq!(copy.iter().collect::<Vec<_>>(), [("new", &b""[..])]);
+}
