@@ -24,3 +24,8 @@ pub struct Configure;
 #[cfg(doctest)]
 #[doc = include_str!("../../docs/state.md")]
 pub struct State;
+
+/// The code examples for users of other libraries, likewise.
+#[cfg(doctest)]
+#[doc = include_str!("../../docs/migrate.md")]
+pub struct Migrate;

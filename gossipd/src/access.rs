@@ -32,7 +32,7 @@ enum Permission {
     Probe,
     /// Read anything.
     Read,
-    /// Set metadata, and hold leases.
+    /// Set metadata and state, and hold leases.
     Use,
     /// Change the cluster: voters, the length of leases. Make this member leave or pause.
     Manage,
@@ -123,7 +123,7 @@ permissions! {
     ToProbe: Permission::Probe,
     /// The agent, for reading.
     ToRead: Permission::Read,
-    /// The agent, for setting metadata and holding leases.
+    /// The agent, for setting metadata and state, and holding leases.
     ToUse: Permission::Use,
     /// The agent, for changing the cluster.
     ToManage: Permission::Manage,

@@ -6,6 +6,7 @@ mod about;
 mod lease;
 mod own;
 mod pool;
+mod state;
 
 use std::fmt;
 use std::str::FromStr;
@@ -15,6 +16,7 @@ use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use gossip::pool::Filter;
 use gossip::report::{self, Line};
+use gossip::state::WriteError;
 use gossip::{NodeError, Stopped};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
@@ -22,6 +24,7 @@ pub(crate) use about::{About, DescribedEvent, ObserverOpinion};
 pub(crate) use lease::{Held, HeldState, Lease, Leases, Released};
 pub(crate) use own::Own;
 pub(crate) use pool::{LeaseHolder, Peer, Peers};
+pub(crate) use state::{Entries, Entry, StateChange, StateSize, StateSizes, Value, Written};
 
 /// Why a request was refused: an error code for programs, and advice for people.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -102,6 +105,8 @@ impl From<NodeError> for Problem {
             NodeError::Command(gossip::CommandError::NoSuchMember) => {
                 (StatusCode::NOT_FOUND, Self::NOT_FOUND)
             }
+            NodeError::State(WriteError::Full { .. }) => (StatusCode::CONFLICT, "full"),
+            NodeError::State(WriteError::NotRunning) => (StatusCode::SERVICE_UNAVAILABLE, "leaving"),
             NodeError::Command(_) => (StatusCode::CONFLICT, "refused"),
             _ => (StatusCode::BAD_REQUEST, "invalid"),
         };

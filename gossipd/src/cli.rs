@@ -73,6 +73,9 @@ pub(crate) enum Command {
     /// Change this member's metadata. With --data, changes survive a restart
     #[command(subcommand)]
     Meta(own::Meta),
+    /// Write this member's key/value state, and read that of all members. It does not survive a restart
+    #[command(subcommand)]
+    State(command::state::State),
     /// Say whether this member's application is ready for work. Pools leave it out while it is not
     SetReady {
         /// true or false
@@ -145,6 +148,7 @@ pub(crate) fn dispatch(args: Args, settings: Settings) -> Result<ExitCode, Failu
             Command::Voters(voters) => voters.run(&shell).await?,
             Command::Keys(keys) => keys.run(&shell).await?,
             Command::Meta(meta) => meta.run(&shell).await?,
+            Command::State(state) => state.run(&shell).await?,
             Command::SetReady { ready } => own::switch(&shell, "/v1/ready", ready).await?,
             Command::Drain => own::switch(&shell, "/v1/drain", true).await?,
             Command::Undrain => own::switch(&shell, "/v1/drain", false).await?,

@@ -92,8 +92,12 @@ impl Client {
 
     /// Sends a text.
     pub(crate) async fn put_text(&mut self, path: &str, text: &str) -> Result<Answer, Failure> {
+        self.put_bytes(path, text.into()).await
+    }
+
+    pub(crate) async fn put_bytes(&mut self, path: &str, bytes: Vec<u8>) -> Result<Answer, Failure> {
         let request = Request::builder().method(Method::PUT).uri(path).header(ACCEPT, JSON);
-        let response = self.send(path, request, text.as_bytes().to_vec()).await?;
+        let response = self.send(path, request, bytes).await?;
         self.read(response).await
     }
 

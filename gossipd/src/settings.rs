@@ -102,6 +102,10 @@ impl Settings {
                 "interval" => config["interval"].as_str().map(str::to_owned),
                 "watch-interval" => config["watch_interval"].as_str().map(str::to_owned),
                 "forget-after" => config["forget_after"].as_str().map(str::to_owned),
+                "state-kept" => config["state_kept"].as_str().map(str::to_owned),
+                "state-member-max" | "state-total-max" | "state-rate" => {
+                    config[setting.name.replace('-', "_")].as_u64().map(|bytes| bytes.to_string())
+                }
                 "lease-length" => config["lease"].as_str().map(str::to_owned),
                 "socket" => absolute(socket).ok().map(|path| path.display().to_string()),
                 _ => None,

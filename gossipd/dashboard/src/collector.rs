@@ -1,13 +1,14 @@
 //! Collects the events and the status that a node reports.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use gossip::report::{Counters, Member, MemberClock, Report, Standing, Storage, Suspicion, View, Voter};
+use gossip::state::Status;
 use gossip::{HeldOpinion, Node, NodeId, Opinion, Stopped, Verdict};
 
 use crate::event_log::EventLog;
-use crate::overview::MATRIX_MAX;
+use crate::overview::{DataSize, MATRIX_MAX};
 use crate::timeline::Timeline;
 
 /// The maximum number of members that are listed. Unhealthy ones take precedence.
@@ -54,6 +55,8 @@ pub struct Story {
     pub(crate) ahead: Option<[f64; 2]>,
     pub(crate) clocks: Vec<MemberClock>,
     pub(crate) wrong_clocks: BTreeSet<NodeId>,
+    /// The size of each member's key/value state.
+    pub(crate) data: BTreeMap<NodeId, DataSize>,
     pub(crate) timeline: Timeline,
     pub(crate) news: EventLog,
 }
@@ -87,6 +90,7 @@ impl Story {
             ahead: None,
             clocks: Vec::new(),
             wrong_clocks: BTreeSet::new(),
+            data: BTreeMap::new(),
             timeline: Timeline::default(),
             news: EventLog::default(),
         }
@@ -206,6 +210,11 @@ impl Story {
         ];
         reports.iter().flatten().for_each(|report| self.hear(at, report));
         self.others = all - members.len();
+        self.data.clear();
+        for (id, state) in node.state().snapshot().iter() {
+            let stale = state.status() == Status::Stale;
+            self.data.insert(id.clone(), DataSize { keys: state.len(), bytes: state.size(), stale });
+        }
         Ok(())
     }
 }

@@ -22,7 +22,9 @@ mod timeline;
 
 pub use collector::{Story, Story as Collector};
 pub use overview::Picture as Overview;
-pub use overview::{ClockRow, Matrix, MemberRow, Mood, News, Own, Picture, Sentence, State, Summary, Views};
+pub use overview::{
+    ClockRow, DataSize, Matrix, MemberRow, Mood, News, Own, Picture, Sentence, State, Summary, Views,
+};
 pub use phrase::Phrase;
 pub use timeline::{Span, WINDOW};
 

@@ -81,10 +81,25 @@ pub struct MemberRow {
     pub addr: Option<SocketAddr>,
     /// Its metadata.
     pub metadata: BTreeMap<String, String>,
+    /// How much key/value state the reporting node holds of it. Absent if none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub data: Option<DataSize>,
     /// Its verdicts in the last ten minutes, oldest first.
     pub spans: Vec<Span>,
     /// The times at which an observer began to suspect it.
     pub doubted: Vec<f64>,
+}
+
+/// The size of a member's key/value state.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct DataSize {
+    /// The number of keys.
+    pub keys: usize,
+    /// The size as limits count it.
+    pub bytes: usize,
+    /// Whether the member has a newer state that exceeds the reporting node's limits.
+    pub stale: bool,
 }
 
 /// Opinions: a row for each observer, a column for each target.

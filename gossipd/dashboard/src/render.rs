@@ -56,6 +56,7 @@ impl Story {
                 accusers: member.accusers,
                 addr: Some(member.addr),
                 metadata: member.metadata.clone(),
+                data: self.data.get(&member.node).copied(),
                 spans: lane(&member.node).map_or_else(Vec::new, |lane| lane.spans()),
                 doubted: lane(&member.node).map_or_else(Vec::new, |lane| lane.suspicion_times()),
             };
@@ -71,6 +72,7 @@ impl Story {
                 accusers: 0,
                 addr: None,
                 metadata: BTreeMap::new(),
+                data: self.data.get(node).copied(),
                 spans: lane(node).map_or_else(Vec::new, |lane| lane.spans()),
                 doubted: lane(node).map_or_else(Vec::new, |lane| lane.suspicion_times()),
             };
@@ -104,6 +106,7 @@ impl Story {
             accusers: 0,
             addr: None,
             metadata: BTreeMap::new(),
+            data: None,
             spans: Vec::new(),
             doubted: Vec::new(),
         }

@@ -96,9 +96,16 @@ function lane({ spans, doubted }, now, width) {
   return el('div', { class: 'lane', role: 'img', 'aria-label': description || 'nothing is known', title: description }, bars, marks)
 }
 
+// The size of a member's key/value state.
+function dataSize({ keys, bytes, stale }) {
+  const size = bytes < 1024 ? `${bytes} B` : bytes < 1024 ** 2 ? `${Math.round(bytes / 1024)} KiB` : `${(bytes / 1024 ** 2).toFixed(1)} MiB`
+  return `${keys.toLocaleString('en')} ${keys === 1 ? 'key' : 'keys'}, ${size}${stale ? ', stale' : ''}`
+}
+
 function members(overview, controls) {
   const width = WINDOWS.find(width => width >= overview.now) ?? WINDOWS.at(-1)
   const hasMetadata = overview.members.some(({ metadata }) => Object.keys(metadata).length)
+  const hasData = overview.members.some(({ data }) => data)
   const cell = (name, ...children) => el('td', { role: 'cell', class: name }, ...children)
   const metadataText = ({ metadata }) => Object.entries(metadata).map(([key, value]) => `${key}=${value}`).join(' ')
   const row = member => el('tr', { role: 'row' },
@@ -107,6 +114,7 @@ function members(overview, controls) {
       ? `suspected by ${member.accusers}` : undefined)),
     cell('line', lane(member, overview.now, width)),
     hasMetadata && el('td', { role: 'cell', class: 'says', title: metadataText(member) }, metadataText(member)),
+    hasData && cell('says', member.data && dataSize(member.data)),
     cell('addr', member.addr),
     controls && cell('break', controls.member(member, overview)))
   const head = (text, name) => el('th', { role: 'columnheader', scope: 'col', class: name }, text)
@@ -114,7 +122,8 @@ function members(overview, controls) {
   fill('members',
     el('table', { role: 'table' },
       el('thead', { role: 'rowgroup' }, el('tr', { role: 'row' }, head('name'), head('state', 'state'), head(ages, 'line'),
-        hasMetadata && head('metadata', 'says'), head('address', 'addr'), controls && head('break it', 'break'))),
+        hasMetadata && head('metadata', 'says'), hasData && head('key/value state', 'says'),
+        head('address', 'addr'), controls && head('break it', 'break'))),
       el('tbody', { role: 'rowgroup' }, overview.members.map(row))),
     overview.others > 0 && el('p', { class: 'note' }, `and ${overview.others} more, all well`))
 }

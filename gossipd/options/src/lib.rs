@@ -69,6 +69,18 @@ pub struct NodeOptions {
     /// How long a crashed member stays listed in a cluster without voters, 1s to 720h [default: 15m]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     forget_after: Option<Duration>,
+    /// Largest key/value state of one member, the same for all, 1KiB to 16MiB [default: 4MiB]
+    #[arg(long, value_name = "SIZE", value_parser = value::size)]
+    state_member_max: Option<usize>,
+    /// Most key/value state that this member holds of all members together [default: 256MiB]
+    #[arg(long, value_name = "SIZE", value_parser = value::size)]
+    state_total_max: Option<usize>,
+    /// Most key/value state that this member sends in a second [default: 16MiB]
+    #[arg(long, value_name = "SIZE", value_parser = value::size)]
+    state_rate: Option<usize>,
+    /// How long the key/value state of a member stays readable after it has gone [default: 15m]
+    #[arg(long, value_name = "DURATION", value_parser = duration)]
+    state_kept: Option<Duration>,
     /// What to do when this member learns that it was declared dead, for example after a long pause
     #[arg(long, value_name = "WHAT", value_enum, default_value_t = Eviction::Return)]
     on_eviction: Eviction,
@@ -134,6 +146,10 @@ impl NodeOptions {
         if let Some(time) = self.forget_after {
             config = config.forget_after(time);
         }
+        config = self.state_member_max.into_iter().fold(config, ConfigBuilder::state_member_max);
+        config = self.state_total_max.into_iter().fold(config, ConfigBuilder::state_total_max);
+        config = self.state_rate.into_iter().fold(config, ConfigBuilder::state_rate);
+        config = self.state_kept.into_iter().fold(config, ConfigBuilder::state_kept);
         if let Some(genesis) = self.abandon_history {
             config = config.abandon_history(genesis);
         }

@@ -27,6 +27,18 @@ pub fn pair(text: &str) -> Result<(String, String), String> {
     pair.ok_or_else(|| "write KEY=VALUE, for instance role=db".to_owned())
 }
 
+/// A number of bytes, with or without a unit: 4096, 64KiB, 4MiB, 1GiB.
+pub fn size(text: &str) -> Result<usize, String> {
+    let (number, unit) = text.split_at(text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len()));
+    let shift = ["", "KiB", "MiB", "GiB"].iter().position(|known| *known == unit);
+    let bytes = number
+        .parse::<usize>()
+        .ok()
+        .zip(shift)
+        .and_then(|(number, shift)| number.checked_mul(1 << (10 * shift)));
+    bytes.ok_or_else(|| "write a whole number of bytes, KiB, MiB or GiB, for instance 4MiB".to_owned())
+}
+
 /// A duration, or the word `never`.
 pub fn duration_or_never(text: &str) -> Result<Duration, String> {
     if text == "never" { Ok(Duration::MAX) } else { duration(text) }
@@ -63,6 +75,10 @@ mod tests {
         assert!(duration("3 days").is_err_and(|said| said.contains("use us, ms, s, m or h")));
         assert!(duration("-1s").is_err_and(|said| said.contains("not a valid duration")));
         assert!(duration("1e99h").is_err());
+        assert_eq!((size("4096"), size("4MiB")), (Ok(4096), Ok(4 << 20)));
+        assert!(
+            ["", "4MB", "1.5MiB", "-1", "99999999999999999GiB"].into_iter().all(|text| size(text).is_err())
+        );
         assert_eq!(part(" n1 "), Ok("n1".to_owned()));
         assert!(part(" ").is_err());
         assert_eq!(pair("motto=a=b"), Ok(("motto".to_owned(), "a=b".to_owned())));

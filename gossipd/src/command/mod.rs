@@ -8,6 +8,7 @@ pub(crate) mod members;
 pub(crate) mod own;
 pub(crate) mod pool;
 pub(crate) mod settings;
+pub(crate) mod state;
 pub(crate) mod voters;
 pub(crate) mod wait;
 pub(crate) mod watch;

@@ -23,6 +23,8 @@ const STREAMS_MAX: usize = 128;
 const URGENT_STREAMS_MAX: usize = 16;
 /// Requests that wait for a lease or its release. The first for each lease does not count, so one busy lease blocks no other.
 const WAITERS_MAX: usize = 256;
+/// Requests whose body is a large value of key/value state. Each takes up to 1 MiB while it arrives.
+const LARGE_BODIES_MAX: usize = 16;
 /// Room for all connections, and for the member's own sockets and files.
 const OPEN_FILES: u64 = 4096;
 
@@ -56,6 +58,7 @@ pub(super) struct Quota {
     refusals: Arc<Semaphore>,
     streams: Arc<Semaphore>,
     urgent_streams: Arc<Semaphore>,
+    large_bodies: Arc<Semaphore>,
     waiters: Mutex<BTreeMap<Wait, usize>>,
 }
 
@@ -73,6 +76,7 @@ impl Quota {
             refusals: permits(REFUSALS_MAX),
             streams: permits(STREAMS_MAX),
             urgent_streams: permits(if caller == Caller::Owner { URGENT_STREAMS_MAX } else { 0 }),
+            large_bodies: permits(LARGE_BODIES_MAX),
             waiters: Mutex::default(),
         })
     }
@@ -89,6 +93,15 @@ impl Quota {
     pub(super) fn stream(&self, urgent: bool) -> Result<OwnedSemaphorePermit, Problem> {
         acquire(&self.streams).or_else(|| acquire(&self.urgent_streams).filter(|_| urgent)).ok_or_else(|| {
             full("streams", format!("{STREAMS_MAX} streams are open already: close some, or share one"))
+        })
+    }
+
+    pub(super) fn large_body(&self) -> Result<OwnedSemaphorePermit, Problem> {
+        acquire(&self.large_bodies).ok_or_else(|| {
+            full(
+                "connections",
+                format!("{LARGE_BODIES_MAX} large values are arriving already: try again later"),
+            )
         })
     }
 

@@ -5,6 +5,7 @@ mod changes;
 mod connection;
 mod events;
 mod health;
+mod key_values;
 pub(crate) mod leases;
 mod limits;
 mod members;

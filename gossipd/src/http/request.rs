@@ -94,7 +94,7 @@ impl<S: Send + Sync> FromRequest<S> for Text {
     }
 }
 
-async fn in_time<T>(read: impl Future<Output = T>) -> Result<T, Problem> {
+pub(super) async fn in_time<T>(read: impl Future<Output = T>) -> Result<T, Problem> {
     timeout(BODY_TIMEOUT, read).await.map_err(|_| {
         let message = "the rest of the request did not arrive in time: send all that Content-Length promises";
         Problem::new(StatusCode::REQUEST_TIMEOUT, "slow", message)

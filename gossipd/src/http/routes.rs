@@ -9,7 +9,7 @@ use gossip_page::{FILES, STREAM};
 use super::overview::{self, Overviews};
 use super::request::REQUEST_MAX;
 use super::watch::Watcher;
-use super::{about, changes, events, health, leases, members, pool, state};
+use super::{about, changes, events, health, key_values, leases, members, pool, state};
 use crate::access::{AppState, ToRead};
 use crate::answer::Problem;
 
@@ -19,6 +19,10 @@ fn table() -> Vec<(String, MethodRouter<AppState>)> {
         (STREAM, get(async move |ToRead(agent): ToRead, watcher: Watcher| overviews.stream(&agent, watcher))),
         ("v1/members", get(members::members)),
         ("v1/members/{name}", get(about::about).delete(changes::forget)),
+        ("v1/members/{name}/state", get(key_values::entries)),
+        ("v1/members/{name}/state/{*key}", get(key_values::value)),
+        ("v1/state", get(key_values::all)),
+        ("v1/state/{*key}", put(key_values::set).delete(key_values::remove)),
         ("v1/suspicions", get(members::suspicions)),
         ("v1/pool", get(pool::pool)),
         ("v1/placement", get(pool::placement)),

@@ -18,8 +18,13 @@ pub(crate) fn pairs(metadata: &BTreeMap<String, String>) -> String {
 
 /// Writes on standard output, with a line break.
 pub(crate) fn line(text: impl AsRef<[u8]>) -> Result<(), Failure> {
+    bytes(&[text.as_ref(), b"\n"].concat())
+}
+
+/// Writes on standard output.
+pub(crate) fn bytes(bytes: &[u8]) -> Result<(), Failure> {
     let mut out = io::stdout().lock();
-    let written = out.write_all(text.as_ref()).and_then(|()| out.write_all(b"\n")).and_then(|()| out.flush());
+    let written = out.write_all(bytes).and_then(|()| out.flush());
     written.map_err(|error| match error.kind() {
         ErrorKind::BrokenPipe => Failure::Unread,
         _ => Failure::system("cannot write to standard output")(error),

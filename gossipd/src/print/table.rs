@@ -27,10 +27,12 @@ impl Display for Table {
         let width = |column: usize| {
             self.rows.iter().filter_map(|row: &Vec<String>| Some(row.get(column)?.chars().count())).max()
         };
+        let widths: Vec<Option<usize>> =
+            (0..self.rows.iter().map(Vec::len).max().unwrap_or(0)).map(width).collect();
         for (at, row) in self.rows.iter().enumerate() {
             let mut line = String::new();
             for (column, cell) in row.iter().enumerate() {
-                let room = width(column).unwrap_or(0) + 2;
+                let room = widths[column].unwrap_or(0) + 2;
                 line.push_str(&format!("{cell:room$}"));
             }
             write!(f, "{}{}", if at > 0 { "\n" } else { "" }, line.trim_end())?;

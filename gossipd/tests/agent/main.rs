@@ -15,3 +15,4 @@ mod metadata;
 mod pool;
 mod proxies;
 mod released;
+mod state;
