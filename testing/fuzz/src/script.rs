@@ -177,7 +177,7 @@ impl Driver {
             }
             STATE_REPLY => self.deliver(now, sender, state::piece(sender, self.pulled, datagram)),
             WRITE_STATE => {
-                _ = node.write_state(now, &Batch::new().set_with_ttl(sender.to_string(), datagram, self.now))
+                _ = node.write_state(now, &Batch::new().set_with_ttl(sender.to_string(), datagram, self.now));
             }
             // Any other action delivers a datagram.
             _ => self.deliver(now, sender, datagram.to_vec()),

@@ -177,7 +177,7 @@ impl Replicator {
                 self.uploads.on_pull(now, from, (*transfer, *stamp), (*credit, after), &self.store);
             }
             Message::Fetch { transfer, stamp, pieces } => {
-                self.uploads.on_fetch(now, from, (*transfer, *stamp), pieces)
+                self.uploads.on_fetch(now, from, (*transfer, *stamp), pieces);
             }
             Message::Piece(piece) => {
                 self.stats.received_bytes += piece.bytes.len() as u64;

@@ -159,7 +159,7 @@ impl Net {
                 match input {
                     Input::Summary(summary) => self.nodes[to].on_summary(from, summary),
                     Input::Message(message) => {
-                        self.nodes[to].on_message(self.now, from, &message, &self.views[to])
+                        self.nodes[to].on_message(self.now, from, &message, &self.views[to]);
                     }
                 }
                 self.drain(to);
