@@ -33,6 +33,10 @@ jobs:
     - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --component clippy,rustfmt
     # It fetches programs for tests only as root.
     - run: sudo .ci/tools && sudo chown -R "$USER" .
+    # With it, .ci/run gets etcd and kube-apiserver.
+    - uses: mamba-org/setup-micromamba@v2
+    # The pods run in user namespaces, which Ubuntu restricts.
+    - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: .ci/run
 
   # The two commands of the README.

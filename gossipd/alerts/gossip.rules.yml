@@ -11,7 +11,7 @@ groups:
     labels: {severity: critical}
     annotations:
       summary: No majority of the voters of {{ $labels.job }} is in touch, so no lease is granted and nobody is declared dead.
-      description: Bring voters back, with their disks. `gossipd voters` says which are missing.
+      description: Bring voters back, with their disks. `gossipd voters` says which are missing. With a store, see `gossipd store`.
   - alert: GossipOneFailureAway
     expr: >-
       max by (job) (gossip_voters_in_touch) <= floor(max by (job) (gossip_voters) / 2) + 1
@@ -34,6 +34,27 @@ groups:
     annotations:
       summary: The disk of {{ $labels.instance }} takes nothing any more, so it neither votes nor vouches.
       description: Free some space or replace the disk, and restart the member.
+  # These two wait only briefly, because leases end within the grace period: a minute by default.
+  - alert: GossipStoreDown
+    expr: gossip_store_up == 0
+    for: 15s
+    labels: {severity: critical}
+    annotations:
+      summary: "{{ $labels.instance }} cannot use the store. If the voters cannot either, nothing is decided, and leases end within the grace period."
+      description: "`gossipd store` shows the error, and what to fix."
+  - alert: GossipTakeoverPending
+    expr: max by (job) (gossip_store_takeover_pending) == 1
+    for: 15s
+    labels: {severity: critical}
+    annotations:
+      summary: "{{ $labels.job }} has lost a majority of its voters, or its record in the store. All leases end before a member takes over."
+      description: "`gossipd store` shows the cause and the remaining time. With the grace period `never`, run `gossipd store take-over`."
+  - alert: GossipTakeoversCancelled
+    expr: sum by (job) (increase(gossip_store_claims_removed_total[15m])) > 2
+    labels: {severity: warning}
+    annotations:
+      summary: A member of {{ $labels.job }} reaches the store but not the voters, and announces takeovers that they cancel.
+      description: The voters' log names it in gossip.takeover_cancelled. Check its key, and that UDP passes between them.
   - alert: GossipDeclaredDead
     expr: increase(gossip_evictions_total[15m]) > 0
     labels: {severity: warning}

@@ -130,3 +130,22 @@ tests:
     - {labels: '{alertname="GossipTwoHistories"}', value: 1}
     - {labels: '{alertname="GossipForeignDatagrams"}', value: 1}
     - {labels: '{alertname="GossipClockWrong"}', value: 2}
+
+- name: the store fails for one scrape and then for good, a takeover is announced, and another job cancels takeovers
+  interval: 15s
+  input_series:
+  - {series: 'gossip_lease_token{job="g",instance="a",lease="leader"}', values: '7x60'}
+  - {series: 'gossip_store_up{job="g",instance="a"}', values: '1x7 0 1x10 0x40'}
+  - {series: 'gossip_store_takeover_pending{job="g",instance="a"}', values: '0x7 1 0x30 1x20'}
+  - {series: 'gossip_store_claims_removed_total{job="g",instance="a"}', values: '0x7 1x52'}
+  - {series: 'gossip_store_claims_removed_total{job="other",instance="x"}', values: '0x39 0+1x20'}
+  promql_expr_test:
+  - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 2m, exp_samples: []}
+  - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 4m, exp_samples: []}
+  - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 6m, exp_samples: [{labels: '{alertname="GossipStoreDown"}', value: 1}]}
+  - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
+    eval_time: 14m
+    exp_samples:
+    - {labels: '{alertname="GossipStoreDown"}', value: 1}
+    - {labels: '{alertname="GossipTakeoverPending"}', value: 1}
+    - {labels: '{alertname="GossipTakeoversCancelled"}', value: 1}

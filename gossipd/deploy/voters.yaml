@@ -1,4 +1,5 @@
-# Three voters of a gossip cluster on Kubernetes, each with a disk of its own. They need a key:
+# Three voters of a gossip cluster on Kubernetes, each with a disk of its own, so that leases do not depend on the API server.
+# kubernetes.yaml is simpler, and needs no disks. The voters need a key:
 #
 #     (umask 077; gossipd keys new > ring)
 #     kubectl create secret generic gossip-keys --from-file ring

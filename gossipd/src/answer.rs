@@ -7,6 +7,7 @@ mod lease;
 mod own;
 mod pool;
 mod state;
+mod store;
 
 use std::fmt;
 use std::str::FromStr;
@@ -25,6 +26,7 @@ pub(crate) use lease::{Held, HeldState, Lease, Leases, Released};
 pub(crate) use own::Own;
 pub(crate) use pool::{LeaseHolder, Peer, Peers};
 pub(crate) use state::{Entries, Entry, StateChange, StateSize, StateSizes, Value, Written};
+pub(crate) use store::{Store, Takeover};
 
 /// Why a request was refused: an error code for programs, and advice for people.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -56,12 +58,13 @@ impl Problem {
 
     pub(crate) fn no_voters() -> Self {
         let message = "this cluster has no voters, so it has no leases and no verdicts: for those, start 1, 3 or 5 members with \
-                       --data and the same --voters";
+                       --data and the same --voters, or give all members a --store";
         Self::new(StatusCode::NOT_FOUND, Self::NO_VOTERS, message)
     }
 
     pub(crate) fn joining() -> Self {
-        let message = "this member has not caught up with the cluster yet: check its seeds if that lasts";
+        let message =
+            "this member has not caught up with the cluster yet: if that lasts, run `gossipd doctor`";
         Self::new(StatusCode::SERVICE_UNAVAILABLE, "joining", message)
     }
 

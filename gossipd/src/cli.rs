@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use clap::{Arg, Args as _, CommandFactory as _, Parser, Subcommand};
 
 use crate::args::Run;
-use crate::command::{self, Shell, doctor, keys, lease, members, own, pool, voters, wait, watch, why};
+use crate::command::{self, Shell, doctor, keys, lease, members, own, pool, store, voters, wait, watch, why};
 use crate::failure::Failure;
 use crate::settings::{Settings, with_variable};
 use crate::{run, socket};
@@ -56,7 +56,7 @@ pub(crate) enum Command {
     Why(why::Why),
     /// Remove a crashed member from a cluster without voters now, instead of after --forget-after. If it is alive, it rejoins
     Forget(members::Forget),
-    /// Check seeds, voters, disk, CPU, clocks and keys, and say how to fix problems. Status 1 if there are any
+    /// Check seeds, store, voters, disk, CPU, clocks and keys, and say how to fix problems. Status 1 if there are any
     Doctor,
     /// Print events as they happen
     Watch(watch::Watch),
@@ -67,6 +67,11 @@ pub(crate) enum Command {
     Lease(lease::Lease),
     /// Show the health of the voters, or change them
     Voters(voters::Voters),
+    /// Show this member's contact with its --store, write the initial record, or take over from lost voters
+    Store {
+        #[command(subcommand)]
+        command: Option<store::Store>,
+    },
     /// Make a key for the cluster, or see who uses which
     #[command(subcommand)]
     Keys(keys::Keys),
@@ -118,7 +123,8 @@ pub(crate) fn command() -> clap::Command {
         command.mut_arg("cluster", |cluster| cluster.required(false))
     };
     let command = Args::command().mut_arg("socket", with_variable);
-    command.mut_subcommand("run", run).mut_subcommand("settings", settings)
+    let store = |store: clap::Command| store.mut_subcommand("init", |init| init.mut_args(with_variable));
+    command.mut_subcommand("run", run).mut_subcommand("settings", settings).mut_subcommand("store", store)
 }
 
 /// Does what the command line says, and returns the exit status.
@@ -146,6 +152,7 @@ pub(crate) fn dispatch(args: Args, settings: Settings) -> Result<ExitCode, Failu
             Command::Wait(wait) => wait.run(&shell).await?,
             Command::Lease(lease) => return lease.run(&shell).await,
             Command::Voters(voters) => voters.run(&shell).await?,
+            Command::Store { command } => store::run(command, &shell).await?,
             Command::Keys(keys) => keys.run(&shell).await?,
             Command::Meta(meta) => meta.run(&shell).await?,
             Command::State(state) => state.run(&shell).await?,

@@ -205,7 +205,9 @@ async fn why_late(node: &Node, lease: &LeaseName) -> Problem {
     loop {
         let view = match node.view().await {
             Ok(Some(view)) => view,
-            Ok(None) => return late("there are no voters yet: start all nodes of --voters"),
+            Ok(None) => {
+                return late("there are no voters yet: start all nodes of --voters, or see `gossipd store`");
+            }
             Err(stopped) => return stopped.into(),
         };
         match view.leases.get(lease) {

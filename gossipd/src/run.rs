@@ -38,7 +38,7 @@ const HANDOVER_FLUSH_TIMEOUT: Duration = Duration::from_millis(100);
 /// Runs a member until it has left the cluster, or has to stop.
 pub(crate) async fn run(args: &Run, socket: Option<PathBuf>, mut settings: Settings) -> Result<(), Failure> {
     settings::refuse_unknown()?;
-    let config = args.config()?;
+    let (config, builder) = (args.config()?, args.builder()?);
     init_log(&args.log)?;
     let mut signals = Signals::new()?;
     signals::reap_orphans()?;
@@ -53,7 +53,9 @@ pub(crate) async fn run(args: &Run, socket: Option<PathBuf>, mut settings: Setti
     let metadata = OwnMetadata::load(args.metadata()?, args.node.data.as_deref())?;
     let handover_path = handover::path(socket.path());
     let (handover, holders) = take_handover(&handover_path);
-    let start = start(args.builder(metadata.initial()), handover, &systemd);
+    let builder =
+        metadata.initial().iter().fold(builder, |builder, (key, value)| builder.metadata(key, value));
+    let start = start(builder, handover, &systemd);
     let node = tokio::select! {
         node = start => node.map_err(Failure::system("this member cannot start"))?,
         _ = signals.next() => return Ok(()),

@@ -8,11 +8,25 @@ use std::process::Command;
 use std::time::Duration;
 
 use gossip::Node;
+use gossip::store::{Store, StoreError, Version};
 
 const RULES: [&str; 2] =
     [include_str!("../alerts/gossip.rules.yml"), include_str!("../alerts/leases.rules.yml")];
 const CASES: &str = include_str!("../alerts/gossip.test.yml");
 const MANUAL: &str = include_str!("../../docs/gossipd.md");
+
+/// Only a node with a store has its metrics.
+struct Unreachable;
+
+impl Store for Unreachable {
+    async fn read(&mut self) -> Result<Option<(Version, Vec<u8>)>, StoreError> {
+        Err(StoreError::new("unreachable"))
+    }
+
+    async fn swap(&mut self, _: Option<&Version>, _: &[u8]) -> Result<Option<Version>, StoreError> {
+        Err(StoreError::new("unreachable"))
+    }
+}
 
 /// All names of figures in a text.
 fn figures(text: &str) -> BTreeSet<&str> {
@@ -26,12 +40,13 @@ async fn rules_and_queries_name_figures_that_members_have() {
     let one =
         Node::builder("demo", "one").founders(["one"]).data_dir(disk.path()).start_on_thread().await.unwrap();
     let two = Node::builder("demo", "two").seed(one.addr().to_string()).start_on_thread().await.unwrap();
+    let three = Node::builder("other", "three").store(Unreachable).start_on_thread().await.unwrap();
     let _lease = one.acquire("leader").await.unwrap();
     let mut named: BTreeSet<&str> = RULES.iter().flat_map(|rules| figures(rules)).collect();
     named.extend(figures(CASES));
     // Round trips and clocks are known after some heartbeats.
     for _ in 0..1_000 {
-        let text = one.metrics().await.unwrap().to_string();
+        let text = format!("{}{}", one.metrics().await.unwrap(), three.metrics().await.unwrap());
         named.retain(|name| !figures(&text).contains(name));
         if named.is_empty() {
             two.shutdown().await;

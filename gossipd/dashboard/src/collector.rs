@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use gossip::report::{Counters, Member, MemberClock, Report, Standing, Storage, Suspicion, View, Voter};
 use gossip::state::Status;
+use gossip::store::StoreStatus;
 use gossip::{HeldOpinion, Node, NodeId, Opinion, Stopped, Verdict};
 
 use crate::event_log::EventLog;
@@ -50,6 +51,8 @@ pub struct Story {
     pub(crate) founders_missing: Vec<NodeId>,
     pub(crate) standing: Option<Standing>,
     pub(crate) storage: Option<Storage>,
+    /// The status of the external store, if the node has one.
+    pub(crate) store: Option<StoreStatus>,
     pub(crate) counters: Counters,
     /// How far this host's clock is ahead of the cluster time.
     pub(crate) ahead: Option<[f64; 2]>,
@@ -86,6 +89,7 @@ impl Story {
             founders_missing: Vec::new(),
             standing: None,
             storage: None,
+            store: None,
             counters: Counters::default(),
             ahead: None,
             clocks: Vec::new(),
@@ -209,6 +213,7 @@ impl Story {
             )),
         ];
         reports.iter().flatten().for_each(|report| self.hear(at, report));
+        self.store = node.store_status().await?;
         self.others = all - members.len();
         self.data.clear();
         for (id, state) in node.state().snapshot().iter() {

@@ -148,6 +148,8 @@ pub struct Own {
     pub standing: Option<Standing>,
     /// The state of its storage.
     pub storage: Option<Storage>,
+    /// Whether its requests to the external store succeed. Null if it has no store.
+    pub store_works: Option<bool>,
     /// Its counters.
     pub counters: Counters,
 }

@@ -39,7 +39,12 @@ impl Story {
                 leases: view.leases.clone(),
             }),
             news: self.news.read(now),
-            own: Own { standing: self.standing, storage: self.storage, counters: self.counters },
+            own: Own {
+                standing: self.standing,
+                storage: self.storage,
+                store_works: self.store.as_ref().map(|store| store.error.is_none()),
+                counters: self.counters,
+            },
             clocks: self.clock_rows(),
         }
     }

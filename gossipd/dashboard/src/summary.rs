@@ -38,6 +38,7 @@ impl Summary {
     ) -> Self {
         let mut writer = Writer::default();
         own_problems(&mut writer, collector);
+        store_problems(&mut writer, collector);
         voter_problems(&mut writer, collector);
         let in_state = |state: State| -> Vec<&NodeId> {
             members.iter().filter(|(_, of, ..)| *of == state).map(|(node, ..)| *node).collect()
@@ -110,6 +111,32 @@ fn own_problems(writer: &mut Writer, collector: &Story) {
     }
 }
 
+/// Adds the problems of the external store.
+fn store_problems(writer: &mut Writer, collector: &Story) {
+    let Some(store) = &collector.store else { return };
+    if let Some(error) = &store.error {
+        let outlook = match store.vouches_for {
+            Some(left) if !left.is_zero() => format!(", and stops renewing leases in {} s", left.as_secs()),
+            _ => String::new(),
+        };
+        let text =
+            Phrase::default().name(&collector.own).say(&format!(" cannot use the store{outlook}: {error}"));
+        writer.push(Mood::Bad, text);
+    }
+    if let Some(takeover) = &store.takeover {
+        let cause = if takeover.record_lost {
+            " found the record in the store missing or rolled back"
+        } else {
+            " hears no majority of the voters"
+        };
+        let outlook = match takeover.remaining {
+            Some(left) => format!(", so a member takes over in {} s", left.as_secs()),
+            None => ", and waits for an operator to order a takeover".to_owned(),
+        };
+        writer.push(Mood::Bad, Phrase::default().name(&takeover.by).say(cause).say(&outlook));
+    }
+}
+
 /// Adds the problems of the voters.
 fn voter_problems(writer: &mut Writer, collector: &Story) {
     let Some(votes) = &collector.votes else {
@@ -140,6 +167,8 @@ fn voter_problems(writer: &mut Writer, collector: &Story) {
             Mood::Bad,
             text.say("nothing can be decided any more: a majority of the voters have lost their storage"),
         );
+    } else if votes.may_fail.is_none() && collector.store.is_some() {
+        writer.push(Mood::Bad, text.say("nothing can be decided, since too few voters are well"));
     } else if votes.may_fail.is_none() {
         let text =
             text.say("nothing can be decided, since too few voters are well: bring back ").names(&unhealthy);

@@ -196,13 +196,13 @@ function clocks({ clocks }) {
 
 /** The counters of the last few overviews, for computing rates. */
 let samples = []
-function own({ own: { standing, storage, counters }, now }) {
+function own({ own: { standing, storage, store_works, counters }, now }) {
   if (samples.length && samples.at(-1).sent_bytes > counters.sent_bytes) samples = []
   samples = [...samples.slice(-10), { ...counters, now }]
   const [first, last] = [samples[0], samples.at(-1)]
   const rate = what => last.now > first.now ? `${((last[what] - first[what]) / (last.now - first.now) / 1e3).toFixed(1)} kB/s` : '…'
   const rows = [
-    ['quorum status', standing && words(standing)], ['storage', storage],
+    ['quorum status', standing && words(standing)], store_works === null ? ['storage', storage] : ['store', store_works ? 'works' : 'fails'],
     ['sends', rate('sent_bytes')], ['receives', rate('received_bytes')],
     ['rejected datagrams', counters.rejected], ['paused for', time(counters.paused_us / 1e6)],
   ]

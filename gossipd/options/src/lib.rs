@@ -16,7 +16,7 @@ use self::value::{addr, duration, duration_or_never, names, part};
 pub struct NodeOptions {
     /// Name of the cluster. Nodes ignore datagrams from clusters with another name
     #[arg(long)]
-    cluster: String,
+    pub cluster: String,
     /// Name of this member, unique in the cluster, and the same after a restart
     #[arg(long)]
     name: String,
@@ -34,6 +34,16 @@ pub struct NodeOptions {
     /// the command `voters`
     #[arg(long, visible_alias = "founders", value_name = "NAMES", value_delimiter = ',', value_parser = part)]
     voters: Vec<String>,
+    /// Let the voters choose and replace themselves after the bootstrap, among the members with --data. Give it to all of them
+    #[arg(long)]
+    auto_voters: bool,
+    /// How long a voter must be unhealthy before --auto-voters replaces it [default: 5m]
+    #[arg(long, value_name = "DURATION", value_parser = duration)]
+    replace_voter_after: Option<Duration>,
+    /// With a store: for how long voters renew leases while it is away, and how long the others wait before they replace a lost
+    /// majority of the voters. With `never`, an operator orders that [default: 60s, at least 10 lease lengths]
+    #[arg(long, value_name = "DURATION|never", value_parser = duration_or_never)]
+    store_grace: Option<Duration>,
     /// Directory for this member's state. Voters need one, on a local disk that outlives the process
     #[arg(long, value_name = "DIR")]
     pub data: Option<PathBuf>,
@@ -150,11 +160,18 @@ impl NodeOptions {
         config = self.state_total_max.into_iter().fold(config, ConfigBuilder::state_total_max);
         config = self.state_rate.into_iter().fold(config, ConfigBuilder::state_rate);
         config = self.state_kept.into_iter().fold(config, ConfigBuilder::state_kept);
+        if let Some(time) = self.replace_voter_after {
+            config = config.replace_voter_after(time);
+        }
+        if let Some(grace) = self.store_grace {
+            config = config.store_grace(grace);
+        }
         if let Some(genesis) = self.abandon_history {
             config = config.abandon_history(genesis);
         }
         config
             .founders(names(&self.voters))
+            .auto_voters(self.auto_voters)
             .threshold(self.threshold)
             .probe_relays(self.probe_relays)
             .readmit_voters(self.readmit_voters)

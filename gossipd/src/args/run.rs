@@ -5,6 +5,7 @@ use std::net::SocketAddr;
 use gossip::{Builder, Config, Metadata};
 use gossip_options::NodeOptions;
 
+use super::StoreOptions;
 use super::value::{addr, pair};
 use crate::failure::Failure;
 
@@ -13,6 +14,8 @@ use crate::failure::Failure;
 pub(crate) struct Run {
     #[command(flatten)]
     pub(crate) node: NodeOptions,
+    #[command(flatten)]
+    store: StoreOptions,
     /// Address for HTTP: on loopback the page, all that can be read, and metrics; elsewhere only health and metrics [default: none]
     #[arg(long, value_name = "IP:PORT", value_parser = addr)]
     pub(crate) http: Option<SocketAddr>,
@@ -22,6 +25,9 @@ pub(crate) struct Run {
     /// Failure domain of this member, such as an availability zone or a rack. See `gossipd place --across-zones`
     #[arg(long)]
     zone: Option<String>,
+    /// Machine that this member runs on. Voters that are chosen automatically are spread over zones and hosts
+    #[arg(long)]
+    host: Option<String>,
     /// This member's share of the keys that `gossipd place` assigns, relative to other members. With 0 it gets none
     #[arg(long, default_value_t = 1)]
     weight: u32,
@@ -48,6 +54,7 @@ impl Run {
         let weight = self.weight.to_string();
         let reserved = [
             self.zone.as_deref().filter(|zone| !zone.is_empty()).map(|zone| ("--zone", Metadata::ZONE, zone)),
+            self.host.as_deref().filter(|host| !host.is_empty()).map(|host| ("--host", Metadata::HOST, host)),
             (self.weight != 1).then_some(("--weight", Metadata::WEIGHT, &*weight)),
             self.not_ready.then_some(("--not-ready", Metadata::READY, "false")),
         ];
@@ -61,8 +68,12 @@ impl Run {
         Ok(metadata)
     }
 
-    /// Describes the member.
-    pub(crate) fn builder(&self, metadata: &Metadata) -> Builder {
-        metadata.iter().fold(self.node.builder(), |builder, (key, value)| builder.metadata(key, value))
+    /// Describes the member, without its metadata.
+    pub(crate) fn builder(&self) -> Result<Builder, Failure> {
+        let builder = self.node.builder();
+        Ok(match self.store.open(Some(&self.node.cluster))? {
+            Some(store) => builder.store(store),
+            None => builder,
+        })
     }
 }

@@ -9,6 +9,7 @@ pub(crate) mod own;
 pub(crate) mod pool;
 pub(crate) mod settings;
 pub(crate) mod state;
+pub(crate) mod store;
 pub(crate) mod voters;
 pub(crate) mod wait;
 pub(crate) mod watch;

@@ -63,7 +63,7 @@ impl Session {
         match client.get("/v1/leases").await?.parse::<Leases>()?.length() {
             Some(length) => check_grace(task.grace, length)?,
             None => log.write_once(
-                "this cluster has no voters yet, so no lease can be granted: start 3 or 5 members with --voters and --data",
+                "this cluster has no voters yet, so no lease can be granted: it needs 3 or 5 members with --voters and --data, or a --store that answers",
             ),
         }
         let wait = deadline.left().map(|wait| format!("&wait={}ms", wait.as_micros().div_ceil(1000)));

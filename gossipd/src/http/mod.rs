@@ -15,6 +15,7 @@ mod request;
 mod routes;
 pub(crate) mod serve;
 mod state;
+mod store;
 mod watch;
 
 pub(crate) use routes::router;

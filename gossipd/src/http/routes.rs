@@ -9,7 +9,7 @@ use gossip_page::{FILES, STREAM};
 use super::overview::{self, Overviews};
 use super::request::REQUEST_MAX;
 use super::watch::Watcher;
-use super::{about, changes, events, health, key_values, leases, members, pool, state};
+use super::{about, changes, events, health, key_values, leases, members, pool, state, store};
 use crate::access::{AppState, ToRead};
 use crate::answer::Problem;
 
@@ -34,6 +34,8 @@ fn table() -> Vec<(String, MethodRouter<AppState>)> {
         ("v1/clocks", get(state::clocks)),
         ("v1/counters", get(state::counters)),
         ("v1/settings", get(state::settings)),
+        ("v1/store", get(store::status)),
+        ("v1/store/takeover", post(store::take_over)),
         ("v1/events", get(events::events)),
         ("v1/leases", get(leases::leases)),
         // Names of leases may contain slashes.

@@ -52,7 +52,10 @@ impl Agent {
         let mut run = gossipd();
         run.arg("--socket").arg(dir.join("api.sock"));
         run.args(["run", "--cluster", "test", "--bind", "127.0.0.1:0", "--name", name]);
-        run.arg("--data").arg(dir.join("data")).args(more).stderr(Stdio::null());
+        if !more.contains(&"--store") {
+            run.arg("--data").arg(dir.join("data"));
+        }
+        run.args(more).stderr(Stdio::null());
         if let Some(seed) = seed {
             run.arg("--seeds").arg(seed.addr());
         }

@@ -8,10 +8,10 @@ use serde_json::Value;
 use crate::agents::{Agent, gossipd};
 
 /// What the doctor has found, as `state: message` for each check.
-struct Findings(Vec<Value>);
+pub(crate) struct Findings(Vec<Value>);
 
 impl Findings {
-    fn of(agent: &Agent) -> Self {
+    pub(crate) fn of(agent: &Agent) -> Self {
         let output = agent.run(&["doctor", "--json"]);
         let all: Vec<Value> =
             serde_json::from_slice(&output.stdout).unwrap_or_else(|error| panic!("{error}: {output:?}"));
@@ -20,7 +20,7 @@ impl Findings {
         Self(all)
     }
 
-    fn about(&self, check: &str) -> Vec<String> {
+    pub(crate) fn about(&self, check: &str) -> Vec<String> {
         let word = |finding: &Value, field: &str| finding[field].as_str().expect("a word").to_owned();
         let of = self.0.iter().filter(|finding| finding["check"] == check);
         of.map(|finding| format!("{}: {}", word(finding, "state"), word(finding, "message"))).collect()

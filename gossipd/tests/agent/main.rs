@@ -16,3 +16,4 @@ mod pool;
 mod proxies;
 mod released;
 mod state;
+mod store;

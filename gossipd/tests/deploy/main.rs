@@ -6,7 +6,7 @@
 //!     cargo test -p gossipd --test deploy -- --ignored
 //!
 //! What only a real engine shows is not tested: images, the order of containers in a pod, volumes that arrive late.
-//! `.ci/manifests` applies the files to a Kubernetes control plane.
+//! `.ci/manifests` applies the files to a Kubernetes control plane, and `benches/pods` runs the pods of kubernetes.yaml.
 #![cfg(target_os = "linux")]
 #![allow(clippy::unwrap_used, clippy::expect_used, reason = "helpers of tests may panic as tests do")]
 
@@ -30,6 +30,7 @@ use tempfile::TempDir;
 
 const VOTERS: &str = include_str!("../../deploy/voters.yaml");
 const SIDECAR: &str = include_str!("../../deploy/sidecar.yaml");
+const KUBERNETES: &str = include_str!("../../deploy/kubernetes.yaml");
 const COMPOSE: &str = include_str!("../../deploy/compose.yaml");
 const DOCKERFILE: &str = include_str!("../../deploy/Dockerfile");
 const UNIT: &str = include_str!("../../deploy/gossipd.service");
@@ -150,7 +151,7 @@ fn services_of_the_compose_file_form_a_cluster() {
 fn images_are_local_and_tagged_with_this_version() {
     let own = concat!("localhost/gossipd:", env!("CARGO_PKG_VERSION"));
     assert!(DOCKERFILE.contains(&format!("--tag {own} ")), "the Dockerfile does not name {own}");
-    for file in [VOTERS, SIDECAR, COMPOSE] {
+    for file in [VOTERS, SIDECAR, KUBERNETES, COMPOSE] {
         let images: Vec<_> = file.lines().filter_map(|line| line.trim().strip_prefix("image: ")).collect();
         assert!(images.contains(&own), "{images:?} lacks {own}");
         assert!(

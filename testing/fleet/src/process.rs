@@ -128,6 +128,29 @@ impl Process {
         anyhow::bail!("only Unix can pause a process")
     }
 
+    /// Sends SIGTERM.
+    ///
+    /// # Errors
+    ///
+    /// The signal cannot be sent.
+    #[cfg(unix)]
+    pub fn terminate(&self) -> anyhow::Result<()> {
+        self.signal(rustix::process::Signal::TERM)
+    }
+
+    /// Whether the process has exited. Its id stays valid.
+    ///
+    /// # Errors
+    ///
+    /// Waiting for the process fails.
+    #[cfg(unix)]
+    pub fn has_ended(&self) -> anyhow::Result<bool> {
+        use rustix::process::{Pid, WaitId, WaitIdOptions, waitid};
+        let options = WaitIdOptions::EXITED | WaitIdOptions::NOHANG | WaitIdOptions::NOWAIT;
+        let status = waitid(WaitId::Pid(Pid::from_child(&self.child)), options);
+        Ok(status.context("cannot wait for a process")?.is_some())
+    }
+
     #[cfg(unix)]
     fn signal(&self, signal: rustix::process::Signal) -> anyhow::Result<()> {
         use rustix::process::{Pid, kill_process};

@@ -30,7 +30,8 @@ fn standing(state: &AgentState) -> Finding {
             "this member was declared dead, and is coming back: see what stopped it before",
         ),
         _ if !state.own.ready => {
-            Finding::wrong(CHECK, "this member has not met the cluster yet: see the seeds")
+            let source = if state.store.is_some() { "store" } else { "seeds" };
+            Finding::wrong(CHECK, format!("this member has not met the cluster yet: see the {source}"))
         }
         Standing::InQuorum => Finding::good(CHECK, "a majority of the voters vouches for this member"),
         _ => Finding::good(CHECK, "this member knows the cluster"),
@@ -53,6 +54,10 @@ fn voters(state: &AgentState) -> Finding {
     match (may_fail, voters.len()) {
         (None, _) => Finding::wrong(CHECK, message.clone()),
         (_, count) if well < count => Finding::wrong(CHECK, message.clone()),
+        (_, 1) if state.store.is_some() || state.setting("auto-voters") == Some("true") => Finding::note(
+            CHECK,
+            "there is one only, and nothing is decided without it: run at least three members that may vote",
+        ),
         (_, 1) => Finding::note(
             CHECK,
             "there is one only, and nothing is decided without it: name 3 or 5 with `gossipd voters`",
@@ -87,10 +92,11 @@ fn founders(state: &AgentState) -> Finding {
         (None, Some(voters)) => {
             Finding::wrong(CHECK, format!("none yet: {voters} must all run at once, with the same --voters"))
         }
+        (None, None) if state.store.is_some() => Finding::wrong(CHECK, "none yet: see the store"),
         (None, None) => Finding::note(
             CHECK,
             "none. Membership and pools need none, but only voters grant leases and declare members dead: for that, start 1, 3 or 5 \
-             members with --data and the same --voters",
+             members with --data and the same --voters, or give all members a --store",
         ),
     }
 }

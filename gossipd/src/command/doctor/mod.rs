@@ -6,6 +6,7 @@ mod host;
 mod seeds;
 mod sends;
 mod state;
+mod store;
 
 use std::process::ExitCode;
 
@@ -23,6 +24,9 @@ pub(crate) async fn run(shell: &Shell) -> Result<ExitCode, Failure> {
     findings.extend(host::check(&state));
     findings.push(sends::check(&state));
     findings.extend(cluster::check(&state));
+    if let Some(store) = &state.store {
+        findings.extend(store::check(store, state.view.as_ref().map_or(0, |view| view.voters.len())));
+    }
     findings.sort_by_key(|finding| finding.state);
     if shell.json {
         let json =

@@ -27,7 +27,8 @@ const ANSWER_TIMEOUT: Duration = Duration::from_millis(700);
 pub(crate) async fn check(state: &AgentState) -> Vec<Finding> {
     let seeds = state.setting("seeds").unwrap_or_default();
     let seeds: Vec<&str> = seeds.split(',').map(str::trim).filter(|seed| !seed.is_empty()).collect();
-    if seeds.is_empty() {
+    // The record in a store has the voters' addresses.
+    if seeds.is_empty() && state.store.is_none() {
         return vec![Finding::note(
             CHECK,
             "none, so this member finds nobody by itself: give all members the same --seeds",

@@ -2,7 +2,7 @@
 
 use gossip::report::Report;
 
-use crate::answer::{EventRecord, Own};
+use crate::answer::{EventRecord, Own, Store};
 use crate::client::{Answer, Client};
 use crate::failure::Failure;
 use crate::settings::Settings;
@@ -19,6 +19,7 @@ pub(super) struct AgentState {
     pub(super) votes: Option<Report>,
     pub(super) view: Option<gossip::report::View>,
     pub(super) keys: Option<Report>,
+    pub(super) store: Option<Store>,
 }
 
 impl AgentState {
@@ -33,6 +34,7 @@ impl AgentState {
             votes: if_any(agent.get("/v1/votes").await)?,
             view: if_any(agent.get("/v1/view").await)?,
             keys: if_any(agent.get("/v1/keys").await)?,
+            store: if_any(agent.get("/v1/store").await)?,
         })
     }
 

@@ -1,0 +1,279 @@
+//! The record as the value of one key, through the JSON gateway of etcd's v3 API.
+
+use std::path::PathBuf;
+use std::time::Duration;
+
+use base64ct::{Base64, Encoding as _};
+use gossip::store::{Store, StoreError, Version};
+use hyper::header::{AUTHORIZATION, HeaderValue};
+use hyper::{Request, StatusCode};
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
+use serde_json::{Value, json};
+use tokio::time::Instant;
+
+use crate::endpoint::{self, CALL_TIMEOUT, Endpoint, Failure, Response};
+use crate::error::SetupError;
+use crate::file;
+use crate::tls::Tls;
+
+/// How long one of several endpoints may take before the next is tried.
+const ENDPOINT_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// Parts of etcd's error messages, and what to do about each.
+const ADVICE: [(&str, &str); 8] = [
+    ("user name is empty", "etcd has authentication on: give a user and a password"),
+    ("authentication failed", "check the user and the password"),
+    ("permission denied", "give the user a role with readwrite permission on the key"),
+    (
+        "CommonName",
+        "with authentication on, etcd's JSON gateway needs a client certificate without a common name",
+    ),
+    (
+        "database space exceeded",
+        "compact and defragment etcd, disarm its alarm, and set --auto-compaction-retention",
+    ),
+    ("too large", "raise etcd's --max-request-bytes"),
+    ("no leader", "this member of etcd has no contact with a majority"),
+    ("HTTPS", "the server expects TLS: give its CA certificate"),
+];
+
+/// A [`Store`] in one key of etcd 3.4 or later.
+///
+/// Requests go to one endpoint for as long as it works, and then to the next. Turn on etcd's automatic compaction, since it
+/// otherwise keeps every version of the record.
+///
+/// ```no_run
+/// use gossip_store::{Etcd, Tls};
+///
+/// let store = Etcd::new(["db1:2379", "db2:2379", "db3:2379"], "gossip/orders")?
+///     .with_tls(Tls::new("ca.crt").with_client_certificate("client.crt", "client.key"))?
+///     .with_user("orders", "password.txt")?;
+/// # Ok::<(), gossip_store::SetupError>(())
+/// ```
+#[derive(Debug)]
+pub struct Etcd {
+    endpoints: Vec<Endpoint>,
+    /// The index of the endpoint to try first.
+    preferred: usize,
+    /// In base64.
+    key: String,
+    tls: Option<Tls>,
+    /// The user's name and password file.
+    user: Option<(String, PathBuf)>,
+    token: Option<HeaderValue>,
+}
+
+#[derive(Deserialize)]
+struct Header {
+    revision: String,
+}
+
+/// The gateway omits fields that are empty or false. Demanding the header keeps another server's `{}` from meaning "no record".
+#[derive(Deserialize)]
+struct Range {
+    #[serde(rename = "header")]
+    _header: Header,
+    #[serde(default)]
+    kvs: Vec<Entry>,
+}
+
+#[derive(Deserialize)]
+struct Entry {
+    mod_revision: String,
+    #[serde(default)]
+    value: String,
+}
+
+#[derive(Deserialize)]
+struct Transaction {
+    header: Header,
+    #[serde(default)]
+    succeeded: bool,
+}
+
+#[derive(Deserialize)]
+struct Authenticated {
+    token: String,
+}
+
+/// Whether a request changes the record.
+#[derive(Clone, Copy, PartialEq)]
+enum Access {
+    Read,
+    Write,
+}
+
+impl Etcd {
+    /// Uses `key` in the etcd cluster whose members are at these endpoints, each `HOST:PORT`. This does not connect yet.
+    ///
+    /// # Errors
+    ///
+    /// There is no endpoint, one is invalid, or the key is empty.
+    pub fn new(endpoints: impl IntoIterator<Item = impl AsRef<str>>, key: &str) -> Result<Self, SetupError> {
+        let endpoints: Vec<_> =
+            endpoints.into_iter().map(|address| Endpoint::new(address.as_ref())).collect::<Result<_, _>>()?;
+        if endpoints.is_empty() {
+            return Err(SetupError("etcd needs at least one endpoint, such as db1:2379".to_owned()));
+        }
+        if key.is_empty() {
+            return Err(SetupError("etcd needs a key for the record, such as gossip/orders".to_owned()));
+        }
+        let key = Base64::encode_string(key.as_bytes());
+        Ok(Self { endpoints, preferred: 0, key, tls: None, user: None, token: None })
+    }
+
+    /// Connects with TLS.
+    ///
+    /// # Errors
+    ///
+    /// A file cannot be used.
+    pub fn with_tls(self, tls: Tls) -> Result<Self, SetupError> {
+        tls.connector()?;
+        Ok(Self { tls: Some(tls), ..self })
+    }
+
+    /// Authenticates as this user whenever etcd asks for it. The password is read again each time, so it may rotate. Without TLS it
+    /// is sent in the clear.
+    ///
+    /// # Errors
+    ///
+    /// The name is empty, or the file cannot be read.
+    pub fn with_user(self, name: &str, password_file: impl Into<PathBuf>) -> Result<Self, SetupError> {
+        if name.is_empty() {
+            return Err(SetupError("the name of etcd's user is empty".to_owned()));
+        }
+        let password_file = password_file.into();
+        file::read("the password", &password_file)?;
+        Ok(Self { user: Some((name.to_owned(), password_file)), ..self })
+    }
+
+    /// Tries each endpoint at most once. A write that may have arrived is not repeated: it would then conflict with itself.
+    async fn call<T: DeserializeOwned>(
+        &mut self,
+        access: Access,
+        path: &str,
+        body: &Value,
+    ) -> Result<T, StoreError> {
+        let (count, deadline) = (self.endpoints.len(), Instant::now() + CALL_TIMEOUT);
+        let mut earlier = String::new();
+        let mut left = count;
+        loop {
+            let at = self.preferred;
+            // Before the await, so that the next call moves on if this future is dropped.
+            self.preferred = (at + 1) % count;
+            let until = if count == 1 { deadline } else { deadline.min(Instant::now() + ENDPOINT_TIMEOUT) };
+            let mut failure = match self.call_endpoint(at, path, body, until).await {
+                Ok(answer) => {
+                    self.preferred = at;
+                    return Ok(answer);
+                }
+                Err(failure) => failure,
+            };
+            left -= 1;
+            let has_time = Instant::now() + ENDPOINT_TIMEOUT <= deadline;
+            if left == 0
+                || !has_time
+                || failure.retry_after.is_some()
+                || (failure.sent && access == Access::Write)
+            {
+                failure.message += &earlier;
+                return Err(failure.into_error(format_args!("etcd at {}", self.endpoints[at])));
+            }
+            earlier = format!("; at {}: {}{earlier}", self.endpoints[at], failure.message);
+        }
+    }
+
+    async fn call_endpoint<T: DeserializeOwned>(
+        &mut self,
+        at: usize,
+        path: &str,
+        body: &Value,
+        deadline: Instant,
+    ) -> Result<T, Failure> {
+        let mut response = self.post(at, path, body, deadline).await?;
+        if needs_token(&response) {
+            self.token = None;
+            if let Some((name, password_file)) = &self.user {
+                let login = json!({"name": name, "password": file::read("the password", password_file)?});
+                let answer = self.post(at, "/v3/auth/authenticate", &login, deadline).await;
+                // The request itself was refused, so another endpoint may get it.
+                let Authenticated { token } = answer
+                    .and_then(|answer| parse(&answer))
+                    .map_err(|failure| Failure { sent: false, ..failure })?;
+                self.token = endpoint::secret(&token);
+                response = self.post(at, path, body, deadline).await?;
+            }
+        }
+        parse(&response)
+    }
+
+    async fn post(
+        &mut self,
+        at: usize,
+        path: &str,
+        body: &Value,
+        deadline: Instant,
+    ) -> Result<Response, Failure> {
+        // With this header, a member without a leader fails at once.
+        let mut request = Request::post(path).header("grpc-metadata-hasleader", "true");
+        if let Some(token) = &self.token {
+            request = request.header(AUTHORIZATION, token);
+        }
+        self.endpoints[at].send(self.tls.as_ref(), request, body.to_string().into(), deadline).await
+    }
+}
+
+impl Store for Etcd {
+    /// A range request is linearizable unless it asks to be serializable.
+    async fn read(&mut self) -> Result<Option<(Version, Vec<u8>)>, StoreError> {
+        let range: Range = self.call(Access::Read, "/v3/kv/range", &json!({"key": self.key})).await?;
+        let Some(entry) = range.kvs.into_iter().next() else { return Ok(None) };
+        let record = Base64::decode_vec(&entry.value)
+            .map_err(|_| StoreError::new("etcd's answer is not base64: check the endpoints"))?;
+        Ok(Some((Version::new(entry.mod_revision), record)))
+    }
+
+    async fn swap(
+        &mut self,
+        expected: Option<&Version>,
+        record: &[u8],
+    ) -> Result<Option<Version>, StoreError> {
+        // A key that does not exist has the revision 0.
+        let revision = expected.map_or("0", Version::as_str);
+        let request = json!({
+            "compare": [{"key": self.key, "target": "MOD", "result": "EQUAL", "mod_revision": revision}],
+            "success": [{"request_put": {"key": self.key, "value": Base64::encode_string(record)}}],
+        });
+        let answer: Transaction = self.call(Access::Write, "/v3/kv/txn", &request).await?;
+        Ok(answer.succeeded.then(|| Version::new(answer.header.revision)))
+    }
+}
+
+/// Whether etcd has refused a request because its token is missing, expired or older than the last change of a role.
+fn needs_token(response: &Response) -> bool {
+    let reasons = [
+        "user name is empty",
+        "invalid auth token",
+        "revision of auth store is old",
+        "revision in header is old",
+    ];
+    !response.status.is_success() && reasons.iter().any(|reason| response.message().contains(reason))
+}
+
+fn parse<T: DeserializeOwned>(response: &Response) -> Result<T, Failure> {
+    if response.status == StatusCode::OK {
+        return serde_json::from_slice(&response.body).map_err(|error| {
+            Failure::sent(format!("the answer is not etcd's: check the address ({error})"))
+        });
+    }
+    let message = response.message();
+    Err(response.refusal(match ADVICE.iter().find(|(part, _)| message.contains(part)) {
+        Some((_, advice)) => advice,
+        None if response.status == StatusCode::NOT_FOUND => {
+            "use the client port of etcd 3.4 or later, with --enable-grpc-gateway"
+        }
+        None if response.status == StatusCode::TOO_MANY_REQUESTS => "etcd is overloaded",
+        None => "check etcd's log",
+    }))
+}

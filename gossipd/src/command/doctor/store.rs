@@ -1,0 +1,65 @@
+//! Checks of the external store.
+
+use super::finding::Finding;
+use crate::answer::Store;
+
+const CHECK: &str = "store";
+/// The longest grace period, in seconds, that suits a cluster with one voter.
+const GRACE_FOR_ONE_VOTER: f64 = 15.0;
+
+/// `voters` is their number, or 0 before there are any.
+pub(super) fn check(store: &Store, voters: usize) -> Vec<Finding> {
+    let mut findings = vec![requests(store)];
+    findings.extend(store.takeover.as_ref().map(|takeover| Finding::wrong(CHECK, takeover.describe())));
+    if store.claims_removed > 0 {
+        let message = format!(
+            "this voter has cancelled {} takeovers: if that number grows, a member reaches the store but not the voters' UDP port",
+            store.claims_removed
+        );
+        findings.push(Finding::note(CHECK, message));
+    }
+    if voters == 1 && store.grace.is_none_or(|grace| grace > GRACE_FOR_ONE_VOTER) {
+        let message = "a crash of the only voter stops all leases for the grace period: with fewer than three members, use --store-grace 15s";
+        findings.push(Finding::note(CHECK, message));
+    }
+    findings
+}
+
+fn requests(store: &Store) -> Finding {
+    match (&store.error, store.vouches_for, store.last_success) {
+        (Some(error), Some(left), _) if left > 0.0 => {
+            Finding::wrong(CHECK, format!("{error}. This voter stops renewing leases in {left:.0} s"))
+        }
+        (Some(error), ..) => Finding::wrong(CHECK, error.clone()),
+        (None, _, None) => {
+            Finding::note(CHECK, format!("{} has not answered the first request yet", store.store))
+        }
+        (None, _, Some(age)) => {
+            let role = if store.voter { "" } else { ", and only voters keep reading" };
+            Finding::good(CHECK, format!("{} answered {age:.0} s ago{role}", store.store))
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::finding::State;
+    use super::*;
+
+    #[test]
+    fn each_risk_has_its_finding() {
+        let healthy = Store { last_success: Some(1.0), grace: Some(60.0), voter: true, ..Store::default() };
+        let failing = Store { error: Some("refused".to_owned()), vouches_for: Some(41.7), ..healthy.clone() };
+        for (store, voters, state, part) in [
+            (&healthy, 3, State::Good, "answered 1 s ago"),
+            (&healthy, 1, State::Note, "--store-grace 15s"),
+            (&Store { grace: Some(15.0), ..healthy.clone() }, 1, State::Good, "answered"),
+            (&Store { claims_removed: 2, ..healthy.clone() }, 3, State::Note, "cancelled 2 takeovers"),
+            (&failing, 3, State::Wrong, "refused. This voter stops renewing leases in 42 s"),
+        ] {
+            let findings = check(store, voters);
+            let worst = findings.iter().min_by_key(|finding| finding.state).expect("a finding");
+            assert!(worst.state == state && worst.message.contains(part), "{findings:?}");
+        }
+    }
+}

@@ -1,0 +1,108 @@
+//! Agents whose views are in a real etcd, and agents that choose their voters.
+
+use std::fs;
+use std::io::{BufRead as _, BufReader, Write as _};
+
+use serde_json::json;
+use servers::{Authority, EtcdCluster, installed, loopback};
+
+use crate::agents::{Agent, eventually, gossipd};
+use crate::doctor::Findings;
+
+/// The token with which a command gets the lease.
+fn token(agent: &Agent) -> u64 {
+    let said = agent.ask(&["lease", "hold", "job", "--wait", "60s", "--", "sh", "-c", "echo $GOSSIP_TOKEN"]);
+    said.trim().parse().expect("a token")
+}
+
+fn headline(agent: &Agent) -> String {
+    let mut stream = agent.connect();
+    stream.write_all(b"GET /v1/overview HTTP/1.0\r\nHost: localhost\r\n\r\n").expect("the agent reads");
+    let mut lines = BufReader::new(stream).lines().map_while(Result::ok);
+    let data =
+        lines.find_map(|line| serde_json::from_str::<serde_json::Value>(line.strip_prefix("data:")?).ok());
+    data.expect("an overview")["summary"].to_string()
+}
+
+#[test]
+fn an_operator_initialises_etcd_and_takes_over_from_a_lost_voter() {
+    if !installed("the test of gossipd with etcd", EtcdCluster::PROGRAMS) {
+        return;
+    }
+    let (ip, authority, dir) =
+        (loopback(), Authority::new().expect("openssl"), tempfile::tempdir().expect("a directory"));
+    let mut etcd = EtcdCluster::start(ip, 1, Some(&authority)).expect("etcd starts");
+    for command in ["user add root:secret", "auth enable"] {
+        etcd.etcdctl(&command.split(' ').collect::<Vec<_>>()).expect(command);
+    }
+    let (client, password) =
+        (authority.issue("client", "/O=test", ip).expect("openssl"), dir.path().join("password"));
+    fs::write(&password, "secret\n").expect("writable");
+    let store = format!("etcd://{}/gossip/test", etcd.endpoints()[0]);
+    let files = [authority.cert(), client.cert, client.key, password];
+    let [ca, cert, key, password] = files.each_ref().map(|path| path.to_str().expect("UTF-8"));
+    let tls = ["--etcd-ca", ca, "--etcd-cert", cert, "--etcd-key", key];
+    let access = [&tls[..], &["--etcd-user", "root", "--etcd-password-file", password]].concat();
+    let init = |options: &[&str]| {
+        let output = gossipd().args(["store", "init"]).env("GOSSIP_STORE", &store).args(options).output();
+        let output = output.expect("gossipd can be started");
+        (output.status.code(), String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
+    };
+    assert!(matches!(init(&tls), (Some(1), said) if said.contains("give a user and a password")));
+    assert_eq!(init(&access), (Some(0), "wrote the initial record\n".to_owned()));
+
+    // On a busy machine, shorter leases would cause evictions.
+    let options =
+        [&access[..], &["--store", &store, "--store-grace", "never", "--lease-length", "3s"]].concat();
+    let mut first = Agent::start("n1", None, &options);
+    let before = token(&first);
+    assert!(matches!(init(&access), (Some(0), said) if said.contains("stays as it is")));
+    let second = Agent::start("n2", None, &options);
+    second.ask(&["wait", "quorum", "--timeout", "60s"]);
+    let findings = Findings::of(&first);
+    assert!(findings.about("store").iter().any(|finding| finding.starts_with("good: etcd://")));
+    assert_eq!(findings.about("seeds"), [""; 0]);
+
+    let take_over = ["store", "take-over", "--voters-have-ended"];
+    assert_eq!(second.run(&take_over[..2]).status.code(), Some(2));
+    let refused = second.run(&take_over);
+    assert!(String::from_utf8_lossy(&refused.stderr).contains("hears a majority"), "{refused:?}");
+    first.kill();
+    second.until(&["store"], "run `gossipd store take-over`");
+    assert!(headline(&second).contains("waits for an operator"));
+    second.ask(&take_over);
+    assert!(token(&second) > before);
+    let status = second.json(&["store"]);
+    assert_eq!(
+        [&status["voter"], &status["takeovers"], &status["grace"]],
+        [&json!(true), &json!(1), &json!(null)]
+    );
+
+    // The request for a lease makes the voter use the store at once.
+    etcd.kill(0);
+    assert_eq!(second.run(&["lease", "hold", "other", "--wait", "0", "--", "true"]).status.code(), Some(75));
+    second.until(&["store"], "that the server runs");
+    assert!(Findings::of(&second).about("store")[0].starts_with("wrong: etcd at"));
+    eventually("the page has the error", || headline(&second).contains("cannot use the store"));
+}
+
+#[test]
+fn outside_a_pod_the_kubernetes_store_is_refused() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let mut run = Agent::command_to_run(dir.path(), "n1", None, &["--store", "kubernetes"]);
+    let output = run.env_remove("KUBERNETES_SERVICE_HOST").stderr(std::process::Stdio::piped()).output();
+    let output = output.expect("gossipd can be started");
+    assert_eq!(output.status.code(), Some(2));
+    assert!(String::from_utf8_lossy(&output.stderr).contains("not a Kubernetes pod"), "{output:?}");
+}
+
+#[test]
+fn with_auto_voters_one_initial_voter_becomes_three() {
+    let options = ["--auto-voters", "--lease-length", "3s", "--host", "rack-1"];
+    let first = Agent::start("n1", None, &[&options[..], &["--voters", "n1"]].concat());
+    let _others = ["n2", "n3"].map(|name| Agent::start(name, Some(&first), &options));
+    first.ask(&["wait", "quorum", "--timeout", "60s"]);
+    eventually("all three vote", || first.get("/v1/view")["voters"] == json!(["n1", "n2", "n3"]));
+    assert!(first.ask(&["members"]).contains("gossip.host=rack-1"));
+    assert_eq!(first.status("GET", "/v1/store"), (404, "not_found".to_owned()));
+}

@@ -1,0 +1,99 @@
+//! An etcd cluster.
+
+use std::net::Ipv4Addr;
+use std::path::PathBuf;
+use std::process::Command;
+
+use anyhow::{Context as _, Result};
+use fleet::Process;
+use tempfile::TempDir;
+
+use crate::certificates::{Authority, Certificate};
+use crate::program::{self, START_TIMEOUT, output, wait_until};
+
+const CLIENT_PORT: usize = 12370;
+const PEER_PORT: usize = 12380;
+
+/// The members of an etcd cluster, all at one IP address.
+#[derive(Debug)]
+pub struct EtcdCluster {
+    members: Vec<Option<Process>>,
+    ip: Ipv4Addr,
+    /// The authority's file, and the certificate of all members.
+    tls: Option<(PathBuf, Certificate)>,
+    dir: TempDir,
+}
+
+impl EtcdCluster {
+    /// The programs that this needs.
+    pub const PROGRAMS: &[&str] = &["etcd", "etcdctl", "openssl", "setpriv"];
+
+    /// Starts up to ten members, and waits until they serve. With an authority, they use TLS and demand client certificates.
+    pub fn start(ip: Ipv4Addr, members: usize, authority: Option<&Authority>) -> Result<Self> {
+        let tls = match authority {
+            Some(authority) => Some((authority.cert(), authority.issue("etcd", "/O=etcd", ip)?)),
+            None => None,
+        };
+        let mut cluster =
+            Self { members: (0..members).map(|_| None).collect(), ip, tls, dir: tempfile::tempdir()? };
+        (0..members).try_for_each(|member| cluster.start_member(member))?;
+        wait_until("etcd serves", START_TIMEOUT, || cluster.etcdctl(&["endpoint", "health"]))
+            .with_context(|| program::log_tail(&cluster.log(0)))?;
+        Ok(cluster)
+    }
+
+    /// `IP:PORT` of each member.
+    pub fn endpoints(&self) -> Vec<String> {
+        (0..self.members.len()).map(|member| format!("{}:{}", self.ip, CLIENT_PORT + member)).collect()
+    }
+
+    /// The URL of each member.
+    pub fn urls(&self) -> Vec<String> {
+        let scheme = if self.tls.is_some() { "https" } else { "http" };
+        self.endpoints().iter().map(|endpoint| format!("{scheme}://{endpoint}")).collect()
+    }
+
+    /// Starts a member that is not running, with the data that it had.
+    pub fn start_member(&mut self, member: usize) -> Result<()> {
+        let peer = |member| format!("http://{}:{}", self.ip, PEER_PORT + member);
+        let peers: Vec<_> =
+            (0..self.members.len()).map(|member| format!("m{member}={}", peer(member))).collect();
+        let (name, client) = (format!("m{member}"), &self.urls()[member]);
+        let mut command = program::server("etcd");
+        command.current_dir(&self.dir).args(["--name", &name, "--initial-cluster", &peers.join(",")]);
+        command.args(["--listen-client-urls", client, "--advertise-client-urls", client]);
+        command.args(["--listen-peer-urls", &peer(member), "--initial-advertise-peer-urls", &peer(member)]);
+        // The lowest cost of hashing a password.
+        command.args(["--bcrypt-cost", "4"]);
+        if let Some((authority, own)) = &self.tls {
+            command.arg("--client-cert-auth").arg("--trusted-ca-file").arg(authority);
+            command.arg("--cert-file").arg(&own.cert).arg("--key-file").arg(&own.key);
+        }
+        self.members[member] = Some(program::start(command, &self.log(member))?);
+        Ok(())
+    }
+
+    /// The process of a running member, to pause or resume it.
+    pub fn member(&self, member: usize) -> Result<&Process> {
+        self.members[member].as_ref().context("the member is not running")
+    }
+
+    /// Kills a member.
+    pub fn kill(&mut self, member: usize) {
+        self.members[member] = None;
+    }
+
+    /// Runs `etcdctl` against all members.
+    pub fn etcdctl(&self, args: &[&str]) -> Result<String> {
+        let mut command = Command::new("etcdctl");
+        command.env("ETCDCTL_API", "3").args(["--endpoints", &self.urls().join(",")]);
+        if let Some((authority, own)) = &self.tls {
+            command.arg("--cacert").arg(authority).arg("--cert").arg(&own.cert).arg("--key").arg(&own.key);
+        }
+        output(command.args(args), "")
+    }
+
+    fn log(&self, member: usize) -> PathBuf {
+        self.dir.path().join(format!("m{member}.log"))
+    }
+}

@@ -1,0 +1,15 @@
+//! Starts real etcd clusters and Kubernetes API servers for tests and measurements.
+//!
+//! The programs must be on `PATH`; `.ci/tools` installs them. Each server keeps its files in a temporary folder, and is killed when
+//! its value is dropped or the thread that started it ends.
+#![cfg(target_os = "linux")]
+
+mod api_server;
+mod certificates;
+mod etcd;
+mod program;
+
+pub use api_server::ApiServer;
+pub use certificates::{Authority, Certificate};
+pub use etcd::EtcdCluster;
+pub use program::{installed, loopback, output, wait_until};
