@@ -110,6 +110,8 @@ pub mod core;
 #[cfg(feature = "tokio")]
 mod driver;
 mod error;
+#[cfg(feature = "tokio")]
+pub mod exit;
 #[cfg(feature = "faulty-links")]
 pub mod faults;
 #[cfg(feature = "tokio")]

@@ -99,6 +99,10 @@ pub(crate) enum Command {
     Leave,
     /// End the agent for an upgrade, like SIGUSR2. Commands keep their leases if `run` follows within a third of a lease
     Handover,
+    /// Tell the cluster that the process of a node on this host has ended, if its exit file proves that. For supervisors
+    NotifyExit(command::exit::NotifyExit),
+    /// Run a program that links the gossip library, and tell the cluster when it ends. Exits with the program's status
+    Wrap(command::exit::Wrap),
     /// Show the cluster version, and the members that keep it from rising
     Level {
         #[command(subcommand)]
@@ -163,6 +167,8 @@ pub(crate) fn dispatch(args: Args, settings: Settings) -> Result<ExitCode, Failu
             Command::Resume => own::resume(&shell).await?,
             Command::Leave => own::leave(&shell).await?,
             Command::Handover => command::handover::run(&shell).await?,
+            Command::NotifyExit(notify) => return notify.run(&shell),
+            Command::Wrap(wrap) => return wrap.run(),
             Command::Level { raise } => voters::level(raise, &shell).await?,
         }
         Ok(ExitCode::SUCCESS)

@@ -36,6 +36,8 @@ pub(crate) struct Client {
     sender: SendRequest<Full<Bytes>>,
     /// Replaces [`ANSWER_TIMEOUT`].
     deadline: Option<Deadline>,
+    /// Sent with every request.
+    header: Option<(&'static str, u64)>,
 }
 
 /// What the agent has answered.
@@ -67,12 +69,18 @@ impl Client {
             http1::handshake(TokioIo::new(stream)).await.map_err(disconnected(socket))?;
         // Its errors reach the caller that waits for an answer.
         tokio::spawn(connection);
-        Ok(Self { socket: socket.to_owned(), sender, deadline: None })
+        Ok(Self { socket: socket.to_owned(), sender, deadline: None, header: None })
     }
 
     /// Makes all requests wait for their answers until this deadline, which may be none, instead of for [`ANSWER_TIMEOUT`].
     pub(crate) fn until(self, deadline: Deadline) -> Self {
         Self { deadline: Some(deadline), ..self }
+    }
+
+    /// Makes all requests carry this header.
+    #[cfg(target_os = "linux")]
+    pub(crate) fn set_header(&mut self, name: &'static str, value: u64) {
+        self.header = Some((name, value));
     }
 
     pub(crate) async fn get(&mut self, path: &str) -> Result<Answer, Failure> {
@@ -127,6 +135,8 @@ impl Client {
         body: Vec<u8>,
     ) -> Result<Response<Incoming>, Failure> {
         let request = request.header(HOST, "localhost");
+        let request =
+            self.header.iter().fold(request, |request, (name, value)| request.header(*name, *value));
         let request = request
             .body(Full::new(body.into()))
             .map_err(Failure::system(format!("{path} cannot be asked for")))?;

@@ -11,13 +11,14 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use std::time::Duration;
 
 use axum::http::StatusCode;
+use gossip::exit::ExternalWork;
 use gossip::{Handover, LeaseName, Node, Stopped};
 use tokio::sync::{Notify, OwnedMutexGuard, watch};
 use tokio::time::{sleep, timeout};
 
 use self::handover::Holder;
-use self::hold::Phase;
 pub(crate) use self::hold::{Hold, Stream};
+use self::hold::{Phase, sleep_until};
 use crate::answer::Problem;
 
 /// How long after the time limit the voters may still grant a free lease, so that a limit of zero can succeed. The command line waits
@@ -51,6 +52,8 @@ impl Slot {
 #[derive(Debug)]
 pub(crate) struct Granted {
     lease: gossip::Lease,
+    /// Keeps an exit of this agent from freeing its leases. An agent that has inherited leases needs none.
+    work: Option<ExternalWork>,
     turn: OwnedMutexGuard<()>,
     slot: Arc<Slot>,
 }
@@ -102,11 +105,17 @@ impl Holds {
             let why = timeout(DECISION_TIME, why_late(node, lease)).await;
             why.unwrap_or_else(|_| late("no majority of the voters has decided"))
         };
-        tokio::select! {
+        let lease = tokio::select! {
             biased;
-            granted = node.acquire(lease.as_str()) => Ok(Granted { lease: granted?, turn, slot }),
-            problem = late => Err(problem),
-        }
+            granted = node.acquire(lease.as_str()) => granted?,
+            problem = late => return Err(problem),
+        };
+        let work = node.begin_external_work().await.map_err(|error| {
+            let message =
+                format!("the agent cannot write its exit file: {error}: check its disk, and restart it");
+            Problem::new(StatusCode::INTERNAL_SERVER_ERROR, "storage", message)
+        })?;
+        Ok(Granted { lease, work: Some(work), turn, slot })
     }
 
     /// Registers the holder of a lease, and returns the task that serves it until the lease is over. Without a stream, the lease was
@@ -114,7 +123,7 @@ impl Holds {
     pub(crate) fn serve(
         &self,
         node: &Node,
-        Granted { lease, turn, slot }: Granted,
+        Granted { lease, work, turn, slot }: Granted,
         id: Option<String>,
         stream: Option<Stream>,
     ) -> impl Future<Output = ()> + use<> {
@@ -123,8 +132,13 @@ impl Holds {
         async move {
             serve.await;
             *slot.hold() = None;
+            let works_until = hold.works_until();
             hold.mark_over();
             drop(turn);
+            tokio::spawn(async move {
+                sleep_until(works_until).await;
+                work.into_iter().for_each(ExternalWork::finish);
+            });
         }
     }
 
@@ -191,7 +205,7 @@ impl Holds {
             let (name, slot) = (lease.name().clone(), self.slot(lease.name()));
             tracing::info!(lease = %name, token = %lease.token(), "this agent has taken over the lease");
             let holder = holders.iter().find(|holder| holder.lease == name);
-            let granted = Granted { lease, turn: slot.turn.clone().lock_owned().await, slot };
+            let granted = Granted { lease, work: None, turn: slot.turn.clone().lock_owned().await, slot };
             tokio::spawn(self.serve(node, granted, holder.and_then(|holder| holder.id.clone()), None));
             if let Some(hold) = self.get(&name).filter(|_| holder.is_some_and(|holder| holder.recalled)) {
                 hold.recall();

@@ -6,10 +6,10 @@
 //! | a command | `cli`; `command`, a file each; `client` calls the agent, `print` writes for people |
 //! | what the agent answers | `http`, a file for each group of routes; `answer` has the JSON that both sides share |
 //! | who may do what | `access` |
-//! | leases: their commands, and what the agent does for them | `hold`, `holds` |
+//! | leases: their commands, and what the agent does for them | `hold`, `holds`, `cgroup` |
 //! | how the process starts and ends | `run`, `socket`, `systemd`, `signals` |
 //!
-//! `lease hold` and `handover` need Linux. The rest also compiles for macOS. On Windows the program only says so.
+//! `lease hold`, `handover`, `notify-exit` and `wrap` need Linux. The rest also compiles for macOS. On Windows the program only says so.
 
 #[cfg(unix)]
 mod access;
@@ -19,6 +19,8 @@ mod agent;
 mod answer;
 #[cfg(unix)]
 mod args;
+#[cfg(unix)]
+mod cgroup;
 #[cfg(unix)]
 mod cli;
 #[cfg(unix)]

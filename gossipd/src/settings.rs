@@ -14,8 +14,8 @@ use crate::failure::Failure;
 
 const PREFIX: &str = "GOSSIP_";
 
-/// Set for the commands that hold leases, which may run `gossipd` themselves.
-const HELD: [&str; 3] = ["GOSSIP_LEASE", "GOSSIP_TOKEN", "GOSSIP_GENESIS"];
+/// Set for the commands that hold leases, which may run `gossipd` themselves; and one that the library reads.
+const HELD: [&str; 4] = ["GOSSIP_LEASE", "GOSSIP_TOKEN", "GOSSIP_GENESIS", gossip::exit::DIR_VARIABLE];
 
 /// All settings of a command, and where each comes from.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]

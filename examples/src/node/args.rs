@@ -55,6 +55,9 @@ pub struct Args {
     /// none behind
     #[arg(long)]
     pub(crate) exit_with_parent: bool,
+    /// Let the voters free this node's leases at once when its host reports that the process has ended (see docs/crashes.md)
+    #[arg(long)]
+    release_on_exit: bool,
     /// What to log on standard error: a level (error, warn, info, debug, trace) or a filter such as gossip=debug
     #[arg(long, value_name = "FILTER", default_value = "warn")]
     pub(crate) log: String,
@@ -62,7 +65,7 @@ pub struct Args {
 
 impl Args {
     pub(crate) fn builder(&self) -> anyhow::Result<Builder> {
-        let mut builder = self.node.builder();
+        let mut builder = self.node.builder().release_on_exit(self.release_on_exit);
         for pair in &self.metadata {
             let (key, value) = pair
                 .split_once('=')

@@ -10,6 +10,7 @@ pub(crate) mod disk_thread;
 mod dns;
 pub(crate) mod encryption;
 pub(crate) mod error;
+pub(crate) mod exit;
 pub(crate) mod feeds;
 pub(crate) mod handover;
 pub(crate) mod key_file;

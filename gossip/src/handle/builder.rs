@@ -4,6 +4,7 @@ use std::net::{Ipv4Addr, SocketAddr};
 use std::path::PathBuf;
 use std::time::Duration;
 
+use crate::driver::exit::options::ExitOptions;
 use crate::driver::net::socket::SocketOptions;
 use crate::driver::store_thread::SharedStore;
 use crate::driver::{OnEviction, OnWrongClock};
@@ -31,6 +32,7 @@ pub struct Builder {
     pub(super) on_eviction: OnEviction,
     pub(super) on_wrong_clock: OnWrongClock,
     pub(super) abandon_founding: bool,
+    pub(super) exit: ExitOptions,
     #[cfg(feature = "faults")]
     pub(super) faults: Option<crate::faults::LinkFaults>,
 }
@@ -56,6 +58,7 @@ impl Builder {
             on_eviction: OnEviction::default(),
             on_wrong_clock: OnWrongClock::default(),
             abandon_founding: false,
+            exit: ExitOptions::default(),
             #[cfg(feature = "faults")]
             faults: None,
         }

@@ -4,6 +4,7 @@ mod builder;
 mod clock;
 #[cfg(feature = "tower")]
 mod discover;
+pub(crate) mod exit;
 mod handover;
 mod holder;
 mod keys;
@@ -37,6 +38,7 @@ use tokio::sync::{broadcast, mpsc, oneshot, watch};
 use crate::core::Node as Core;
 use crate::core::state::WriteError;
 use crate::driver::error::{KeyFileError, StopReason, Stopped};
+use crate::driver::exit::writer::ExitFiles;
 use crate::driver::shared_status::SharedStatus;
 use crate::driver::{Command, Status, ask, feeds};
 use crate::error::{
@@ -76,6 +78,7 @@ struct Shared {
     first_events: Mutex<Option<broadcast::Receiver<Event>>>,
     status: watch::Receiver<Status>,
     shared_status: Arc<SharedStatus>,
+    exit_files: Option<Arc<ExitFiles>>,
 }
 
 /// Why a node rejected a request.

@@ -16,6 +16,7 @@ use super::{Builder, Node, Shared};
 use crate::driver::clock::Clocks;
 use crate::driver::disk_thread::Worker;
 use crate::driver::error::StartError;
+use crate::driver::exit::writer::{ExitFiles, ExitSetup};
 use crate::driver::handover::{Handover, warn_unused};
 use crate::driver::key_file::KeyFile;
 use crate::driver::net::socket::{self, Capacity, SocketOptions};
@@ -154,6 +155,7 @@ impl Builder {
         }
         let seeds = self.seeds.iter().map(|s| s.parse()).collect::<Result<Vec<Seed>, _>>()?;
 
+        let (exit_dirs, key_path) = (self.exit.dirs(self.data_dir.as_ref()), self.key_file.clone());
         let (keys, options) = match self.key_file {
             Some(path) => {
                 let file = KeyFile { path, cluster: config.cluster().to_owned(), exposed: None };
@@ -184,6 +186,17 @@ impl Builder {
         )
         .await?;
 
+        let (exit_files, exits) = ExitFiles::open(ExitSetup {
+            dirs: exit_dirs,
+            cluster: config.cluster().to_owned(),
+            key_file: key_path,
+            bound,
+            identity: identity.clone(),
+            // A node is handed over because other processes work under its leases.
+            opted_in: self.exit.release && handover.is_none(),
+        })
+        .await
+        .map_err(|source| StartError::Thread { purpose: "write the exit file", source })?;
         let resolved = seeds.resolve_some().await?;
         let mut store = None;
         if let Some(shared) = self.store {
@@ -218,6 +231,8 @@ impl Builder {
             store,
             handover,
             on_eviction: self.on_eviction,
+            exit_files: exit_files.clone(),
+            exits,
             on_wrong_clock: self.on_wrong_clock,
             own_thread,
             shared_status: shared_status.clone(),
@@ -228,8 +243,17 @@ impl Builder {
         let handles = Handles { sender, commands: commands_end, shutdown: shutdown_end };
         let task = driver::start(launch, handles, events_end, status_end)?;
         let first_events = Mutex::new(Some(first_events));
-        let shared =
-            Shared { id, addr: bound, commands, shutdown, events, first_events, status, shared_status };
+        let shared = Shared {
+            id,
+            addr: bound,
+            commands,
+            shutdown,
+            events,
+            first_events,
+            status,
+            shared_status,
+            exit_files,
+        };
         Ok((Node { shared: Arc::new(shared) }, task))
     }
 }

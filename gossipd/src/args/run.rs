@@ -70,7 +70,8 @@ impl Run {
 
     /// Describes the member, without its metadata.
     pub(crate) fn builder(&self) -> Result<Builder, Failure> {
-        let builder = self.node.builder();
+        // `holds` suspends this while a client holds a lease.
+        let builder = self.node.builder().release_on_exit(true);
         Ok(match self.store.open(Some(&self.node.cluster))? {
             Some(store) => builder.store(store),
             None => builder,

@@ -1,6 +1,7 @@
 //! The commands, a file each: arguments, what they ask the agent, and how they print its answer.
 
 pub(crate) mod doctor;
+pub(crate) mod exit;
 pub(crate) mod handover;
 pub(crate) mod keys;
 pub(crate) mod lease;

@@ -16,8 +16,8 @@
 //! - Both guards are child subreapers ([`process_tree`]), so they also find a daemon that has left its parent, group and session.
 //! - The kernel kills the command when the inner guard dies (`PR_SET_PDEATHSIG`). A process has to request that itself, so the command
 //!   starts as `gossipd` and then calls `exec` ([`start`]).
-//! - The **agent** releases a lease at once only if a guard says that no process is left. If the connection just ends, it keeps the
-//!   lease for as long as it has promised, and for at least two seconds (`holds`).
+//! - The **agent** releases a lease at once only if a guard says that no process is left, or if the guards' cgroup is empty. If the
+//!   connection just ends, it keeps the lease for as long as it has promised, and for at least two seconds (`holds`).
 //!
 //! # Signals and job control
 //!
@@ -37,6 +37,7 @@
 //! | the agent is asked to leave | SIGTERM. The agent waits for them | once they have ended |
 //! | the relay, the outer guard or the whole group is killed | the inner guard kills them | once they are dead |
 //! | the inner guard is killed | the kernel kills the command, and the outer guard the rest | once they are dead |
+//! | all processes are killed, as by a service manager | dead | once their cgroup is empty; if others share it, after the expiry |
 //! | the relay, the outer guard or the whole group is stopped | the inner guard needs neither | as usual |
 //! | the inner guard is stopped | the outer guard continues it at once | as usual |
 //! | they ignore SIGTERM, write to a full pipe, or are stopped | SIGKILL ends them. The guards never wait for standard error | as usual |

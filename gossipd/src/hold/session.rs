@@ -13,6 +13,7 @@ use super::log::Log;
 use super::plan::longest_grace;
 use super::task::Task;
 use crate::answer::{Held, HeldState, Leases, Problem};
+use crate::cgroup;
 use crate::client::{Client, Deadline, in_path};
 use crate::clock::Moment;
 use crate::failure::Failure;
@@ -161,6 +162,9 @@ struct Renewals {
 
 impl Renewals {
     async fn open(mut client: Client, method: Method, path: &str) -> Result<Self, Failure> {
+        if let Some(group) = cgroup::own() {
+            client.set_header(cgroup::HEADER, group);
+        }
         let body = client.open(method, path, "application/x-ndjson", None::<&()>).await?.into_body();
         Ok(Self { body, unread: Vec::new(), _client: client })
     }

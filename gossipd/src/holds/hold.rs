@@ -2,9 +2,10 @@
 //!
 //! It holds the lease for as long as its connection is open. If that just ends, the client may go on working for as long as it was
 //! promised, so the agent keeps the lease that long, and the client may resume it on another connection. The agent releases the lease at
-//! once only if the client says that it has finished.
+//! once only if the client says that it has finished, or if the cgroup that the client has named is empty.
 
 use std::collections::BTreeMap;
+use std::future::pending;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
@@ -13,6 +14,7 @@ use tokio::sync::{mpsc, watch};
 use tokio::time::sleep;
 
 use crate::answer::{Held, HeldState};
+use crate::cgroup::Cgroup;
 use crate::clock::Moment;
 use crate::stream::Out;
 
@@ -35,6 +37,8 @@ pub(crate) struct Stream {
     pub(crate) out: Out,
     /// Whether the client reads renewals. Otherwise it gets only the lines that it has to act on.
     pub(crate) renewals: bool,
+    /// The group that contains all of the client's work, if it has named one.
+    pub(crate) cgroup: Option<Cgroup>,
 }
 
 #[derive(Debug)]
@@ -45,6 +49,8 @@ pub(crate) struct Hold {
     stage: watch::Sender<Stage>,
     /// While the client is not connected, nothing is promised beyond this moment.
     limit: Mutex<Option<Moment>>,
+    /// The end of the longest promise to the client.
+    promised: Mutex<Moment>,
     resumed: mpsc::Sender<Stream>,
 }
 
@@ -74,6 +80,7 @@ impl Hold {
             id,
             stage: watch::Sender::new(Stage::Held),
             limit: Mutex::default(),
+            promised: Mutex::default(),
             resumed,
         });
         if stream.is_none() {
@@ -128,7 +135,18 @@ impl Hold {
         let now = Moment::now();
         let expiry = self.expiry(now).filter(|_| *self.stage.borrow() < Stage::Finished)?;
         let good_for = self.limit().unwrap_or(expiry).until_first(now).min(expiry.until_first(now));
+        let mut promised = self.promised();
+        *promised = promised.latest(now.plus(good_for));
         (!good_for.is_zero()).then(|| (good_for, now.plus(good_for)))
+    }
+
+    /// Until when the client may still work, once its lease is over. That is in the past if it has finished.
+    pub(super) fn works_until(&self) -> Moment {
+        if *self.stage.borrow() == Stage::Finished { Moment::default() } else { *self.promised() }
+    }
+
+    fn promised(&self) -> MutexGuard<'_, Moment> {
+        self.promised.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// The line that renews the lease. `None` if nothing can be promised.
@@ -174,6 +192,8 @@ impl Hold {
         mut phase: watch::Receiver<Phase>,
     ) {
         let mut length = KEEP_MIN;
+        // The group of a client that is not connected.
+        let mut cgroup: Option<Cgroup> = None;
         let is_lost = loop {
             let attend = async {
                 match &stream {
@@ -181,21 +201,27 @@ impl Hold {
                     None => self.keep().await,
                 }
             };
+            let emptied = async {
+                match &cgroup {
+                    Some(cgroup) => cgroup.emptied().await,
+                    None => pending().await,
+                }
+            };
             tokio::select! {
                 biased;
                 () = self.reached(Stage::Finished) => break false,
                 _ = self.lease.expired() => break true,
                 Some(next) = resumed.recv() => {
-                    stream = Some(next);
+                    (stream, cgroup) = (Some(next), None);
                     *self.limit() = None;
                 }
+                () = emptied => self.finish(),
                 () = attend => {
                     if self.lease.check().is_err() {
                         break true;
                     }
-                    if stream.take().is_none() {
-                        break false;
-                    }
+                    let Some(ended) = stream.take() else { break false };
+                    cgroup = ended.cgroup;
                     *self.limit() = Some(Moment::default());
                 }
             }
@@ -238,13 +264,17 @@ impl Hold {
     async fn keep(&self) {
         // No promise to the client lasts longer than this.
         let Some(expiry) = self.expiry(Moment::now()) else { return };
-        let until = expiry.latest(Moment::now().plus(KEEP_MIN));
-        loop {
-            let left = until.until_last(Moment::now());
-            if left.is_zero() {
-                return;
-            }
-            sleep(left).await;
+        sleep_until(expiry.latest(Moment::now().plus(KEEP_MIN))).await;
+    }
+}
+
+/// Waits until a moment has passed on both clocks.
+pub(super) async fn sleep_until(until: Moment) {
+    loop {
+        let left = until.until_last(Moment::now());
+        if left.is_zero() {
+            return;
         }
+        sleep(left).await;
     }
 }

@@ -3,10 +3,11 @@
 use std::time::Duration;
 
 use axum::Json;
-use axum::http::StatusCode;
+use axum::http::{HeaderMap, StatusCode};
 use axum::response::Response;
 use gossip::{LeaseName, View};
 use serde::Deserialize;
+use tokio::task::spawn_blocking;
 use tokio::time::timeout;
 
 use super::request::{Flag, Named, Params};
@@ -14,6 +15,7 @@ use crate::access::{ToManage, ToRead, ToUse};
 use crate::agent::Agent;
 use crate::answer::{Changed, Lease, Leases, Problem, Released};
 use crate::args::value::duration;
+use crate::cgroup::{self, Cgroup};
 use crate::holds::Stream;
 use crate::stream;
 
@@ -80,6 +82,7 @@ pub(super) async fn hold(
     ToUse(agent): ToUse,
     Named(name): Named,
     Params(ask): Params<Ask>,
+    headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let (name, wait) = (parse(&name)?, ask.wait()?);
     if ask.id.as_ref().is_some_and(|id| id.is_empty() || id.len() > ID_MAX) {
@@ -87,6 +90,7 @@ pub(super) async fn hold(
             "id: choose a word of 1 to {ID_MAX} bytes that nobody else knows"
         )));
     }
+    let cgroup = cgroup_of(&headers).await?;
     let granted = tokio::select! {
         biased;
         () = agent.left() => return Err(Problem::leaving()),
@@ -94,7 +98,7 @@ pub(super) async fn hold(
     };
     let renewals = ask.renewals.0;
     Ok(stream::open(LINES, |out| {
-        agent.holds().serve(agent.node(), granted, ask.id, Some(Stream { out, renewals }))
+        agent.holds().serve(agent.node(), granted, ask.id, Some(Stream { out, renewals, cgroup }))
     }))
 }
 
@@ -103,17 +107,19 @@ pub(super) async fn resume(
     ToUse(agent): ToUse,
     Named(name): Named,
     Params(ask): Params<Ask>,
+    headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let name = parse(&name)?;
     let id = ask
         .id
         .ok_or_else(|| Problem::invalid("id is missing: give the one with which the lease was acquired"))?;
+    let cgroup = cgroup_of(&headers).await?;
     agent.holds().refuse_if_handing_over()?;
     let hold = agent.holds().get(&name).filter(|hold| hold.id() == Some(&id));
     let hold =
         hold.ok_or_else(|| Problem::not_found(format!("lease \"{name}\" is not held here with this id")))?;
     let renewals = ask.renewals.0;
-    Ok(stream::open(LINES, async move |out| hold.resume(Stream { out, renewals }).await))
+    Ok(stream::open(LINES, async move |out| hold.resume(Stream { out, renewals, cgroup }).await))
 }
 
 /// Asks the agent to end, and to leave its leases for the next one.
@@ -159,6 +165,15 @@ pub(super) async fn give_back(
     // After a handover the hold is over here, but its command may still run.
     agent.holds().refuse_if_handing_over()?;
     answer(released)
+}
+
+/// The cgroup that a client has named, if this agent can see it. It is a header, because earlier agents refuse unknown parameters.
+async fn cgroup_of(headers: &HeaderMap) -> Result<Option<Cgroup>, Problem> {
+    let Some(value) = headers.get(cgroup::HEADER) else { return Ok(None) };
+    let inode = value.to_str().ok().and_then(|text| text.parse().ok()).ok_or_else(|| {
+        Problem::invalid(format!("Gossip-Cgroup: {value:?} is not the inode number of a cgroup's directory"))
+    })?;
+    Ok(spawn_blocking(move || Cgroup::find(inode)).await.ok().flatten())
 }
 
 fn parse(name: &str) -> Result<LeaseName, Problem> {

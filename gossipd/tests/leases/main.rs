@@ -5,6 +5,7 @@
 mod cluster;
 mod commands;
 mod deadlines;
+mod exits;
 mod gate;
 mod handover;
 mod http;

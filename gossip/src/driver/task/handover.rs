@@ -7,6 +7,7 @@ use tokio::sync::oneshot;
 use super::Task;
 use crate::driver::encryption::Encryption;
 use crate::driver::error::StopReason;
+use crate::driver::exit::writer::ExitUpdates;
 use crate::driver::handover::{Handover, Parts};
 
 impl Task {
@@ -22,7 +23,8 @@ impl Task {
             if let Some(reason) = self.drain_core() {
                 return Some(reason);
             }
-            handover = self.handover();
+            // The identity outlives this process, so its exit must never be reported (X1).
+            handover = self.handover().filter(|_| self.exit_files.as_ref().is_none_or(ExitUpdates::erase));
         }
         let stop = handover.is_some().then_some(StopReason::Shutdown);
         // The caller may have stopped waiting.

@@ -20,6 +20,7 @@ use tracing::Instrument;
 use super::clock::Clocks;
 use super::command::Command;
 use super::error::{StartError, StopReason};
+use super::exit::writer::{ExitFiles, ExitUpdates};
 use super::feeds::Feeds;
 use super::handover::Handover;
 use super::key_file::{KeyFile, Reader};
@@ -110,6 +111,9 @@ pub(crate) struct Launch {
     pub(crate) store: Option<StoreThread>,
     /// The state of the previous process, already validated against the fields above.
     pub(crate) handover: Option<Handover>,
+    pub(crate) exit_files: Option<Arc<ExitFiles>>,
+    /// The notices about this node's previous process.
+    pub(crate) exits: Vec<crate::wire::ExitNotice>,
     pub(crate) on_eviction: OnEviction,
     pub(crate) on_wrong_clock: OnWrongClock,
     /// Whether the runtime runs nothing but this node.
@@ -168,6 +172,7 @@ pub(crate) fn start(
     };
     core.set_receive_capacity(launch.capacity.min);
     let shared_status = launch.shared_status.clone();
+    launch.exits.iter().for_each(|notice| core.handle_exit(clocks.now(), notice));
     let leases = Leases::new(launch.shared_status, handles.sender.clone()).inherit(&core);
     status.send_modify(|s| s.incarnation = Some(core.identity().incarnation));
     let seed_changes = launch.seeds.can_change().then(|| {
@@ -179,6 +184,7 @@ pub(crate) fn start(
         link,
         encryption,
         inherited_counts,
+        exit_files: launch.exit_files.map(ExitUpdates::new),
         core,
         config: launch.config,
         seeds: launch.seeds,
@@ -220,6 +226,7 @@ struct Task {
     encryption: Option<Encryption>,
     /// The nonce counts of a previous process. A process without keys passes them on, because its successor may have keys again.
     inherited_counts: Counts,
+    exit_files: Option<ExitUpdates>,
     core: Core,
     config: Config,
     seeds: Seeds,
@@ -262,6 +269,7 @@ impl Task {
     async fn run(mut self) {
         let reason = self.run_loop().await;
         tracing::info!(%reason, "gossip.stopped");
+        let exit_files = self.exit_files.take().filter(|_| matches!(reason, StopReason::Left { .. }));
         // Lease handles must be invalid before anything else shuts down.
         let Self { link, mut writer, status, seed_changes, leases, feeds, core, handles, .. } = self;
         drop(leases);
@@ -277,6 +285,8 @@ impl Task {
                 tracing::error!(?failed, "gossip.storage_still_rewound");
             }
         }
+        // A voter that has left gets no tombstone, so a notice would have it declared dead.
+        _ = exit_files.map(|files| files.erase());
         // A caller may reopen the directory as soon as `stopped` is set, so the write must have finished.
         writer.finish().await;
         drop(writer);
@@ -491,6 +501,7 @@ impl Task {
         self.link.update_counters(self.core.counters_mut());
         self.feeds.refresh(&self.core, || self.clocks.boot());
         self.shared_status.state.publish(&self.core);
+        self.exit_files.iter_mut().for_each(|files| files.update(&self.core, self.clocks.boot()));
         self.no_voters.check(&self.core, || self.clocks.now());
         while let Some(event) = self.core.poll_event() {
             self.publish(event);

@@ -1,0 +1,12 @@
+//! Exit files: what a process leaves on its host, so that another process can report its end (X1).
+//!
+//! `format` is the file's encoding. `writer` keeps the file locked and current while the process runs. `notify` takes the lock
+//! afterwards, and sends the notice.
+
+mod format;
+pub(crate) mod notify;
+pub(crate) mod options;
+pub(crate) mod writer;
+
+#[cfg(all(test, target_os = "linux"))]
+mod tests;

@@ -1,0 +1,236 @@
+//! Keeps a node's exit files locked and current while its process runs.
+//!
+//! The files are never fsynced, because they are of no use after a reboot. A late write is harmless, except where it withdraws
+//! something: the caller then waits for it.
+
+use std::fs::{self, File};
+use std::io::{self, Seek as _, Write as _};
+use std::net::SocketAddr;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::thread;
+use std::time::Duration;
+
+use tokio::sync::oneshot::{self, error::TryRecvError};
+
+use super::format::{Contents, Place, file_name};
+use super::notify::{Proof, prove};
+use crate::Identity;
+use crate::core::Node as Core;
+use crate::driver::disk_thread::Worker;
+use crate::wire::ExitNotice;
+
+/// What a node writes into its exit files, and where.
+#[derive(Debug)]
+pub(crate) struct ExitSetup {
+    pub(crate) dirs: Vec<PathBuf>,
+    pub(crate) cluster: String,
+    pub(crate) key_file: Option<PathBuf>,
+    pub(crate) bound: SocketAddr,
+    pub(crate) identity: Identity,
+    /// Whether the notice may free the node's leases.
+    pub(crate) opted_in: bool,
+}
+
+/// A node's exit files, and the thread that writes them.
+#[derive(Debug)]
+pub(crate) struct ExitFiles {
+    state: Arc<Mutex<State>>,
+    worker: Worker,
+}
+
+#[derive(Debug)]
+struct State {
+    files: Vec<(File, Place)>,
+    contents: Contents,
+    opted_in: bool,
+    /// How many pieces of work under the node's leases would outlive this process.
+    external: usize,
+    /// The longest lease length so far.
+    lease_length: Duration,
+}
+
+impl ExitFiles {
+    /// Replaces the files of the node's previous process, and sends its notice if they prove that it has ended. Returns such
+    /// notices too. A file that cannot be created is logged, since the node works without it.
+    pub(crate) async fn open(setup: ExitSetup) -> io::Result<(Option<Arc<Self>>, Vec<ExitNotice>)> {
+        if setup.dirs.is_empty() {
+            return Ok((None, Vec::new()));
+        }
+        let worker = Worker::start()?;
+        let opened = worker.run(move || State::open(setup)).await;
+        let (state, proofs) = opened.map_err(io::Error::other)?;
+        let notices = proofs.iter().map(|proof| proof.notice.clone()).collect();
+        for proof in proofs {
+            drop(worker.run(move || {
+                if let Err(error) = proof.send() {
+                    tracing::warn!(?error, "gossip.exit_notice_unsent");
+                }
+            }));
+        }
+        Ok((Some(Arc::new(Self { state: Arc::new(Mutex::new(state)), worker })), notices))
+    }
+
+    /// From when this returns until [`end_external`](Self::end_external), the notice frees no leases.
+    pub(crate) async fn begin_external(&self) -> io::Result<()> {
+        self.change(|state| state.external += 1).await.map_err(io::Error::other)?
+    }
+
+    pub(crate) fn end_external(&self) {
+        drop(self.change(|state| state.external = state.external.saturating_sub(1)));
+    }
+
+    fn change(&self, change: impl FnOnce(&mut State) + Send + 'static) -> oneshot::Receiver<io::Result<()>> {
+        let state = self.state.clone();
+        self.worker.run(move || {
+            let mut state = lock(&state);
+            change(&mut state);
+            state.write()
+        })
+    }
+}
+
+impl Drop for ExitFiles {
+    /// The process outlives its node, and may still rely on its last check of a lease. So the lock stays until that has expired.
+    fn drop(&mut self) {
+        let state = self.state.clone();
+        drop(self.worker.run(move || {
+            let state = lock(&state);
+            if state.contents.frees_leases && state.contents.process.is_some() {
+                thread::sleep(state.lease_length);
+            }
+        }));
+    }
+}
+
+fn lock(state: &Mutex<State>) -> MutexGuard<'_, State> {
+    state.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+impl State {
+    fn open(
+        ExitSetup { dirs, cluster, key_file, mut bound, identity, opted_in }: ExitSetup,
+    ) -> (Self, Vec<Proof>) {
+        let name = file_name(&cluster, &identity.id);
+        bound.set_port(0);
+        // The notice may be sent from another working directory.
+        let key_file =
+            key_file.map(|path| std::path::absolute(&path).unwrap_or(path).to_string_lossy().into_owned());
+        let contents = Contents {
+            place: Place::default(),
+            cluster,
+            key_file,
+            source: bound.to_string(),
+            process: Some(identity),
+            frees_leases: opted_in,
+            recipients: Vec::new(),
+        };
+        let (mut files, mut proofs) = (Vec::new(), Vec::<Proof>::new());
+        for path in dirs.iter().map(|dir| dir.join(&name)) {
+            if let Ok(Ok(proof)) = prove(&path)
+                && proofs.iter().all(|known| known.notice != proof.notice)
+            {
+                proofs.push(proof);
+            }
+            match create(&path, &contents) {
+                Ok(file) => files.push(file),
+                Err(error) => {
+                    let advice =
+                        "no exit notice can be sent from this file, so the node's leases may outlast a crash";
+                    tracing::warn!(path = %path.display(), %error, advice, "gossip.exit_file_unusable");
+                }
+            }
+        }
+        (Self { files, contents, opted_in, external: 0, lease_length: Duration::ZERO }, proofs)
+    }
+
+    /// Fails if a file may still have its earlier contents.
+    fn write(&mut self) -> io::Result<()> {
+        self.contents.frees_leases = self.opted_in && self.external == 0;
+        let mut outcome = Ok(());
+        for (file, place) in &self.files {
+            if let Err(error) = overwrite(file, place, &self.contents) {
+                tracing::warn!(%error, "gossip.exit_file_unusable");
+                // An empty file proves nothing, and needs no free space.
+                outcome = outcome.and(file.set_len(0));
+            }
+        }
+        outcome
+    }
+}
+
+/// Puts a new file in place that is locked from the start. A process that still locks the old one keeps that to itself.
+fn create(path: &Path, contents: &Contents) -> io::Result<(File, Place)> {
+    let temporary = path.with_extension(format!("{:016x}.tmp", getrandom::u64()?));
+    path.parent().map_or(Ok(()), fs::create_dir_all)?;
+    let mut options = File::options();
+    #[cfg(unix)]
+    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
+    let file = options.write(true).create_new(true).open(&temporary)?;
+    let placed = Place::of(&file).and_then(|place| {
+        file.try_lock()?;
+        overwrite(&file, &place, contents)?;
+        fs::rename(&temporary, path).map(|()| place)
+    });
+    placed.map(|place| (file, place)).inspect_err(|_| _ = fs::remove_file(&temporary))
+}
+
+fn overwrite(mut file: &File, place: &Place, contents: &Contents) -> io::Result<()> {
+    file.rewind()?;
+    file.write_all(&Contents { place: place.clone(), ..contents.clone() }.to_bytes())
+}
+
+/// The task's side: it copies the node's identity and recipients into the files when they have changed.
+#[derive(Debug)]
+pub(crate) struct ExitUpdates {
+    files: Arc<ExitFiles>,
+    written: Option<(Identity, Vec<SocketAddr>, Duration)>,
+    writing: Option<oneshot::Receiver<io::Result<()>>>,
+    /// When to compare the recipients again.
+    due: Duration,
+}
+
+impl ExitUpdates {
+    const COMPARE_INTERVAL: Duration = Duration::from_millis(100);
+
+    pub(crate) fn new(files: Arc<ExitFiles>) -> Self {
+        Self { files, written: None, writing: None, due: Duration::ZERO }
+    }
+
+    /// Rules out any notice about this process, and returns whether that has succeeded. Blocks until it is written.
+    pub(crate) fn erase(&self) -> bool {
+        let mut state = lock(&self.files.state);
+        state.contents.process = None;
+        state.write().is_ok()
+    }
+
+    /// Allocates nothing unless something has changed.
+    pub(crate) fn update(&mut self, core: &Core, now: Duration) {
+        let length = core.quorum().view().map_or(Duration::ZERO, |view| view.vouch_for.get());
+        let compares = now >= self.due;
+        if compares {
+            self.due = now + Self::COMPARE_INTERVAL;
+        }
+        let same = |(identity, recipients, longest): &(Identity, Vec<SocketAddr>, Duration)| {
+            // While the disk hangs, changes of the recipients do not queue up.
+            let busy = self
+                .writing
+                .as_mut()
+                .is_some_and(|write| matches!(write.try_recv(), Err(TryRecvError::Empty)));
+            identity == core.identity()
+                && length <= *longest
+                && (!compares || busy || core.exit_recipients().eq(recipients.iter().copied()))
+        };
+        if self.written.as_ref().is_some_and(same) {
+            return;
+        }
+        let (identity, recipients) = (core.identity().clone(), Vec::from_iter(core.exit_recipients()));
+        self.written = Some((identity.clone(), recipients.clone(), length));
+        self.writing = Some(self.files.change(move |state| {
+            // An erased notice stays erased.
+            state.contents.process = state.contents.process.take().map(|_| identity);
+            state.contents.recipients = recipients;
+            state.lease_length = state.lease_length.max(length);
+        }));
+    }
+}
