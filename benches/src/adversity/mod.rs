@@ -9,6 +9,7 @@
 //! scenarios never judge.
 
 mod claim;
+mod failover;
 mod fleet;
 mod network;
 mod observe;

@@ -99,6 +99,13 @@ pub struct Arguments {
     #[arg(conflicts_with_all = ["scenarios", "quick", "peers"])]
     soak: Option<Duration>,
 
+    /// Instead of scenarios, kill lease holders this many times in each case, and measure how soon the next one runs: with and
+    /// without exit notices, and with `etcdctl lock` if etcd is on the PATH. Needs root, ip, nft, nsenter, setpriv and cgroup v2
+    /// [default without a value: 30]
+    #[arg(long, value_name = "KILLS", value_parser = clap::value_parser!(u16).range(1..), num_args = 0..=1)]
+    #[arg(default_missing_value = "30", conflicts_with_all = ["scenarios", "quick", "peers", "soak", "list", "loopback"])]
+    failover: Option<u16>,
+
     /// Play nothing, but draw the comparison pictures of the report in DIR again, from its figures.csv
     #[arg(long, value_name = "DIR", conflicts_with_all = ["scenarios", "quick", "peers", "soak", "list"])]
     redraw: Option<PathBuf>,
@@ -128,6 +135,10 @@ pub fn run(arguments: &Arguments) -> anyhow::Result<bool> {
     }
     if let Some(report) = &arguments.redraw {
         return report::redraw(report).map(|()| true);
+    }
+    if let Some(kills) = arguments.failover {
+        let nodes = arguments.nodes.map_or(NODES, usize::from);
+        return super::failover::run(nodes, kills.into(), &arguments.out).map(|()| true);
     }
     let scenarios = choose(arguments)?;
     if arguments.list {

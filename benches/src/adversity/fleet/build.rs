@@ -11,25 +11,35 @@ use super::Peer;
 /// The path of the `node` example in the directory of this build. Under `cargo run`, it is rebuilt first, so that it is as new as
 /// this program.
 pub(crate) fn find_node() -> anyhow::Result<PathBuf> {
+    find("examples/node", &["-p", "examples", "--example", "node"])
+}
+
+/// The same for `gossipd`.
+pub(crate) fn find_gossipd() -> anyhow::Result<PathBuf> {
+    find("gossipd", &["-p", "gossipd"])
+}
+
+fn find(program: &str, target: &[&str]) -> anyhow::Result<PathBuf> {
     let own = env::current_exe().context("cannot tell where this program lies")?;
     let dir = own.parent().context("this program lies nowhere")?;
     // Test programs are one directory deeper.
     let dir = if dir.ends_with("deps") { dir.parent().unwrap_or(dir) } else { dir };
-    let node = dir.join("examples").join("node");
+    let path = dir.join(program);
     if let Some(cargo) = env::var_os("CARGO") {
         let profile = match dir.file_name().and_then(|name| name.to_str()) {
             Some("debug") | None => "dev",
             Some(name) => name,
         };
-        let arguments = ["build", "--quiet", "-p", "examples", "--example", "node", "--profile", profile];
+        let arguments = [&["build", "--quiet", "--profile", profile], target].concat();
         build(Path::new(&cargo), Path::new(env!("CARGO_MANIFEST_DIR")), &arguments)?;
     }
     ensure!(
-        node.exists(),
-        "{} is missing: build it with `cargo build --release -p examples --example node`",
-        node.display()
+        path.exists(),
+        "{} is missing: build it with `cargo build --release {}`",
+        path.display(),
+        target.join(" ")
     );
-    Ok(node)
+    Ok(path)
 }
 
 /// Builds the agent of a peer, which takes minutes the first time.

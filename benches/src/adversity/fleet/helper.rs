@@ -102,7 +102,7 @@ impl Trouble {
         let own = std::env::current_exe().context("cannot tell where this program lies")?;
         let mut command = command(enter.into_iter().map(Into::into).chain([own.into_os_string()]));
         command.args(["--helper", &helper.to_string()]);
-        Ok(Self(Process::start_on_thread(command)?))
+        Ok(Self(Process::start_apart(command)?))
     }
 
     pub(crate) fn id(&self) -> u32 {

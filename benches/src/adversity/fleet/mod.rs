@@ -16,7 +16,7 @@ mod system;
 mod wall_clock;
 
 pub(crate) use ::fleet::{Heard, Printed, State, interrupt};
-pub(crate) use build::{build_agent, find_node};
+pub(crate) use build::{build_agent, find_gossipd, find_node};
 pub(crate) use cgroup::{Cgroup, Throttling};
 pub(crate) use disk::Write;
 pub(crate) use helper::{Helper, Trouble, parse_helper, run_helper};
