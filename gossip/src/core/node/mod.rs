@@ -10,6 +10,7 @@ mod heartbeats;
 mod join;
 pub(crate) mod member;
 mod neighbours;
+mod next_holder;
 mod observations;
 mod queries;
 mod quorum;

@@ -30,6 +30,9 @@ impl Node {
         }
         self.forget_outranked(view);
         self.membership.superseded.retain(|former| !view.is_gone(&former.id, former.incarnation));
+        if decided_here {
+            self.inform_next_holders(view, before);
+        }
         self.note_restored(view, before);
         self.disseminate_view(view, decided_here);
         let electorate = |view: &View| view.electorate.since;

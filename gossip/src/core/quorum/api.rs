@@ -292,6 +292,11 @@ impl<R: Register> Quorum<R> {
         self.leases.is_idle()
     }
 
+    /// Whether `view` grants a node a lease, or frees one that it has asked this voter for.
+    pub(crate) fn concerns(&self, node: &NodeId, before: &View, view: &View) -> bool {
+        self.requests.concerns(node, before, view)
+    }
+
     /// The voters that this node has requested and not yet obtained, and since when.
     pub(crate) fn requested_voters(&self) -> Option<(&Names, Duration)> {
         self.leases.requested_voters()

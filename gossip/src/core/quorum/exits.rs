@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use super::observations::Witness;
 use crate::core::types::exit_notice::ExitNotice;
-use crate::core::types::identity::{Identity, StorageId};
+use crate::core::types::identity::Identity;
 use crate::core::view::{Delta, Subject, View};
 
 /// The maximum number of notices. Beyond that the oldest is dropped, which only makes its eviction as slow as any other.
@@ -16,8 +16,6 @@ const NOTICES_MAX: usize = 256;
 pub(super) struct Exits {
     /// Each notice, and when it first arrived.
     notices: BTreeMap<Subject, (ExitNotice, Duration)>,
-    /// The voters whose process has ended and has no known successor. They are not sent requests (X4).
-    down: BTreeMap<StorageId, Identity>,
     /// When it is this voter's turn to propose a release.
     due: Option<Duration>,
 }
@@ -35,19 +33,12 @@ impl Exits {
             let oldest = self.notices.iter().min_by_key(|(_, (_, at))| *at).map(|(key, _)| key.clone());
             oldest.map(|key| self.notices.remove(&key));
         }
-        if view.electorate.votes(&notice.process.storage) {
-            self.down.insert(notice.process.storage, notice.process.clone());
-        }
         true
     }
 
-    /// Drops the notices of evicted processes, and notes which voters run again.
-    pub(super) fn prune(&mut self, view: &View, seen: &dyn Witness) {
+    /// Drops the notices of evicted processes.
+    pub(super) fn prune(&mut self, view: &View) {
         self.notices.retain(|subject, _| !view.is_gone(&subject.id, subject.incarnation));
-        self.down.retain(|storage, ended| {
-            let replaced = || seen.identity(&ended.id).is_some_and(|heard| heard != *ended);
-            view.electorate.votes(storage) && !replaced()
-        });
     }
 
     /// Whether the process of this subject has ended. Not if this node hears another that an eviction would end too.
@@ -67,10 +58,6 @@ impl Exits {
     pub(super) fn freed_at(&self, process: &Identity) -> Option<Duration> {
         let (notice, at) = self.notices.get(&subject_of(process))?;
         (notice.frees_leases && notice.process == *process).then_some(*at)
-    }
-
-    pub(super) fn is_down(&self, voter: &StorageId) -> bool {
-        self.down.contains_key(voter)
     }
 
     /// The release of a lease whose owner has ended (X2), and when its notice arrived.
@@ -97,7 +84,6 @@ impl Exits {
 
     pub(super) fn hash_state(&self, into: &mut impl Hasher) {
         self.notices.values().for_each(|(notice, _)| notice.hash(into));
-        self.down.hash(into);
     }
 }
 

@@ -134,7 +134,7 @@ impl<R: Register> Quorum<R> {
         self.vouchers.forget_expired(now.into());
         self.cx.update_round_trip(seen);
         if let Some(view) = self.cx.hard_state.view() {
-            self.cx.exits.prune(view, seen);
+            self.cx.exits.prune(view);
         }
         if self.store.is_none() {
             let before = self.cx.view().cloned();

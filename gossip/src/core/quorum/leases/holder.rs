@@ -329,10 +329,8 @@ impl Leases {
             (self.tries, self.tried_since) = (self.tries + 1, Some(now));
         }
         let voters = &view.electorate.voters;
-        let mut in_turn = voters.keys().cycle().skip(self.first_voter + self.tries % voters.len().max(1));
-        // A voter whose process has ended is skipped, unless all have (X4).
-        let running = in_turn.clone().take(voters.len()).find(|voter| !cx.exits.is_down(voter));
-        let Some(&voter) = running.or_else(|| in_turn.next()) else {
+        let turn = (self.first_voter + self.tries) % voters.len().max(1);
+        let Some(&voter) = voters.keys().nth(turn) else {
             return;
         };
         for (number, wish) in requests {

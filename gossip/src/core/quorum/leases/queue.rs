@@ -180,6 +180,13 @@ impl RequestQueue {
         self.waiters.adopt(before, view, now);
     }
 
+    /// Whether `view` grants a node a lease, or frees one for which it waits.
+    pub(crate) fn concerns(&self, node: &NodeId, before: &View, view: &View) -> bool {
+        let granted =
+            view.leases.iter().any(|(_, grant)| grant.token == view.epoch && grant.owner.id == *node);
+        granted || self.waiters.awaits_freed(node, before, view)
+    }
+
     pub(crate) fn due(&self) -> Option<Duration> {
         self.reserved
     }

@@ -73,6 +73,12 @@ impl Waiters {
         self.freed.get(lease).is_some_and(|freed| freed.by_eviction)
     }
 
+    /// Whether a node waits for a lease that `view` has freed since `before`.
+    pub(super) fn awaits_freed(&self, node: &NodeId, before: &View, view: &View) -> bool {
+        let mut freed = before.leases.keys().filter(|lease| !view.leases.contains(lease));
+        freed.any(|lease| self.asked.contains_key(&(lease.clone(), node.clone())))
+    }
+
     /// Since when a node has waited for a lease.
     pub(super) fn since(&self, lease: &LeaseName, owner: &NodeId) -> Duration {
         self.asked.get(&(lease.clone(), owner.clone())).map_or(Duration::MAX, |waiter| waiter.first)
