@@ -71,7 +71,7 @@ impl Cgroup {
         }
     }
 
-    fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         let mut events = [0; 256];
         match self.0.read_at(&mut events, 0) {
             Ok(len) => events[..len].split(|&byte| byte == b'\n').any(|line| line == b"populated 0"),

@@ -96,7 +96,8 @@ pub(super) async fn hold(
         () = agent.left() => return Err(Problem::leaving()),
         granted = agent.holds().acquire(agent.node(), &name, wait) => granted?,
     };
-    let renewals = ask.renewals.0;
+    // The client may have been moved to another group while it waited.
+    let (renewals, cgroup) = (ask.renewals.0, cgroup.filter(|cgroup| !cgroup.is_empty()));
     Ok(stream::open(LINES, |out| {
         agent.holds().serve(agent.node(), granted, ask.id, Some(Stream { out, renewals, cgroup }))
     }))
