@@ -135,9 +135,9 @@ fn settings_have_the_defaults_and_ranges_that_the_manual_states() {
         documented.insert(name);
         let with = |value: Value| config(&[(name, value)]);
         match (default, range) {
-            ("no", "") => {
-                assert_eq!(with(json!(false)), config(&[]), "{name}");
-                assert_ne!(with(json!(true)), config(&[]), "{name}");
+            ("no" | "yes", "") => {
+                assert_eq!(with(json!(default == "yes")), config(&[]), "{name}");
+                assert_ne!(with(json!(default != "yes")), config(&[]), "{name}");
             }
             ("none", "") => assert_eq!(defaults.get(name), None, "{name}"),
             ("none", _) => {

@@ -167,7 +167,7 @@ pub use crate::core::types::identity::{
     BootId, Identity, Incarnation, InstanceId, NodeId, StorageId, Version,
 };
 pub use crate::core::types::metadata::{Metadata, MetadataChange};
-pub use crate::core::types::opinion::{Opinion, Suspicion};
+pub use crate::core::types::opinion::{Opinion, Suspicion, SuspicionReason};
 pub use crate::core::types::record::{Pause, Record, Status};
 pub use crate::core::types::time::Now;
 pub use crate::core::{Link, Member};

@@ -6,6 +6,9 @@
 mod pool;
 #[path = "driver/state.rs"]
 mod state;
+#[cfg(target_os = "linux")]
+#[path = "driver/refusals.rs"]
+mod refusals;
 #[path = "driver/store.rs"]
 mod store;
 

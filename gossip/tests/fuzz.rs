@@ -64,6 +64,7 @@ fn scripts() -> Inputs {
     let exit = [script::header(Disk::Founded, true), heard, exit, script::step(2, 6, &[])];
     scripts.insert("exit_notice".to_owned(), exit.concat());
     scripts.insert("decisions_while_the_disk_hangs".to_owned(), hanging());
+    scripts.insert("refusals".to_owned(), refusals());
     scripts.insert("state".to_owned(), replicating());
     scripts
 }
@@ -88,6 +89,23 @@ fn replicating() -> Vec<u8> {
 #[test]
 fn the_script_about_state_reaches_the_store() {
     assert_eq!(script::state_size(&replicating()), 38 + 70);
+}
+
+/// A neighbour refuses the node's datagrams and a probe that the node relays, and a relay reports the same.
+fn refusals() -> Vec<u8> {
+    let heartbeat = sample::heads().next().expect("the first");
+    let (nonce, target) = (wire::Tag(1), fixture::record(2).identity.id.key());
+    let steps = [
+        script::header(Disk::None, true),
+        script::step(1, 1, &sample::datagram(1, &heartbeat)),
+        script::step(2, 1, &sample::datagram(2, &heartbeat)),
+        script::step(1, 1, &sample::extended(1, &Head::Probe { nonce, target }, wire::More::ReportRefusal)),
+        script::act(2, 1, script::REFUSED, &[]),
+        script::act(2, 1, script::REFUSED, &[]),
+        script::step(1, 1, &sample::extended(1, &Head::Delta, wire::More::ProbeRefused(nonce))),
+        script::step(1, 8, &[]),
+    ];
+    steps.concat()
 }
 
 /// More decisions than a node may keep, all of which would have to be written.

@@ -397,7 +397,9 @@ fn what_was_added_later_is_skipped() {
 fn what_minor_version_2_adds_has_these_bytes() {
     let (key, incarnation) = (Key(0x0807_0605_0403_0201), Incarnation::try_from(9).expect("in range"));
     let report = |reach| More::Reachability(Reachability { key, incarnation, reach });
-    let cases: [(More, &[u8]); 5] = [
+    let cases: [(More, &[u8]); 7] = [
+        (More::ReportRefusal, &[24, 0]),
+        (More::ProbeRefused(Tag(0x0403_0201)), &[25, 4, 1, 2, 3, 4]),
         (report(Reach::Reachable), &[5, 17, 1, 2, 3, 4, 5, 6, 7, 8, 9, 0, 0, 0, 0, 0, 0, 0, 0]),
         (report(Reach::Unreachable), &[5, 17, 1, 2, 3, 4, 5, 6, 7, 8, 9, 0, 0, 0, 0, 0, 0, 0, 1]),
         (report(Reach::Forgotten), &[5, 17, 1, 2, 3, 4, 5, 6, 7, 8, 9, 0, 0, 0, 0, 0, 0, 0, 2]),
@@ -437,6 +439,23 @@ fn an_exit_notice_has_these_bytes() {
         assert!(buf[..len - 4].ends_with(&bytes), "{item:?}");
         decode(&config, &buf[..len], &mut read).expect("it is valid");
         assert_eq!(read, [item]);
+    }
+}
+
+#[test]
+fn a_level_holds_the_reason_of_a_suspicion_in_values_that_no_detector_reaches() {
+    use gossip::SuspicionReason::{Exited, Refused, Silence};
+    use gossip::wire::Level;
+
+    for (reason, bytes) in [(Silence, &[52][..]), (Refused, &[251, 52, 0xf0]), (Exited, &[251, 52, 0xf4])] {
+        let level = Level::of(5.25).with_reason(reason);
+        assert_eq!((&pack(&level)[..], level.phi(), level.reason()), (bytes, 5.2, reason));
+        assert_eq!(level.with_reason(Silence), Level::of(5.25));
+    }
+    for phi in [102.4, 6_143.9, 6_144.0, 6_300.0, 6_451.2, f64::INFINITY] {
+        let (level, refused) = (Level::of(phi), Level::of(phi).with_reason(Refused));
+        assert!(level.reason() == Silence && level.phi() >= 102.4, "{phi}");
+        assert_eq!((refused.reason(), refused.phi()), (Refused, 102.3));
     }
 }
 

@@ -191,6 +191,7 @@ impl Reader {
 fn log(event: &Event) {
     let quiet = match event {
         Event::Opinion { .. }
+        | Event::SuspicionReason { .. }
         | Event::Unobserved { .. }
         | Event::Updated { .. }
         | Event::MetadataChanged { .. } => true,

@@ -319,7 +319,8 @@ impl Session {
                 self.printer.print(Report::ready(self.node.id(), members));
             }
             Event::Updated { id } => self.report_metadata(id).await,
-            Event::Opinion { ref observer, .. } if observer != self.node.id() && !self.opinions => {}
+            Event::Opinion { ref observer, .. } | Event::SuspicionReason { ref observer, .. }
+                if observer != self.node.id() && !self.opinions => {}
             Event::Started { incarnation } => {
                 let (id, addr) = (self.node.id(), self.node.addr());
                 self.printer.print(Report::started(id, incarnation, addr, std::process::id()));

@@ -7,7 +7,7 @@
 //! | --- | --- |
 //! | 0 | nothing: version 0.1.0 does not announce what it reads |
 //! | 1 | version 0.2.0: [`Item::More`](crate::wire::Item::More) after any head, which is skipped if its kind is unknown; names of keys; with the key, encrypted datagrams; cluster version 1; and its sender reads its clocks together |
-//! | 2 | [`Reachability`](crate::wire::Reachability) and [`Caller`](crate::wire::Caller); between two such nodes, digests cover reachable members only |
+//! | 2 | [`Reachability`](crate::wire::Reachability) and [`Caller`](crate::wire::Caller); between two such nodes, digests cover reachable members only; [`ReportRefusal`](crate::wire::More::ReportRefusal) and its reply; a reason in a [`Level`](crate::wire::Level) |
 
 use crate::core::types::identity::BootId;
 
@@ -22,6 +22,8 @@ impl Minor {
     pub const MORE: Self = Self(1);
     /// The first version that omits unreachable members from its digest, and can forget them.
     pub const REACHABILITY: Self = Self(2);
+    /// The first version whose nodes, as relays, [report a refused probe](crate::wire::More::ProbeRefused).
+    pub const REFUSALS: Self = Self(2);
     /// The version of this release.
     pub const OURS: Self = Self::REACHABILITY;
     /// The first version that knows cluster versions.

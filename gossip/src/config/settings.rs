@@ -70,6 +70,13 @@ settings! {
     /// probes) to 8.
     probe_relays: usize = 3, check count(0, 8), alias "indirect_probes";
 
+    /// Sets whether ICMP "port unreachable" counts as evidence of a crash. Default true. Only Linux reports it to the node.
+    ///
+    /// A killed process is then [suspected](crate::SuspicionReason::Refused) as soon as a neighbour sends it a datagram. Voters ignore
+    /// such a suspicion until the node has also been silent, so a firewall that rejects datagrams costs no more leases than one that
+    /// drops them.
+    icmp: bool = true;
+
     /// Sets the largest number of members at which every node observes every other *(same on all)*. Default 16; 2 to 48.
     ///
     /// In a larger cluster, a node is observed only by its neighbours on hash [`rings`](Self::rings).

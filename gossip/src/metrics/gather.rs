@@ -11,7 +11,7 @@ use crate::{Counters, Now, Standing, StorageState, VoterCondition, report};
 /// The name, help text and source of a counter without labels.
 type CounterMetric = (&'static str, &'static str, fn(&Counters) -> u64);
 
-const COUNTERS: [CounterMetric; 16] = [
+const COUNTERS: [CounterMetric; 19] = [
     ("gossip_suspicions_total", "Suspicions raised by this node", |c| c.suspicions),
     ("gossip_evictions_total", "Evictions of this node while it was running", |c| c.evictions),
     ("gossip_leases_lost_total", "Leases of this node that expired or were lost", |c| c.leases_lost),
@@ -28,6 +28,9 @@ const COUNTERS: [CounterMetric; 16] = [
     ("gossip_sends_dropped_total", "Datagrams that were not sent in time", |c| c.sends_dropped),
     ("gossip_send_errors_total", "Datagrams that the operating system refused to send", |c| c.send_errors),
     ("gossip_sends_throttled_total", "Datagrams dropped to spare the send buffer", |c| c.sends_throttled),
+    ("gossip_refusals_total", "Datagrams refused with ICMP port unreachable", |c| c.refusals),
+    ("gossip_refusals_wrong_total", "Refusals after which the neighbour proved alive", |c| c.refusals_wrong),
+    ("gossip_refusals_unmatched_total", "Refusals that quote no datagram sent", |c| c.refusals_unmatched),
 ];
 
 const DATAGRAMS: (&str, &str) = ("gossip_datagrams_total", "Datagrams");

@@ -20,6 +20,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use super::heartbeat::{Pace, Time};
 use super::membership::{Caller, Reachability};
 use super::state::{Message, StateMessage, StateSummary};
+use crate::codec::Tag;
 use crate::core::types::exit_notice::ExitNotice;
 use crate::core::view::GenesisId;
 use crate::wire::broadcast::Hint;
@@ -48,6 +49,10 @@ pub enum More {
     StateSummary(StateSummary),
     /// An offer, a request or a piece of key/value state.
     State(StateMessage),
+    /// Asks the relay of an indirect probe to report if its ping is refused with ICMP "port unreachable".
+    ReportRefusal,
+    /// That report, with the nonce of the probe, in a delta.
+    ProbeRefused(Tag),
     /// A kind that this release does not know. Its bytes were skipped.
     Unknown {
         /// The kind.
@@ -56,6 +61,9 @@ pub enum More {
         len: u16,
     },
 }
+
+const REPORT_REFUSAL_KIND: u16 = 24;
+const PROBE_REFUSED_KIND: u16 = 25;
 
 /// The sender's cluster id. Nodes with different ids belong to different clusters, even if the names are equal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -101,6 +109,7 @@ impl Serialize for More {
         let (cluster, time, pace, reachability, caller);
         let exit;
         let (mut summary, state);
+        let nonce;
         let (kind, bytes): (u16, &[u8]) = match self {
             Self::History(value) => {
                 cluster = value.to_bytes();
@@ -134,6 +143,11 @@ impl Serialize for More {
             Self::State(message) => {
                 state = message.0.encode();
                 (state.0, &state.1)
+            }
+            Self::ReportRefusal => (REPORT_REFUSAL_KIND, &[]),
+            Self::ProbeRefused(value) => {
+                nonce = value.0.to_le_bytes();
+                (PROBE_REFUSED_KIND, &nonce)
             }
             Self::Unknown { kind, len } => (*kind, &ZEROS[..usize::from(*len).min(ZEROS.len())]),
         };
@@ -173,6 +187,11 @@ impl<'de> Deserialize<'de> for More {
             _ if Message::KINDS.contains(&kind) => Message::decode(kind, bytes)
                 .map(|message| Self::State(StateMessage(Box::new(message))))
                 .ok_or_else(|| de::Error::custom("a message about state is too short or out of range")),
+            REPORT_REFUSAL_KIND => Ok(Self::ReportRefusal),
+            PROBE_REFUSED_KIND => bytes
+                .first_chunk()
+                .map(|nonce| Self::ProbeRefused(Tag(u32::from_le_bytes(*nonce))))
+                .ok_or_else(|| de::Error::custom("a nonce is too short")),
             _ => {
                 let len =
                     u16::try_from(bytes.len()).map_err(|_| de::Error::custom("longer than a datagram"))?;

@@ -42,6 +42,7 @@ mod names;
 mod partition_recovery;
 mod reconfiguration;
 mod regions;
+mod refusals;
 mod rejoin_backoff;
 mod rollback;
 mod scale;

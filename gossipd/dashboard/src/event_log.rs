@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, VecDeque};
 use std::time::Duration;
 
 use gossip::NodeId;
-use gossip::report::{LeaseState, Opinion, Report, Standing, Verdict, View};
+use gossip::report::{LeaseState, Opinion, Report, Standing, SuspicionReason, Verdict, View};
 
 use crate::overview::News;
 use crate::phrase::Phrase;
@@ -29,6 +29,8 @@ enum Content {
         by: Vec<NodeId>,
         node: NodeId,
         suspects: bool,
+        /// The latest reason other than silence that one of them gave.
+        reason: Option<SuspicionReason>,
     },
     Text(Phrase),
 }
@@ -54,6 +56,17 @@ impl EventLog {
             Report::Trusted { node, .. } | Report::Unsure { node, .. } => self.opinion(at, own, node, false),
             Report::Opinion { observer, node, opinion, .. } => {
                 self.opinion(at, observer, node, *opinion == Opinion::Suspect);
+            }
+            Report::SuspicionReason { observer, node, reason: given, .. } => {
+                let latest = self.entries.iter_mut().rev().find_map(|entry| match &mut entry.content {
+                    Content::Opinion { by, node: of, suspects: true, reason }
+                        if of == node && by.contains(observer) =>
+                    {
+                        Some(reason)
+                    }
+                    _ => None,
+                });
+                latest.into_iter().for_each(|reason| *reason = Some(*given));
             }
             Report::Joined { node, .. } => {
                 // No observer has an opinion of the new incarnation yet.
@@ -108,7 +121,7 @@ impl EventLog {
         let recent =
             self.entries.iter_mut().rev().take_while(|entry| at.saturating_sub(entry.at) < MERGE_WINDOW);
         for entry in recent {
-            if let Content::Opinion { by, node: of, suspects: how } = &mut entry.content
+            if let Content::Opinion { by, node: of, suspects: how, .. } = &mut entry.content
                 && of == node
                 && *how == suspects
             {
@@ -118,7 +131,10 @@ impl EventLog {
                 return;
             }
         }
-        self.add(at, Content::Opinion { by: vec![observer.clone()], node: node.clone(), suspects });
+        self.add(
+            at,
+            Content::Opinion { by: vec![observer.clone()], node: node.clone(), suspects, reason: None },
+        );
     }
 
     fn add_text(&mut self, at: Duration, phrase: Option<Phrase>) {
@@ -139,14 +155,21 @@ impl Content {
     fn text(&self) -> Phrase {
         match self {
             Self::Text(phrase) => phrase.clone(),
-            Self::Opinion { by, node, suspects } => {
+            Self::Opinion { by, node, suspects, reason } => {
                 let verb = match (suspects, by.len()) {
                     (true, 1) => " suspects ",
                     (true, _) => " suspect ",
                     (false, 1) => " no longer suspects ",
                     (false, _) => " no longer suspect ",
                 };
-                Phrase::default().names(by).say(verb).name(node)
+                let phrase = Phrase::default().names(by).say(verb).name(node);
+                match reason {
+                    Some(SuspicionReason::Refused) => {
+                        phrase.say(": its port is closed (ICMP port unreachable)")
+                    }
+                    Some(SuspicionReason::Exited) => phrase.say(": its process has exited"),
+                    _ => phrase,
+                }
             }
         }
     }
@@ -251,6 +274,19 @@ fn describe_generically(report: &Report) -> Option<Phrase> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_suspicion_shows_its_reason() {
+        let (mut log, own) = (EventLog::default(), NodeId::new("n1").unwrap());
+        for line in [
+            r#"{"event":"suspected","node":"n2","incarnation":1,"phi":5.0}"#,
+            r#"{"event":"suspicion_reason","observer":"n1","node":"n2","incarnation":1,"reason":"refused"}"#,
+        ] {
+            log.record(Duration::ZERO, &own, &serde_json::from_str(line).unwrap());
+        }
+        let texts: Vec<_> = log.read(Duration::ZERO).iter().map(|news| news.text.to_string()).collect();
+        assert_eq!(texts, ["n1 suspects n2: its port is closed (ICMP port unreachable)"]);
+    }
 
     #[test]
     fn an_event_without_its_own_sentence_shows_its_message_or_its_name() {

@@ -100,6 +100,9 @@ pub struct NodeOptions {
     /// How far a wall clock may be from the cluster time before it is reported
     #[arg(long, value_name = "DURATION", value_parser = duration, default_value = "250ms")]
     clock_offset_max: Duration,
+    /// Ignore ICMP "port unreachable", and detect a killed process only by its silence
+    #[arg(long)]
+    no_icmp: bool,
     /// Give the vote of a voter that lost its disk to its new disk, once a majority of the voters agrees
     #[arg(long)]
     readmit_voters: bool,
@@ -174,6 +177,7 @@ impl NodeOptions {
             .auto_voters(self.auto_voters)
             .threshold(self.threshold)
             .probe_relays(self.probe_relays)
+            .icmp(!self.no_icmp)
             .readmit_voters(self.readmit_voters)
             .raise_after(self.raise_after)
             .clock_offset_max(self.clock_offset_max)

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
 
-use gossip::report::{MemberClock, Opinion, Status, Verdict, VoterCondition};
+use gossip::report::{MemberClock, Opinion, Status, SuspicionReason, Verdict, VoterCondition};
 use gossip::{Epoch, Incarnation, NodeId};
 use serde::{Deserialize, Serialize};
 
@@ -46,6 +46,9 @@ pub(crate) struct ObserverOpinion {
     pub(crate) observer: NodeId,
     pub(crate) opinion: Opinion,
     pub(crate) phi: f64,
+    /// Why it suspects the node. Null for another opinion, or if the suspicion began too long ago.
+    #[serde(default)]
+    pub(crate) reason: Option<SuspicionReason>,
     /// When the agent heard of it, in seconds since the Unix epoch. Null if that is too long ago.
     pub(crate) since: Option<f64>,
 }

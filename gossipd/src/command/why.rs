@@ -101,13 +101,20 @@ fn why_unusable(about: &About) -> String {
 
 /// Observers that do not trust the node come first.
 fn opinions(suspicions: &[ObserverOpinion]) -> Table {
-    let mut table = Table::new(&["observer", "opinion", "φ", "since"]);
+    let mut table = Table::new(&["observer", "opinion", "φ", "since", "reason"]);
     let mut sorted: Vec<&ObserverOpinion> = suspicions.iter().collect();
     sorted.sort_by_key(|said| (said.opinion == Opinion::Trust, &said.observer));
     for said in sorted {
         let since =
             said.since.map_or("-".to_owned(), |since| format!("{}, {}", time::show(since), time::ago(since)));
-        table.row([said.observer.to_string(), said.opinion.to_string(), format!("{:.1}", said.phi), since]);
+        let reason = said.reason.map_or("-".to_owned(), |reason| reason.to_string());
+        table.row([
+            said.observer.to_string(),
+            said.opinion.to_string(),
+            format!("{:.1}", said.phi),
+            since,
+            reason,
+        ]);
     }
     table
 }
@@ -141,12 +148,14 @@ mod tests {
                     observer: NodeId::new("a").expect("a name"),
                     opinion: Opinion::Trust,
                     phi: 0.0,
+                    reason: None,
                     since: None,
                 },
                 ObserverOpinion {
                     observer: NodeId::new("b").expect("a name"),
                     opinion: Opinion::Suspect,
                     phi: 5.25,
+                    reason: Some(gossip::report::SuspicionReason::Refused),
                     since: Some(0.0),
                 },
             ],
@@ -158,5 +167,6 @@ mod tests {
         ));
         let (suspects, trusts) = (text.find("b         suspect  5.2"), text.find("a         trust    0.0"));
         assert!(suspects.is_some() && suspects < trusts, "{text}");
+        assert!(text.lines().any(|line| line.starts_with("b ") && line.ends_with(" refused")), "{text}");
     }
 }

@@ -13,7 +13,7 @@ use crate::answer::{About, DescribedEvent, Member, ObserverOpinion, Problem};
 use crate::event_log::Entry;
 
 /// The largest number of events in an answer.
-const EVENTS_MAX: usize = 20;
+const EVENTS_MAX: usize = 40;
 
 pub(super) async fn about(ToRead(agent): ToRead, Named(name): Named) -> Result<Json<About>, Problem> {
     let id = NodeId::new(&name).map_err(|error| Problem::invalid(error.to_string()))?;
@@ -35,11 +35,15 @@ pub(super) async fn about(ToRead(agent): ToRead, Named(name): Named) -> Result<J
         described_member.as_ref().map(|member| (member.usable, member.unreachable)).unwrap_or_default();
     let listed = described_member.map(|member| member.member);
     let record = member.as_ref().map(|member| &member.record);
-    let held = |said: Suspicion| ObserverOpinion {
-        since: since(&entries, node.id(), &said),
-        observer: said.observer,
-        opinion: said.opinion.into(),
-        phi: if said.phi.is_finite() { said.phi } else { f64::MAX },
+    let held = |said: Suspicion| {
+        let since = since(&entries, node.id(), &said);
+        ObserverOpinion {
+            reason: since.and_then(|since| reason(&entries, &said, since)),
+            since,
+            observer: said.observer,
+            opinion: said.opinion.into(),
+            phi: if said.phi.is_finite() { said.phi } else { f64::MAX },
+        }
     };
     Ok(Json(About {
         verdict: verdict.into(),
@@ -99,4 +103,14 @@ fn since(entries: &[Arc<Entry>], own: &NodeId, said: &Suspicion) -> Option<f64> 
         (*observer == said.observer).then_some((opinion, entry.record.time))
     });
     latest.filter(|(opinion, _)| *opinion == said.opinion.into()).map(|(_, time)| time)
+}
+
+/// Why an observer suspects the node, as it has done `since` then.
+fn reason(entries: &[Arc<Entry>], said: &Suspicion, since: f64) -> Option<report::SuspicionReason> {
+    let mut recent = entries.iter().rev().take_while(|entry| entry.record.time >= since);
+    let given = recent.find_map(|entry| match &entry.record.line.report {
+        Report::SuspicionReason { observer, reason, .. } if *observer == said.observer => Some(*reason),
+        _ => None,
+    });
+    (said.opinion == gossip::Opinion::Suspect).then(|| given.unwrap_or(report::SuspicionReason::Silence))
 }

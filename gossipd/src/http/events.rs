@@ -44,7 +44,8 @@ pub(super) async fn events(
         .transpose()
         .map_err(Problem::invalid)?;
     let (format, log) = (watcher.format, agent.event_log());
-    let is_wanted = move |entry: &Entry| wanted.opinions.0 || !is_opinion(entry);
+    let own = agent.node().id().clone();
+    let is_wanted = move |entry: &Entry| wanted.opinions.0 || !is_opinion_of_another(entry, &own);
     if wanted.past.0 {
         let is_read =
             |id: EventId| last.is_some_and(|last: EventId| last.boot == id.boot && id.number <= last.number);
@@ -65,8 +66,11 @@ pub(super) async fn events(
     })
 }
 
-fn is_opinion(entry: &Entry) -> bool {
-    matches!(entry.record.line.report, Report::Opinion { .. })
+fn is_opinion_of_another(entry: &Entry, own: &gossip::NodeId) -> bool {
+    match &entry.record.line.report {
+        Report::Opinion { observer, .. } | Report::SuspicionReason { observer, .. } => observer != own,
+        _ => false,
+    }
 }
 
 /// Stands for events that are no longer kept. A reader that resumes from its id gets the oldest event that is kept.

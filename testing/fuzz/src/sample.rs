@@ -146,3 +146,13 @@ fn stamp(number: u8) -> Stamp {
     let one = (Incarnation::FIRST, Version::FIRST);
     Stamp { key: record(number).identity.id.key(), record: one, opinions: Some(one) }
 }
+
+/// The datagram in which node `from` sends this head and one extension item to node 0.
+pub fn extended(from: u8, head: &Head, more: gossip::wire::More) -> Vec<u8> {
+    let (config, mut buf) = (config(), [0; DATAGRAM_MAX]);
+    let mut encoder =
+        Encoder::new(&config, &mut buf, life(from), life(0).tag(), head).to_reader(gossip::wire::Minor::OURS);
+    assert!(encoder.push(&Item::More(more)));
+    let len = encoder.finish();
+    buf[..len].to_vec()
+}

@@ -106,6 +106,7 @@ const ADAPTED_MESSAGE: u8 = 16;
 /// The bytes are the reply to the node's last pull.
 pub const STATE_REPLY: u8 = 17;
 pub const WRITE_STATE: u8 = 18;
+pub const REFUSED: u8 = 24;
 
 struct Driver {
     node: Node,
@@ -157,6 +158,7 @@ impl Driver {
             6 => _ = node.set_addr(now, addr(sender)),
             7 => node.set_seeds(now, vec![addr(sender)]),
             8 => node.introduce(now, [fixture::record(sender)]),
+            REFUSED => node.handle_port_unreachable(now, addr(sender), now.boot),
             BEGIN_WRITE => self.writing |= node.poll_write().is_some(),
             WRITTEN | NOT_WRITTEN if std::mem::take(&mut self.writing) => {
                 node.handle_written(now, action == WRITTEN);

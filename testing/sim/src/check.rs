@@ -115,7 +115,7 @@ impl Check for HonestOpinions {
 ///
 /// Before it withdraws trust, the observer must have run without a fresh heartbeat for longer than
 /// a punctual sender ever makes it wait: an interval and a half, or an interval and 50 ms if that
-/// is less.
+/// is less. A suspicion that has another reason than silence is exempt.
 #[derive(Debug, Clone)]
 pub struct OwnPause {
     pub silence_min: Nanos,
@@ -132,7 +132,11 @@ impl Check for OwnPause {
         let own = &world.hosts[host].id;
         for event in events {
             let Event::Opinion { observer, target, opinion, incarnation, .. } = event else { continue };
-            if observer != own || *opinion == Opinion::Trust {
+            let gives_reason = |event: &Event| match event {
+                Event::SuspicionReason { observer: by, target: of, .. } => by == own && of == target,
+                _ => false,
+            };
+            if observer != own || *opinion == Opinion::Trust || events.iter().any(gives_reason) {
                 continue;
             }
             let Some(target) = world.hosts.iter().position(|h| h.id == *target) else { continue };

@@ -90,6 +90,8 @@ pub struct Scenario {
     pub rests: bool,
     /// Whether voters raise the cluster version automatically, after twenty intervals.
     pub raises: bool,
+    /// Whether a crash leaves the host up, so that it refuses datagrams. Otherwise the host is silent.
+    pub refuses: bool,
     pub faults: Vec<Scheduled>,
     /// When all faults are over, and when the cluster must have recovered.
     pub calm: Nanos,
@@ -143,6 +145,7 @@ impl Scenario {
         let (rests, end) = (seed.is_multiple_of(2), calm + 240 * interval);
         let calm_run = Self::calm(seed, hosts, interval_ms);
         let scenario = Self { voters, record, full_mesh_max, rests, raises, faults, calm, end, ..calm_run };
+        let scenario = if seed % 7 >= 5 { scenario.with_refusals() } else { scenario };
         let scenario = if seed % 4 == 1 { scenario.with_exits() } else { scenario };
         if seed % 5 >= 4 || (voters == 0 && seed % 5 >= 2) { scenario.with_churn(&mut rng) } else { scenario }
     }
@@ -163,6 +166,30 @@ impl Scenario {
         }
         self.faults.sort_by_key(|fault| fault.from);
         self
+    }
+
+    /// Lets hosts refuse datagrams after a crash, turns cut links into rejecting firewalls, and has refusals forged in place of
+    /// duplicates. This draws no random numbers, so the rest of the schedule stays the same.
+    fn with_refusals(mut self) -> Self {
+        let mut firewalls = Vec::new();
+        for scheduled in &mut self.faults {
+            let rule = match &scheduled.fault {
+                Fault::Net(Rule::OneWay(from, to)) => Rule::Reject(from.clone(), to.clone()),
+                Fault::Net(Rule::Partition(side)) => {
+                    let rest: Vec<usize> = (0..self.hosts).filter(|host| !side.contains(host)).collect();
+                    firewalls.extend([(side.clone(), rest.clone()), (rest, side.clone())].map(
+                        |(from, to)| Scheduled { fault: Fault::Net(Rule::Reject(from, to)), ..*scheduled },
+                    ));
+                    continue;
+                }
+                Fault::Net(Rule::Duplicate(p)) => Rule::ForgedRefusals(2.0 * p),
+                _ => continue,
+            };
+            scheduled.fault = Fault::Net(rule);
+        }
+        self.faults.extend(firewalls);
+        self.faults.sort_by_key(|fault| fault.from);
+        Self { refuses: true, ..self }
     }
 
     /// Adds waves of replacements under new names, draining, forgetting and, in half of the runs, a long loss of the majority.
@@ -217,6 +244,7 @@ impl Scenario {
             full_mesh_max,
             rests: true,
             raises: false,
+            refuses: false,
             faults,
             calm,
             end,
@@ -302,10 +330,10 @@ impl World {
         match &scheduled.fault {
             Fault::Net(rule) => self.network.rules.push((number, rule.clone())),
             &Fault::Pause(host) => self.pause(host),
-            &Fault::Crash { host, .. } | &Fault::Kill(host) => self.crash(host),
+            &Fault::Crash { host, .. } | &Fault::Kill(host) => self.end_process(host),
             &Fault::Exit { host, commands, .. } => self.exit(number, host, commands),
             &Fault::Replace { host, .. } => {
-                self.crash(host);
+                self.end_process(host);
                 // No other fault starts it again.
                 self.hosts[host].leaving = true;
             }
@@ -414,6 +442,10 @@ impl World {
             _ => {}
         }
         Vec::new()
+    }
+
+    fn end_process(&mut self, index: usize) {
+        if self.crashes_refuse { self.kill(index) } else { self.crash(index) }
     }
 
     /// Wipes a host's disk, if it has one, and returns the incarnation in which the host starts again.

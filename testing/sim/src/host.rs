@@ -122,6 +122,8 @@ pub struct Host {
     /// Whether the host crashes when the write in progress completes.
     pub crash_after_write: bool,
     pub paused: bool,
+    /// Whether the host answers with ICMP "port unreachable" while it has no process.
+    pub refuses: bool,
     /// The socket buffer: datagrams that arrive while the process is paused, or between two
     /// periodic reads.
     pub inbox: Vec<Packet>,
@@ -187,6 +189,7 @@ impl Host {
             power_fails: None,
             crash_after_write: false,
             paused: false,
+            refuses: false,
             inbox: Vec::new(),
             looked: 0,
             look: Nanos::MAX,

@@ -38,6 +38,10 @@ pub enum Rule {
     Partition(Vec<usize>),
     /// Nothing passes from these hosts to those.
     OneWay(Vec<usize>, Vec<usize>),
+    /// The same, but a firewall answers each datagram with ICMP "port unreachable".
+    Reject(Vec<usize>, Vec<usize>),
+    /// An attacker on the path answers each datagram with ICMP "port unreachable" with this probability, and lets it pass.
+    ForgedRefusals(f64),
 }
 
 #[derive(Debug, Clone)]
@@ -81,8 +85,23 @@ impl Network {
         self.stats.datagrams += 1;
         self.stats.bytes += len as u64;
         self.stats.longest = self.stats.longest.max(len);
-        if !to.is_some_and(|to| self.passes(from, to, now, rng)) {
-            self.stats.lost += 1;
+        let arrivals = to.map_or([None, None], |to| self.travel(from, to, now, rng));
+        self.stats.lost += u64::from(arrivals[0].is_none());
+        arrivals
+    }
+
+    /// Whether something on the path refuses a datagram.
+    pub fn refuses(&self, from: usize, to: usize, rng: &mut Rng) -> bool {
+        self.rules.iter().any(|(_, rule)| match rule {
+            Rule::Reject(sources, sinks) => sources.contains(&from) && sinks.contains(&to),
+            Rule::ForgedRefusals(p) => rng.chance(*p),
+            _ => false,
+        })
+    }
+
+    /// Like [`carry`](Self::carry), for any packet, which is not counted.
+    pub fn travel(&mut self, from: usize, to: usize, now: Nanos, rng: &mut Rng) -> Arrivals {
+        if !self.passes(from, to, now, rng) {
             return [None, None];
         }
         let mut delay = rng.between(self.delay.0, self.delay.1);
@@ -90,7 +109,7 @@ impl Network {
         for (_, rule) in &self.rules {
             match *rule {
                 Rule::Slow(ref sources, ref sinks, longer)
-                    if sources.contains(&from) && to.is_some_and(|to| sinks.contains(&to)) =>
+                    if sources.contains(&from) && sinks.contains(&to) =>
                 {
                     delay += longer;
                 }
@@ -136,13 +155,16 @@ impl Network {
                 !loses
             }
             Rule::Partition(side) => side.contains(&from) == side.contains(&to),
-            Rule::OneWay(sources, sinks) => !(sources.contains(&from) && sinks.contains(&to)),
+            Rule::OneWay(sources, sinks) | Rule::Reject(sources, sinks) => {
+                !(sources.contains(&from) && sinks.contains(&to))
+            }
             Rule::Slow(..)
             | Rule::Late(_)
             | Rule::Overtaken(_)
             | Rule::Jitter(_)
             | Rule::HeavyTail(_)
             | Rule::Duplicate(_)
+            | Rule::ForgedRefusals(_)
             | Rule::Corrupt(_) => true,
         })
     }

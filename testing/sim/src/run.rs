@@ -82,6 +82,7 @@ impl<'a> Run<'a> {
         world.config_mesh = scenario.full_mesh_max;
         world.lookups = true;
         world.rests = scenario.rests;
+        world.crashes_refuse = scenario.refuses;
         world.log = log.then(String::new);
         mutation(&mut world);
         let checks = Checks::new(world.interval());

@@ -2,6 +2,7 @@
 
 mod disks;
 mod encryption;
+pub mod refusals;
 pub mod snapshot;
 
 use std::collections::BTreeMap;
@@ -31,6 +32,8 @@ use super::{MS, Nanos};
 #[derive(Debug, Clone)]
 pub enum Next {
     Deliver(Packet),
+    /// An ICMP "port unreachable" arrives.
+    Refuse(refusals::Refusal),
     Wake(usize),
     /// A process reads its socket's buffer.
     Look(usize),
@@ -133,6 +136,9 @@ pub struct World {
     pub exits: Exits,
     /// The applications that write key/value state, if there are any.
     pub writers: Option<Writers>,
+    /// Whether the hosts of scheduled crashes stay up, and so refuse datagrams.
+    pub crashes_refuse: bool,
+    refusal_limits: refusals::RateLimits,
     agenda: Agenda<Next>,
     at_once: usize,
 }
@@ -188,6 +194,8 @@ impl World {
             pauses: vec![Vec::new(); count],
             exits: Exits::default(),
             writers: None,
+            crashes_refuse: false,
+            refusal_limits: refusals::RateLimits::default(),
             agenda: Agenda::default(),
             at_once: 0,
         }
@@ -264,7 +272,9 @@ impl World {
         }
     }
 
+    /// Ends a process together with its host, which is silent from then on. See also [`kill`](Self::kill).
     pub fn crash(&mut self, index: usize) {
+        self.hosts[index].refuses = false;
         // A write in progress may or may not have reached the disk.
         if let Some(durable) = self.hosts[index].writing.take()
             && self.rng.chance(0.5)
@@ -335,6 +345,7 @@ impl World {
                 Step::Host(index, self.drain(index))
             }
             Next::Deliver(packet) => self.deliver(packet),
+            Next::Refuse(refusal) => self.deliver_refusal(refusal),
         })
     }
 
@@ -375,6 +386,9 @@ impl World {
         let to = self.addrs.get(&packet.to).copied().filter(|&to| self.hosts[to].addr == packet.to);
         if let Some(dead) = to.filter(|&to| self.answers_for_dead && self.hosts[to].node.is_none()) {
             self.answer_for_dead(dead, &packet);
+        }
+        if let Some(closed) = to.filter(|&to| self.hosts[to].node.is_none()) {
+            self.refuse_at_host(closed, &packet);
         }
         let Some(to) = to.filter(|&to| self.hosts[to].node.is_some()) else { return Step::Nothing };
         if self.hosts[to].paused && self.hosts[to].inbox.len() >= SOCKET_BUFFER {
@@ -457,6 +471,7 @@ impl World {
             fingerprint.sent(self.now, from, to, bytes);
         }
         let host = self.addrs.get(&to).copied();
+        host.into_iter().for_each(|host| self.refuse_on_path(from, host, to));
         let arrivals = self.network.carry(from, host, bytes.len(), self.now, &mut self.rng);
         for (at, damaged) in arrivals.into_iter().flatten() {
             let mut bytes: Box<[u8]> = bytes.into();

@@ -31,14 +31,14 @@ impl HeartbeatRate {
     }
 
     /// Whether to send heartbeat `seq`, if this node may skip `spares` in a row. An `urgent` one is always sent and shifts no other.
-    pub(super) fn sends(&mut self, seq: u64, spares: Option<u8>, urgent: bool) -> bool {
+    pub(super) fn sends(&mut self, seq: u64, wall_offset: u8, spares: Option<u8>, urgent: bool) -> bool {
         let spares = spares.filter(|_| !self.vouchers);
         let spares = spares.map(|spares| if seq < self.full_rate_until { 0 } else { spares });
         let agreed = spares.unwrap_or(0).min(self.heard.map_or(0, Pace::spares));
         if seq < self.due && agreed > 0 && !urgent {
             return false;
         }
-        let skips = agreed - ((seq + u64::from(self.round)) % u64::from(agreed + 1)) as u8;
+        let skips = agreed - ((seq + u64::from(wall_offset + self.round)) % u64::from(agreed + 1)) as u8;
         self.due = seq + 1 + u64::from(skips);
         self.announced = spares.map(|spares| Pace::new(skips, spares));
         true
@@ -76,7 +76,7 @@ mod tests {
     }
 
     fn sent(rate: &mut HeartbeatRate, seqs: std::ops::Range<u64>) -> Vec<u64> {
-        seqs.filter(|&seq| rate.sends(seq, Some(3), false)).collect()
+        seqs.filter(|&seq| rate.sends(seq, 0, Some(3), false)).collect()
     }
 
     #[test]
@@ -92,7 +92,7 @@ mod tests {
     #[test]
     fn an_urgent_heartbeat_does_not_delay_the_next() {
         let mut rate = reduced();
-        assert!(rate.sends(4, Some(3), false) && rate.sends(6, Some(3), true));
+        assert!(rate.sends(4, 0, Some(3), false) && rate.sends(6, 0, Some(3), true));
         assert_eq!(rate.announced(), Some(Pace::new(1, 3)));
         assert_eq!(sent(&mut rate, 7..12), [8]);
     }

@@ -74,6 +74,7 @@ impl Detection {
     pub(crate) fn on_fresh_heartbeat(&mut self, cx: &mut Context, at: usize) -> bool {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         self.peers.at(at).probe = None;
+        self.withdraw_reason(cx, at);
         // The next turn checks the new silence.
         let look_at = std::mem::replace(&mut self.peers.at(at).check_at, Duration::MAX);
         if cx.timers.at(Timer::Detection) == Some(look_at) {

@@ -7,6 +7,7 @@ mod detector;
 mod exit;
 mod heartbeat_rate;
 mod heartbeat_receipt;
+mod heartbeat_rounds;
 mod heartbeat_schedule;
 mod local_health;
 mod loss_rate;
@@ -17,6 +18,7 @@ mod probe_state;
 mod probing;
 pub(crate) mod reachability_check;
 mod recent_lateness;
+mod refusals;
 mod retired_peers;
 mod suspicion;
 mod suspicion_broadcast;
@@ -39,6 +41,8 @@ use self::peer::{Peer, Peers};
 use self::probe_budget::ProbeBudget;
 use self::reachability_check::Checks;
 use self::recent_lateness::RecentLateness;
+pub(crate) use self::refusals::RelayedProbe;
+use self::refusals::RelayedProbes;
 use self::retired_peers::Retired;
 use self::suspicion_broadcast::SuspicionBroadcast;
 use self::sweep::Sweep;
@@ -46,7 +50,7 @@ use super::context::Context;
 use crate::core::context::outbox::Outgoing;
 use crate::core::context::timers::Timer;
 use crate::core::types::identity::{Incarnation, InstanceId, Key, Version};
-use crate::core::types::opinion::{Doubts, Opinion, Opinions};
+use crate::core::types::opinion::{Doubts, Opinion, Opinions, SuspicionReason};
 use crate::core::types::record::Record;
 use crate::wire::Tag;
 
@@ -60,11 +64,14 @@ pub(crate) struct Detection {
     budget: ProbeBudget,
     name_probes: NameProbes,
     checks: Checks,
+    relayed: RelayedProbes,
     retired: Retired,
     sweep: Sweep,
     suspicions: SuspicionBroadcast,
     /// The heartbeat number at the last call of [`assign_rates`](Self::assign_rates).
     rates_seq: u64,
+    /// What aligns the rounds of the reduced heartbeat rate with the wall clock.
+    wall_offset: u8,
     /// A version of this node's opinions that another node claims to have. The next published version exceeds it.
     claimed: Option<Version>,
     changes: VecDeque<OpinionChange>,
@@ -75,6 +82,8 @@ pub(crate) struct Detection {
 pub(crate) enum OpinionChange {
     /// The new opinion, and the suspicion level behind it.
     Opinion { key: Key, incarnation: Incarnation, opinion: Opinion, phi: f64 },
+    /// The reason for a suspicion that does not rest on silence.
+    Reason { key: Key, incarnation: Incarnation, reason: SuspicionReason },
     /// This node no longer observes the peer, so its last opinion is void.
     Unobserved { key: Key },
 }
@@ -82,6 +91,10 @@ pub(crate) enum OpinionChange {
 impl Detection {
     pub(crate) fn poll(&mut self) -> Option<OpinionChange> {
         self.changes.pop_front()
+    }
+
+    pub(crate) fn has_changes(&self) -> bool {
+        !self.changes.is_empty()
     }
 
     /// Queues the heartbeats of the current turn, finds late peers and schedules the next turn. If `urgent`, it skips no heartbeat.
@@ -98,7 +111,14 @@ impl Detection {
                     peer.rate.use_full_rate(seq);
                 }
                 let same_interval = skips_max > 0 && peer.detector.interval() == interval;
-                if peer.rate.sends(seq, same_interval.then_some(skips_max), urgent) {
+                // If the peer's process has ended, this heartbeat is refused. A probe would wait until lateness is unusual.
+                let overdue = cx.config.icmp && cx.now.boot >= peer.silent_for(interval + interval / 50);
+                if peer.rate.sends(
+                    seq,
+                    self.wall_offset,
+                    same_interval.then_some(skips_max),
+                    urgent || overdue,
+                ) {
                     cx.outbox.push(Outgoing::Heartbeat(peer.instance, seq));
                 }
             }
@@ -115,9 +135,20 @@ impl Detection {
         self.local_health.recover();
         self.budget.renew(self.peers.len());
         self.expire_guests(cx);
+        self.align_rounds(cx);
         self.probe_claimed_names(cx);
         if self.schedule.is_pooling_due() {
             self.share_prior(cx.config.interval);
+        }
+    }
+
+    /// Follows the wall clock now and then. At every tick, a tick close to the start of a round would shift the rounds back and forth.
+    fn align_rounds(&mut self, cx: &Context) {
+        const EVERY_INTERVALS: u64 = 32;
+
+        let seq = self.schedule.seq();
+        if let Some(wall) = cx.now.wall.filter(|_| seq % EVERY_INTERVALS == 1) {
+            self.wall_offset = heartbeat_rounds::wall_offset(seq, wall, cx.config.interval);
         }
     }
 
@@ -157,16 +188,23 @@ impl Detection {
         }
     }
 
-    /// Marks the links that carry vouchers, and staggers the reduced-rate heartbeats to all other neighbours.
-    pub(crate) fn assign_rates(&mut self, cx: &Context, vouchers: impl Fn(Key) -> bool) {
+    /// Marks the links that carry vouchers, and staggers the reduced-rate heartbeats to all other neighbours by their `place` on the rings.
+    pub(crate) fn assign_rates(
+        &mut self,
+        cx: &Context,
+        vouchers: impl Fn(Key) -> bool,
+        place: impl Fn(Key) -> Option<usize>,
+    ) {
         self.rates_seq = self.schedule.seq();
         for peer in self.peers.iter_mut() {
             peer.rate.vouchers = vouchers(peer.key);
         }
         let mut reduced: Vec<_> = self.peers.iter_mut().filter(|p| p.neighbour && !p.rate.vouchers).collect();
-        reduced.sort_by_key(|peer| peer.turn);
-        for (peer, round) in reduced.into_iter().zip((0..=cx.config.heartbeats_spared()).cycle()) {
-            peer.rate.round = round;
+        reduced.sort_by_cached_key(|peer| (peer.turn, place(peer.key)));
+        for turn in reduced.chunk_by_mut(|a, b| a.turn == b.turn) {
+            let places: Vec<_> = turn.iter().map(|peer| place(peer.key)).collect();
+            let rounds = heartbeat_rounds::assign(&places, usize::from(cx.config.heartbeats_spared()) + 1);
+            turn.iter_mut().zip(rounds).for_each(|(peer, round)| peer.rate.round = round);
         }
     }
 
@@ -285,7 +323,12 @@ impl Detection {
 }
 
 fn change_of(peer: &Peer, phi: f64) -> OpinionChange {
-    OpinionChange::Opinion { key: peer.key, incarnation: peer.incarnation, opinion: peer.opinion, phi }
+    OpinionChange::Opinion {
+        key: peer.key,
+        incarnation: peer.incarnation,
+        opinion: peer.stated_opinion(),
+        phi,
+    }
 }
 
 #[cfg(test)]

@@ -7,9 +7,10 @@ use super::detector::Detector;
 use super::heartbeat_rate::HeartbeatRate;
 use super::heartbeat_schedule::Turn;
 use super::probe_state::Probe;
+use super::refusals::Refusals;
 use crate::core::peer_clock::PeerClock;
 use crate::core::types::identity::{Incarnation, InstanceId, Key};
-use crate::core::types::opinion::{Doubt, Level, Opinion};
+use crate::core::types::opinion::{Doubt, Level, Opinion, SuspicionReason};
 use crate::core::types::record::{Record, Status};
 use crate::core::types::time::Moment;
 use crate::core::view::{Epoch, LEASES_MAX};
@@ -59,7 +60,11 @@ pub(crate) struct Peer {
     pub(crate) offered: Option<Epoch>,
     pub(crate) rtt: Option<Duration>,
     pub(crate) added_at: Duration,
+    /// The opinion that follows from heartbeats and silence alone. It is all that the quorum sees.
     pub(crate) opinion: Opinion,
+    /// Other evidence that the process has ended. With it, the [stated opinion](Self::stated_opinion) is *suspect*.
+    pub(crate) reason: Option<SuspicionReason>,
+    pub(crate) refusals: Refusals,
     pub(crate) level: Level,
     /// When the peer was first heard, or when it was heard again after it had been doubted or away.
     pub(crate) returned: Option<Duration>,
@@ -118,6 +123,8 @@ impl Peer {
             rtt: None,
             added_at: now,
             opinion: Opinion::Unsure,
+            reason: None,
+            refusals: Refusals::default(),
             level: Level::of(0.0),
             returned: None,
             published: false,
@@ -164,6 +171,8 @@ impl Peer {
     /// Makes the peer a neighbour or a guest, and returns whether that is a change. Its silence as a guest does not count.
     pub(crate) fn set_neighbour(&mut self, neighbour: bool, now: Duration) -> bool {
         if neighbour && !self.neighbour {
+            self.reason = None;
+            self.refusals.cancel();
             self.stall(now.saturating_sub(self.last_contact()));
             (self.added_at, self.presumed) = (now, true);
             if self.heard.is_none() {
@@ -215,11 +224,17 @@ impl Peer {
 
     /// Whether this node publishes a doubt about the peer.
     pub(crate) fn is_doubted(&self) -> bool {
-        self.neighbour && self.published && self.opinion != Opinion::Trust
+        self.neighbour && self.published && self.stated_opinion() != Opinion::Trust
     }
 
     pub(crate) fn doubt(&self) -> Doubt {
-        Doubt { target: self.key, incarnation: self.incarnation, opinion: self.opinion, level: self.level }
+        let level = self.reason.map_or(self.level, |reason| self.level.with_reason(reason));
+        Doubt { target: self.key, incarnation: self.incarnation, opinion: self.stated_opinion(), level }
+    }
+
+    /// The opinion that this node reports to its application and publishes.
+    pub(crate) fn stated_opinion(&self) -> Opinion {
+        if self.reason.is_some() { Opinion::Suspect } else { self.opinion }
     }
 
     /// Whether it is worth piggybacking updates on heartbeats to the peer.

@@ -12,8 +12,8 @@ use super::probe_budget::ProbeKind;
 use super::probe_state::Probe;
 use crate::core::context::Context;
 use crate::core::types::identity::InstanceId;
-use crate::core::types::opinion::{Opinion, Opinions};
-use crate::wire::{Head, Tag};
+use crate::core::types::opinion::{Opinion, Opinions, SuspicionReason};
+use crate::wire::{Head, Minor, Tag};
 
 /// The time between two probe rounds for a neighbour that is already doubted.
 const REPROBE_INTERVALS: u32 = 4;
@@ -86,12 +86,12 @@ impl Detection {
         cx.counters.probes += 1;
         cx.send(addr, instance.tag(), &Head::Ping { nonce, origin: cx.key }, &[]);
         if indirect {
-            let (relays, of) = self.pick_relays(cx, instance);
+            let (relays, of) = self.pick_relays(cx, instance, |_| true);
             let relays = relays.into_iter();
             let asked: Vec<_> =
                 relays.take_while(|_| self.budget.try_spend(ProbeKind::Indirect, peers)).collect();
-            for (addr, tag) in &asked {
-                cx.send(*addr, *tag, &Head::Probe { nonce, target }, &[]);
+            for (addr, relay, _) in &asked {
+                cx.send(*addr, relay.tag(), &Head::Probe { nonce, target }, &[]);
             }
             let probe = self.peers.at(at).probe.get_or_insert_default();
             probe.on_indirect_probes(now, asked.len(), of);
@@ -99,8 +99,13 @@ impl Detection {
         self.peers.at(at).probe.as_ref().map_or(now + gap, |probe| look_at(probe, now + gap))
     }
 
-    /// Picks relays among the other trusted peers, punctual ones first. Also returns the number of candidates.
-    fn pick_relays(&self, cx: &mut Context, about: InstanceId) -> (Vec<(SocketAddr, Tag)>, usize) {
+    /// Picks relays among the other trusted peers, `preferred` and punctual ones first. Also returns the number of candidates.
+    pub(super) fn pick_relays(
+        &self,
+        cx: &mut Context,
+        about: InstanceId,
+        preferred: impl Fn(&Peer) -> bool,
+    ) -> (Vec<(SocketAddr, InstanceId, Minor)>, usize) {
         let eligible = |p: &&Peer| p.listens() && p.instance != about;
         let mut candidates: Vec<_> = self.peers.iter().filter(eligible).collect();
         let count = candidates.len();
@@ -109,9 +114,9 @@ impl Detection {
             candidates.swap(i, j);
         }
         let is_late = |p: &&Peer| cx.now.boot >= missed_at(p, cx.config.interval);
-        candidates.sort_by_key(is_late);
+        candidates.sort_by_key(|p| (!preferred(p), is_late(p)));
         let wanted = candidates.into_iter().take(cx.config.probe_relays);
-        (wanted.map(|p| (p.addr, p.instance.tag())).collect(), count)
+        (wanted.map(|p| (p.addr, p.instance, p.reads)).collect(), count)
     }
 
     /// Whether the budget allows this node to relay another indirect probe.
@@ -125,6 +130,11 @@ impl Detection {
         for doubt in opinions.doubts.iter().filter(|doubt| doubt.is_suspicion()) {
             let suspect = |p: &Peer| p.key == doubt.target && p.incarnation == doubt.incarnation;
             let Some(at) = self.peers.iter().position(suspect) else { continue };
+            if doubt.level.reason() != SuspicionReason::Silence {
+                // This says nothing about how long the peer has been silent.
+                self.start_check(cx, at);
+                continue;
+            }
             let peer = self.peers.at(at);
             let judged = peer.neighbour && peer.heard.is_some() && !peer.is_pausing(now);
             if judged && peer.opinion == Opinion::Trust && now >= self.local_health.quiet_until {
@@ -141,7 +151,9 @@ impl Detection {
 
     /// Records a silent neighbour's reply to a direct or indirect probe.
     pub(crate) fn on_answer(&mut self, cx: &mut Context, nonce: Tag, instance: InstanceId) {
-        let Some(peer) = self.peers.by_instance(instance) else { return };
+        let Some(at) = self.peers.position(instance) else { return };
+        self.on_check_reply(cx, at, nonce);
+        let peer = self.peers.at(at);
         let late = peer.late_by(cx.arrived).saturating_sub(peer.skip_cut);
         if peer.probe.as_mut().is_some_and(|probe| probe.answer(cx.now.boot, nonce)) {
             peer.detector.answered(cx.arrived);
@@ -152,6 +164,7 @@ impl Detection {
                 peer.check_at = peer.check_at.min(cx.now.boot + between_looks(cx.config.interval));
                 self.arm(cx);
             }
+            self.withdraw_reason(cx, at);
         }
     }
 }

@@ -32,6 +32,8 @@ impl Retired {
         let (now, opinion) = (cx.now.boot, former.opinion);
         let mut peer =
             Peer { addr: record.addr, neighbour: false, probe: None, paused_until: None, ..former };
+        peer.reason = None;
+        peer.refusals.cancel();
         peer.stall(now.saturating_sub(peer.silent_for(Duration::ZERO)));
         // A member that fails again and again stays suspected until it has shown enough heartbeats.
         let flaps = opinion == Opinion::Suspect && peer.recent_suspicions(now, cx.config.interval) > 1;

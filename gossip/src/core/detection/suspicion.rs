@@ -6,14 +6,14 @@
 
 use std::time::Duration;
 
-use super::Detection;
 use super::local_health::between_looks;
 use super::peer::Peer;
 use super::probe_state::Probe;
 use super::probing::{ROUNDS_MIN, first_probe_at, missed_at, reply_timeout};
+use super::{Detection, OpinionChange};
 use crate::core::context::Context;
 use crate::core::context::timers::Timer;
-use crate::core::types::opinion::{Level, Opinion};
+use crate::core::types::opinion::{Level, Opinion, SuspicionReason};
 
 /// The time after which a neighbour that has never been heard is reported.
 const UNHEARD_INTERVALS: u32 = 10;
@@ -53,7 +53,8 @@ impl Detection {
 
     /// Sets the timer for the earliest check.
     pub(super) fn arm(&self, cx: &mut Context) {
-        let first = self.peers.iter().filter(|peer| peer.neighbour).map(|peer| peer.check_at).min();
+        let due = |peer: &Peer| peer.check_at.min(peer.refusals.deadline().unwrap_or(Duration::MAX));
+        let first = self.peers.iter().filter(|peer| peer.neighbour).map(due).min();
         match first.filter(|&first| first < Duration::MAX) {
             Some(first) => {
                 cx.timers.set(Timer::Detection, first.max(self.local_health.quiet_until).max(cx.now.boot));
@@ -67,6 +68,7 @@ impl Detection {
         let now = cx.now.boot;
         if now >= self.local_health.quiet_until {
             for at in 0..self.peers.len() {
+                self.conclude_check(cx, at);
                 if self.peers.at(at).neighbour && self.peers.at(at).check_at <= now {
                     let next = self.check_peer(cx, at);
                     // Time must advance between two checks.
@@ -189,7 +191,12 @@ impl Detection {
         }
         let phi = peer.level(now);
         peer.opinion = opinion;
-        peer.level = Level::of(phi);
+        // Silence adds nothing to a suspicion that has another reason, but any other opinion replaces it.
+        peer.reason.take_if(|_| opinion != Opinion::Suspect);
+        let is_new = peer.reason.is_none();
+        if is_new {
+            peer.level = Level::of(phi);
+        }
         peer.published = true;
         cx.revision += 1;
         let peer = self.peers.at(at);
@@ -198,6 +205,39 @@ impl Detection {
             peer.suspected_at = now;
             peer.recovery_beats = 0;
         }
-        self.queue_opinion(at, phi);
+        if is_new {
+            self.queue_opinion(at, phi);
+        }
+    }
+
+    /// Suspects a neighbour at once, for a reason other than silence. What the quorum sees does not change.
+    pub(crate) fn suspect_for(&mut self, cx: &mut Context, at: usize, reason: SuspicionReason) {
+        let peer = self.peers.at(at);
+        if !peer.neighbour || peer.reason == Some(reason) {
+            return;
+        }
+        let is_new = peer.stated_opinion() != Opinion::Suspect;
+        let (key, incarnation, phi) =
+            (peer.key, peer.incarnation, peer.level(cx.now.boot).max(cx.config.threshold));
+        (peer.reason, peer.level, peer.published) = (Some(reason), Level::of(phi), true);
+        cx.revision += 1;
+        if is_new {
+            self.queue_opinion(at, phi);
+        }
+        self.changes.push_back(OpinionChange::Reason { key, incarnation, reason });
+    }
+
+    /// Drops all evidence but silence against a peer that has proved to be alive.
+    pub(super) fn withdraw_reason(&mut self, cx: &mut Context, at: usize) {
+        let peer = self.peers.at(at);
+        peer.refusals.refute(cx);
+        if peer.reason.take().is_some() {
+            peer.restore_skip();
+            cx.revision += 1;
+            if peer.opinion != Opinion::Suspect {
+                let phi = peer.level(cx.now.boot);
+                self.queue_opinion(at, phi);
+            }
+        }
     }
 }

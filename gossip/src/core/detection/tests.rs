@@ -90,7 +90,7 @@ impl Observer {
     fn changes(&mut self) -> Vec<(Key, Opinion)> {
         let opinion = |change| match change {
             OpinionChange::Opinion { key, opinion, .. } => (key, opinion),
-            OpinionChange::Unobserved { key } => panic!("{key:?} is observed"),
+            other => panic!("{other:?}"),
         };
         std::iter::from_fn(|| self.detection.poll()).map(opinion).collect()
     }

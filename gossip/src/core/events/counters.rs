@@ -45,6 +45,12 @@ pub struct Counters {
     pub send_errors: u64,
     /// Datagrams to silent hosts that were dropped to keep send buffer space for live hosts. `sent` includes them.
     pub sends_throttled: u64,
+    /// ICMP "port unreachable" messages for datagrams that this node sent.
+    pub refusals: u64,
+    /// How often a neighbour proved to be alive after a refusal, which suggests a firewall that rejects datagrams.
+    pub refusals_wrong: u64,
+    /// ICMP "port unreachable" messages that were ignored because they quote no datagram that this node has sent lately.
+    pub refusals_unmatched: u64,
     /// How often this node started to suspect another.
     pub suspicions: u64,
     /// How often this node was declared dead.

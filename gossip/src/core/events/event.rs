@@ -8,7 +8,7 @@ use std::time::Duration;
 use super::votes::Votes;
 use crate::core::types::identity::{BootId, Incarnation, NodeId, StorageId};
 use crate::core::types::metadata::MetadataChange;
-use crate::core::types::opinion::Opinion;
+use crate::core::types::opinion::{Opinion, SuspicionReason};
 use crate::core::types::standing::{Denial, LeaseState, Standing};
 use crate::core::types::store::StoreError;
 use crate::core::types::time::Ahead;
@@ -112,6 +112,18 @@ pub enum Event {
         opinion: Opinion,
         /// The suspicion level φ behind the opinion.
         phi: f64,
+    },
+    /// An observer, possibly this node, has a reason other than silence to suspect a node. This event follows the
+    /// [`Opinion`](Self::Opinion) of *suspect*, whose level is then at least the threshold, however short the silence.
+    SuspicionReason {
+        /// The node that holds the suspicion.
+        observer: NodeId,
+        /// The suspected node.
+        target: NodeId,
+        /// The incarnation of the target.
+        incarnation: Incarnation,
+        /// The reason.
+        reason: SuspicionReason,
     },
     /// This node no longer observes another, so its last opinion of that node is obsolete. The cluster has grown beyond
     /// [`full_mesh_max`](crate::ConfigBuilder::full_mesh_max), or new members lie between the two on the rings.

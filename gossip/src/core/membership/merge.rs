@@ -8,7 +8,7 @@ use super::retransmit_queue::{Kind, Topic};
 use crate::core::context::Context;
 use crate::core::events::event::Event;
 use crate::core::types::identity::Key;
-use crate::core::types::opinion::{Doubt, Opinion, Opinions};
+use crate::core::types::opinion::{Doubt, Opinion, Opinions, SuspicionReason};
 use crate::core::types::record::Record;
 use crate::core::view::View;
 
@@ -85,8 +85,24 @@ impl Membership {
         targets.dedup();
         for target in targets {
             self.report_opinion(cx, before.as_deref(), opinions, target);
+            self.report_reason(cx, before.as_deref(), opinions, target);
         }
         self.members.has_first_suspicion(before.as_deref(), opinions)
+    }
+
+    /// Reports another observer's new reason, other than silence, to suspect one target.
+    fn report_reason(&self, cx: &mut Context, before: Option<&Opinions>, after: &Opinions, target: Key) {
+        let of = |set: &Opinions| {
+            set.of(target).filter(|d| d.is_suspicion()).map(|d| (d.incarnation, d.level.reason()))
+        };
+        if let Some((incarnation, reason)) = of(after).filter(|new| before.and_then(of) != Some(*new))
+            && reason != SuspicionReason::Silence
+            && let Some((observer, target)) = self.members.of(after.observer).zip(self.members.of(target))
+            && target.record.identity.incarnation == incarnation
+        {
+            let [observer, target] = [observer, target].map(|slot| slot.record.identity.id.clone());
+            cx.events.push(Event::SuspicionReason { observer, target, incarnation, reason });
+        }
     }
 
     /// Reports a change in another observer's opinion of one target.

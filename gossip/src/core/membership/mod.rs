@@ -137,6 +137,11 @@ impl Membership {
         neighbours
     }
 
+    /// See [`Rings::place_of`].
+    pub(crate) fn place_of(&self, neighbour: Key) -> Option<usize> {
+        self.rings.place_of(neighbour)
+    }
+
     pub(crate) fn observers_of(&self, target: Key) -> Vec<Key> {
         if self.is_full_mesh() {
             self.members.keys().filter(|&key| key != target).collect()

@@ -73,6 +73,12 @@ impl Rings {
         keys
     }
 
+    /// The first place that a neighbour has: 0 and 1 are the two sides on the first ring, 2 and 3 those on the second, and so on.
+    pub(crate) fn place_of(&self, key: Key) -> Option<usize> {
+        let mut places = self.rings.iter().flat_map(|ring| [ring.next, ring.previous]);
+        places.position(|near| near.is_some_and(|(_, near)| near == key))
+    }
+
     /// The neighbours of another node. Linear in the number of members.
     pub(crate) fn neighbours_of(&self, key: Key, members: impl Iterator<Item = Key>) -> Vec<Key> {
         let empty = |r: &Ring| Ring { seed: r.seed, own: position(r.seed, key), next: None, previous: None };

@@ -40,7 +40,7 @@ impl Node {
             Head::Welcome { observed } => self.on_welcome(from, frame, *observed, items),
             Head::Refused(reason) => self.on_refused(from, frame, *reason),
             Head::Who => self.on_who(from, frame),
-            Head::Probe { nonce, target } => self.on_probe(frame, *nonce, *target),
+            Head::Probe { nonce, target } => self.on_probe(from, frame, *nonce, *target, items),
             Head::Ping { nonce, origin } => {
                 cx.send(from, frame.from.tag(), &Head::Pong { nonce: *nonce, origin: *origin }, &[]);
             }
@@ -68,6 +68,7 @@ impl Node {
             Head::LeaveAck { version } => self.lifecycle.on_leave_ack(frame.from, *version),
             Head::Quorum(envelope) => self.on_quorum(from, frame, envelope),
         }
+        self.publish_changed_opinions();
     }
 
     /// Whether a datagram is for this incarnation. One for an earlier incarnation or another node may be a replay.
@@ -80,15 +81,18 @@ impl Node {
     }
 
     /// Pings the target for another member.
-    fn on_probe(&mut self, frame: &Frame, nonce: Tag, target: Key) {
+    fn on_probe(&mut self, from: SocketAddr, frame: &Frame, nonce: Tag, target: Key, items: &[Item]) {
         let Some(origin) =
             self.membership.members.by_instance(frame.from).filter(|_| self.detection.may_relay())
         else {
             return;
         };
-        if let Some(record) = self.membership.members.listed(target).map(|slot| &slot.record) {
+        if let Some(record) = self.membership.members.listed(target).map(|slot| slot.record.clone()) {
             let ping = Head::Ping { nonce, origin };
             self.cx.send(record.addr, record.identity.instance_id().tag(), &ping, &[]);
+            if items.contains(&Item::More(More::ReportRefusal)) {
+                self.report_refusal(from, frame, nonce, &record);
+            }
         }
     }
 
@@ -101,6 +105,7 @@ impl Node {
             self.on_own_pong(frame.from, nonce.0);
         } else if let Some(record) = self.membership.members.listed(origin).map(|slot| &slot.record) {
             let addr = self.detection.peers.by_key(origin).map_or(record.addr, |peer| peer.addr);
+            self.detection.forget_relayed(nonce);
             let alive = Head::Alive { nonce, life: frame.from };
             self.cx.send(addr, record.identity.instance_id().tag(), &alive, &[]);
         }
@@ -124,6 +129,9 @@ impl Node {
         for item in items {
             if let Item::More(More::Reachability(report)) = item {
                 self.on_reachability(frame.from, *report, false);
+            }
+            if let Item::More(More::ProbeRefused(nonce)) = item {
+                self.detection.on_probe_refused(&mut self.cx, frame.from, *nonce);
             }
             let own = matches!(item, Item::Opinions(opinions) if opinions.observer == key);
             // Other nodes that list the member as unreachable have missed its leave too.

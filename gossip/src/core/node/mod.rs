@@ -16,6 +16,7 @@ mod queries;
 mod quorum;
 mod reachability;
 mod state;
+mod refusals;
 mod store;
 mod transmit;
 mod views;

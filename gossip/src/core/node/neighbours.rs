@@ -47,7 +47,11 @@ impl Node {
     pub(super) fn assign_rates(&mut self) {
         let to_all = self.membership.is_full_mesh() && self.is_voter();
         let voters = if self.quorum.relies_on_vouchers() { self.voter_keys() } else { Vec::new() };
-        self.detection.assign_rates(&self.cx, |key| to_all || voters.contains(&key));
+        self.detection.assign_rates(
+            &self.cx,
+            |key| to_all || voters.contains(&key),
+            |key| self.membership.place_of(key),
+        );
         self.quorum.drop_unused_vouchers();
     }
 
@@ -66,6 +70,10 @@ impl Node {
                         phi,
                     })
                 }
+                OpinionChange::Reason { key, incarnation, reason } => name(key).map(|target| {
+                    let (observer, target) = (self.cx.identity.id.clone(), target.id.clone());
+                    Event::SuspicionReason { observer, target, incarnation, reason }
+                }),
                 OpinionChange::Unobserved { key } => name(key).map(|Identity { id, incarnation, .. }| {
                     Event::Unobserved { id: id.clone(), incarnation: *incarnation }
                 }),

@@ -72,7 +72,7 @@ impl Node {
             // If no gossip reaches this node, the absence of suspicions means nothing.
             None if key != self.cx.key && self.detection.is_cut_off() => Some(Opinion::Unsure),
             None if self.retries.unconfirmed.contains(&key) => Some(Opinion::Unsure),
-            peer => peer.map(|p| p.opinion),
+            peer => peer.map(|p| p.stated_opinion()),
         };
         Member {
             record: slot.record.clone(),
@@ -142,6 +142,9 @@ impl Node {
         let observer_id = slot.record.identity.id.clone();
         if observer == self.cx.key {
             let (opinion, phi) = match self.detection.neighbour(target) {
+                Some(peer) if peer.reason.is_some() => {
+                    (Opinion::Suspect, peer.detector.phi(now).max(peer.level.phi()))
+                }
                 Some(peer) => (peer.opinion, peer.detector.phi(now)),
                 // An unreachable member has no detector.
                 None if self.membership.members.unreachable().mark(target).is_none() => return None,

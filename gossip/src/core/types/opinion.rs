@@ -21,6 +21,19 @@ pub enum Opinion {
     Unsure,
 }
 
+/// Why an observer suspects a node.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum SuspicionReason {
+    /// The node has been silent for improbably long. Its process, its host or the network may have failed.
+    Silence,
+    /// Datagrams for the node are refused with ICMP "port unreachable". Most likely its process has ended and its host is up, but a
+    /// firewall can do the same for a live node.
+    Refused,
+    /// The node's host has reported that its process has ended.
+    Exited,
+}
+
 /// An opinion with its suspicion level, as returned by [`Node::suspicion`](crate::core::Node::suspicion).
 #[derive(Debug, Clone, PartialEq)]
 pub struct Suspicion {
@@ -34,19 +47,58 @@ pub struct Suspicion {
 }
 
 /// A suspicion level φ as encoded on the wire: in steps of 0.1, up to 6,553.5.
+///
+/// The values from 6,144 to 6,451.1, which no detector reaches, hold a [reason](SuspicionReason) and a φ of up to 102.3 instead. Nodes
+/// that do not know this forward them unchanged, and show a very high level.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Level(u16);
 
 impl Level {
+    /// The first value that holds a reason, and the number of values for each of the three possible reasons.
+    const REASONS_FROM: u16 = 0xf000;
+    const PER_REASON: u16 = 0x400;
+
     /// Rounds φ down to a multiple of 0.1 and clamps it to the range.
     pub fn of(phi: f64) -> Self {
         // `as` saturates, and turns a NaN into zero.
-        Self((phi * 10.0) as u16)
+        let level = Self((phi * 10.0) as u16);
+        if level.split().is_some() { Self(Self::REASONS_FROM - 1) } else { level }
     }
 
     /// The level as φ.
     pub fn phi(self) -> f64 {
-        f64::from(self.0) / 10.0
+        f64::from(self.tenths()) / 10.0
+    }
+
+    /// The same level for a suspicion with this reason.
+    #[must_use]
+    pub fn with_reason(self, reason: SuspicionReason) -> Self {
+        let index = match reason {
+            SuspicionReason::Silence => return Self(self.tenths()),
+            SuspicionReason::Refused => 0,
+            SuspicionReason::Exited => 1,
+        };
+        Self(Self::REASONS_FROM + index * Self::PER_REASON + self.tenths().min(Self::PER_REASON - 1))
+    }
+
+    /// The reason for the suspicion. One that this release does not know counts as silence.
+    pub fn reason(self) -> SuspicionReason {
+        match self.split() {
+            Some((0, _)) => SuspicionReason::Refused,
+            Some((1, _)) => SuspicionReason::Exited,
+            _ => SuspicionReason::Silence,
+        }
+    }
+
+    fn tenths(self) -> u16 {
+        self.split().map_or(self.0, |(_, tenths)| tenths)
+    }
+
+    /// The index of the reason and φ in tenths, if the value holds a reason.
+    fn split(self) -> Option<(u16, u16)> {
+        let offset =
+            self.0.checked_sub(Self::REASONS_FROM).filter(|offset| *offset < 3 * Self::PER_REASON)?;
+        Some((offset / Self::PER_REASON, offset % Self::PER_REASON))
     }
 }
 

@@ -123,6 +123,12 @@ impl Emulator {
         true
     }
 
+    /// Whether a fault applies to this link. ICMP errors are not emulated, and do not pass such a link.
+    pub(crate) fn impairs(&mut self, direction: Direction, peer: SocketAddr) -> bool {
+        self.refresh();
+        self.rules.contains_key(&(direction, Some(peer))) || self.rules.contains_key(&(direction, None))
+    }
+
     /// The next datagram of this direction that has arrived by `now`.
     pub(crate) fn poll(&mut self, direction: Direction, now: Instant) -> Option<(SocketAddr, Vec<u8>)> {
         let mut links = self.links.iter_mut().filter(|((d, _), _)| *d == direction);

@@ -6,15 +6,22 @@ use std::task::{Context, Poll};
 use std::time::{Duration, Instant};
 
 use super::batch::Batch;
+use super::error_queue::{ErrorQueue, is_icmp_error};
 #[cfg(feature = "faults")]
 use super::faults::{Direction, Emulator};
 use super::heartbeat_filter::Queue;
+use super::sent_log::SentLog;
 use super::throttle::{Sender, Throttle};
 use super::udp::Udp;
 use crate::Counters;
 
 /// The minimum time between warnings about unsent datagrams.
 const LOG_INTERVAL: Duration = Duration::from_secs(60);
+/// How often a send is tried while it fails with what may be the ICMP error of an earlier datagram. Each failure consumes the pending
+/// error, so only one that arrives between two attempts fails the next.
+const SEND_ATTEMPTS: usize = 8;
+/// The most errors read from a socket at a time, so that a flood of them does not delay the timers.
+const ERRORS_MAX: usize = 64;
 
 /// Sends and receives datagrams, and counts those that could not be sent.
 #[derive(Debug)]
@@ -25,6 +32,9 @@ pub(crate) struct Link {
     #[cfg(feature = "faults")]
     emulator: Option<Emulator>,
     throttle: Throttle,
+    /// The sockets' error queues, and the datagrams that an error may quote. Present if refusals are reported.
+    refusals: Option<(Vec<ErrorQueue>, SentLog)>,
+    refusals_unmatched: u64,
     send_errors: u64,
     sends_throttled: u64,
     logged: Option<Instant>,
@@ -39,16 +49,56 @@ impl Link {
             heartbeats,
             #[cfg(feature = "faults")]
             emulator: None,
+            refusals: None,
+            refusals_unmatched: 0,
             send_errors: 0,
             sends_throttled: 0,
             logged: None,
         }
     }
 
-    /// Writes the totals of datagrams that could not be sent.
+    /// Starts to collect ICMP "port unreachable", if the OS reports it. The kernel picks either socket for each, so both are read.
+    pub(crate) fn collect_refusals(&mut self) {
+        #[cfg(target_os = "linux")]
+        let queues = std::iter::once(&self.socket).chain(&self.heartbeats).filter_map(|socket| {
+            socket
+                .error_queue()
+                .inspect_err(|error| tracing::debug!(%error, "ICMP errors are not reported"))
+                .ok()
+        });
+        #[cfg(not(target_os = "linux"))]
+        let queues = std::iter::empty();
+        let queues: Vec<ErrorQueue> = queues.collect();
+        self.refusals = (!queues.is_empty()).then(|| (queues, SentLog::new()));
+    }
+
+    /// Calls `refused` with the destination and the sending time of each datagram that was refused. Returns whether no error is left.
+    pub(crate) fn receive_refusals(&mut self, mut refused: impl FnMut(SocketAddr, Instant)) -> bool {
+        let Some((queues, sent)) = &mut self.refusals else { return true };
+        let mut all = true;
+        for queue in queues {
+            let mut count = 0;
+            for error in std::iter::from_fn(|| queue.read()).take(ERRORS_MAX) {
+                count += 1;
+                let Some(error) = error else { continue };
+                match sent.take(error.to, error.quote()) {
+                    #[cfg(feature = "faults")]
+                    Some(_) if self.emulator.as_mut().is_some_and(|e| e.impairs(Direction::In, error.to)) => {
+                    }
+                    Some(at) => refused(error.to, at),
+                    None => self.refusals_unmatched += 1,
+                }
+            }
+            all &= count < ERRORS_MAX;
+        }
+        all
+    }
+
+    /// Writes the totals of datagrams that could not be sent, and of ignored refusals.
     pub(crate) fn update_counters(&self, counters: &mut Counters) {
         counters.send_errors = self.send_errors;
         counters.sends_throttled = self.sends_throttled;
+        counters.refusals_unmatched = self.refusals_unmatched;
     }
 
     #[cfg(feature = "faults")]
@@ -57,7 +107,11 @@ impl Link {
     }
 
     /// Ready if there may be something to receive. Otherwise the task is woken when there is.
-    pub(crate) fn poll_readable(&self, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
+    pub(crate) fn poll_readable(&mut self, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
+        let mut queues = self.refusals.iter_mut().flat_map(|(queues, _)| queues);
+        if let Some(ready) = queues.find_map(|queue| Some(queue.poll_ready(cx)).filter(Poll::is_ready)) {
+            return ready;
+        }
         match (self.socket.poll_readable(cx), &self.heartbeats) {
             (Poll::Pending, Some(heartbeats)) => heartbeats.poll_readable(cx),
             (polled, _) => polled,
@@ -134,8 +188,8 @@ impl Link {
         };
         let now = Instant::now();
         let sender = self.throttle.route(to.ip(), now, |sender| socket(sender).is_half_full());
-        match sender.map(|sender| socket(sender).send(to, bytes)) {
-            Some(Ok(_)) => {}
+        match sender.map(|sender| send_past_icmp_errors(socket(sender), to, bytes)) {
+            Some(Ok(_)) => self.refusals.iter_mut().for_each(|(_, sent)| sent.record(to, bytes, now)),
             Some(Err(error)) => {
                 self.send_errors += 1;
                 if self.may_log(now) {
@@ -184,6 +238,17 @@ impl Link {
     }
 }
 
+/// Sends a datagram. After an ICMP error, Linux fails the next send to any destination without sending, so that one is repeated.
+fn send_past_icmp_errors(socket: &Udp, to: SocketAddr, bytes: &[u8]) -> io::Result<usize> {
+    for _ in 1..SEND_ATTEMPTS {
+        match socket.send(to, bytes) {
+            Err(error) if is_icmp_error(&error) => {}
+            sent => return sent,
+        }
+    }
+    socket.send(to, bytes)
+}
+
 #[cfg(all(test, target_os = "linux"))]
 #[allow(clippy::expect_used, reason = "helpers of tests are tests")]
 mod tests {
@@ -224,6 +289,50 @@ mod tests {
         assert!(output.status.success() && printed.contains("1 passed"), "{printed}");
     }
 
+    /// Loopback refuses every datagram at once, so an error is pending at each send to the live socket.
+    #[tokio::test]
+    async fn refusals_wake_the_task_cost_no_datagram_and_leave_the_link_idle() {
+        const CLOSED: u8 = 32;
+
+        for local in ["127.0.0.1:0", "[::1]:0"] {
+            let bind: SocketAddr = local.parse().expect("an address");
+            let Ok(live) = UdpSocket::bind(bind) else { continue };
+            live.set_read_timeout(Some(Duration::from_secs(10))).expect("set");
+            let socket =
+                open(&SocketOptions { bind, buffer: 212_992, dscp: None, insecure: false }).expect("bound");
+            let unlogged = socket.try_clone().expect("cloned");
+            let spare =
+                heartbeat_filter::heartbeats_of(&socket).map(|spare| Udp::new(spare).expect("watched"));
+            let mut link = Link::new(Udp::new(socket).expect("watched"), spare, Duration::from_secs(60));
+            link.collect_refusals();
+            link.set_watched(false).expect("set");
+            // A connected socket refuses all others and keeps its port. With this many ports, the kernel picks both sockets for errors.
+            let closed: Vec<UdpSocket> = (0..CLOSED).map(|_| UdpSocket::bind(bind).expect("bound")).collect();
+            closed.iter().for_each(|closed| closed.connect(live.local_addr().expect("bound")).expect("set"));
+            let mut closed_at: Vec<SocketAddr> =
+                closed.iter().map(|closed| closed.local_addr().expect("bound")).collect();
+            unlogged.send_to(b"not in the log", closed_at[0]).expect("sent");
+            for (round, to) in (0..CLOSED).zip(&closed_at) {
+                link.send(*to, &[round; 600]);
+                link.send(live.local_addr().expect("bound"), &[round]);
+                let mut got = [0];
+                assert_eq!((live.recv(&mut got).expect("sent"), got), (1, [round]), "{local}");
+            }
+            let (mut refused, mut batch) = (Vec::new(), Batch::new());
+            while refused.len() < closed_at.len() {
+                let woken = std::future::poll_fn(|cx| link.poll_readable(cx));
+                tokio::time::timeout(Duration::from_secs(10), woken).await.expect("woken").expect("readable");
+                link.receive_refusals(|to, _| refused.push(to));
+                link.receive(Queue::Others, &mut batch).expect("no error is pending");
+            }
+            refused.sort_unstable();
+            closed_at.sort_unstable();
+            assert_eq!(refused, closed_at);
+            assert_eq!((link.send_errors, link.refusals_unmatched), (0, 1), "{local}");
+            assert!(link.poll_readable(&mut Context::from_waker(std::task::Waker::noop())).is_pending());
+        }
+    }
+
     #[tokio::test]
     async fn dead_hosts_on_the_lan_do_not_cost_a_live_host_any_datagram() {
         if std::env::var_os(INSIDE).is_none() {
@@ -234,6 +343,7 @@ mod tests {
             open(&SocketOptions { bind, buffer: 212_992, dscp: None, insecure: true }).expect("bound");
         let spare = heartbeat_filter::heartbeats_of(&socket).map(|spare| Udp::new(spare).expect("watched"));
         let mut link = Link::new(Udp::new(socket).expect("watched"), spare, Duration::from_secs(60));
+        link.collect_refusals();
         let live = UdpSocket::bind("10.81.0.1:7002").expect("bound");
         live.set_read_timeout(Some(Duration::from_secs(10))).expect("set");
         let mut batch = Batch::new();
@@ -243,7 +353,8 @@ mod tests {
             let mut got = [0];
             assert_eq!((live.recv_from(&mut got).expect("sent"), got), ((1, bind), [round]));
             live.send_to(b"answer", bind).expect("sent");
-            link.receive(Queue::Others, &mut batch).expect("received");
+            assert!(link.receive(Queue::Others, &mut batch).err().as_ref().is_none_or(is_icmp_error));
+            link.receive_refusals(|to, _| panic!("{to} is unreachable, and does not refuse"));
         }
         let mut counters = Counters::default();
         link.update_counters(&mut counters);

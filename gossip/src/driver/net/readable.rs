@@ -1,4 +1,4 @@
-//! Registers a file descriptor with tokio for read readiness only.
+//! Registers a file descriptor with tokio for one kind of readiness only.
 
 use std::io;
 use std::os::fd::AsRawFd;
@@ -6,11 +6,16 @@ use std::os::fd::AsRawFd;
 use tokio::io::Interest;
 use tokio::io::unix::AsyncFd;
 
+/// Registers a descriptor for reading.
+pub(crate) fn watch<T: AsRawFd>(descriptor: T) -> io::Result<AsyncFd<T>> {
+    watch_for(descriptor, Interest::READABLE)
+}
+
 /// Call this inside a runtime. The descriptor must stay open as long as the value lives, as those of the standard library do.
 #[allow(
     deprecated,
     reason = "its successor is unsafe for types that may close early, which none given here does"
 )]
-pub(crate) fn watch<T: AsRawFd>(descriptor: T) -> io::Result<AsyncFd<T>> {
-    AsyncFd::with_interest(descriptor, Interest::READABLE)
+pub(crate) fn watch_for<T: AsRawFd>(descriptor: T, interest: Interest) -> io::Result<AsyncFd<T>> {
+    AsyncFd::with_interest(descriptor, interest)
 }

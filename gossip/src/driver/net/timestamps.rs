@@ -4,6 +4,8 @@ use std::io;
 use std::net::UdpSocket;
 
 pub(crate) use system::Stamps;
+#[cfg(target_os = "linux")]
+pub(super) use system::address;
 
 use super::batch::Batch;
 
@@ -108,7 +110,7 @@ mod system {
         Some(Received { len: message.bytes, from, stamp })
     }
 
-    fn address(storage: &SockaddrStorage) -> Option<SocketAddr> {
+    pub(crate) fn address(storage: &SockaddrStorage) -> Option<SocketAddr> {
         match storage.family()? {
             nix::sys::socket::AddressFamily::Inet => {
                 storage.as_sockaddr_in().map(|&v4| SocketAddrV4::from(v4).into())

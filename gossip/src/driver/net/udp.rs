@@ -68,6 +68,12 @@ mod system {
             result.unwrap_or_else(|| stamps.receive(socket, batch))
         }
 
+        /// Makes the kernel queue the socket's ICMP errors.
+        #[cfg(target_os = "linux")]
+        pub(in super::super) fn error_queue(&self) -> io::Result<super::super::error_queue::ErrorQueue> {
+            super::super::error_queue::ErrorQueue::of(&self.socket)
+        }
+
         /// Sends one datagram. Returns `WouldBlock` if the send buffer is full.
         pub(in super::super) fn send(&self, to: SocketAddr, bytes: &[u8]) -> io::Result<usize> {
             self.socket.send_to(bytes, to)

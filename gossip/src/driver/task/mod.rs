@@ -135,8 +135,10 @@ pub(crate) fn start(
     let alarm = Alarm::new();
     let alarm = alarm.map_err(|source| StartError::Socket { action: "set a timer for the", addr, source })?;
     let rng_seed = getrandom::u64().map_err(|e| StartError::Random(e.into()))?;
-    #[cfg_attr(not(feature = "faults"), expect(unused_mut, reason = "only faults change it"))]
     let mut link = Link::new(launch.socket, launch.heartbeats, launch.config.watch_interval);
+    if launch.config.icmp {
+        link.collect_refusals();
+    }
     #[cfg(feature = "faults")]
     link.set_emulator(launch.faults.map(crate::driver::net::faults::Emulator::new));
     let mut encryption = match launch.keys {

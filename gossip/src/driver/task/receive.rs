@@ -1,4 +1,4 @@
-//! Passes received datagrams to the core, with their arrival times.
+//! Passes received datagrams to the core, with their arrival times, and the refusals of sent ones.
 
 use std::io;
 use std::time::Duration;
@@ -6,6 +6,7 @@ use std::time::Duration;
 use super::Task;
 use crate::Now;
 use crate::driver::net::batch::Batch;
+use crate::driver::net::error_queue::is_icmp_error;
 use crate::driver::net::heartbeat_filter::Queue;
 
 /// The socket counts as failed after this many consecutive errors.
@@ -25,7 +26,13 @@ impl Task {
         let (_, all_others) = self.receive_from(Queue::Others, until)?;
         let all = all_heartbeats && all_others;
         self.wakeups.polled(began, heartbeats, all);
-        Ok(all)
+        // Refusals come last, because a heartbeat that was sent before one must not seem to refute it.
+        let all_refusals = self.link.receive_refusals(|to, sent| {
+            // In this order, the time of sending is never underestimated.
+            let (ago, now) = (sent.elapsed(), self.clocks.now());
+            self.core.handle_port_unreachable(now, to, now.boot.saturating_sub(ago));
+        });
+        Ok(all && all_refusals)
     }
 
     /// Passes one queue's datagrams to the core. Returns their number, and whether the queue is now empty.
@@ -80,10 +87,11 @@ impl Task {
 const WSAENETRESET: i32 = 10052;
 
 /// Whether a receive error concerns this socket. Some systems also report there that an earlier datagram was not delivered, as
-/// Windows does for each heartbeat to a dead process.
+/// Linux and Windows do for heartbeats to a dead process.
 fn is_socket_failure(error: &io::Error) -> bool {
     !matches!(error.kind(), io::ErrorKind::ConnectionReset | io::ErrorKind::ConnectionRefused)
         && error.raw_os_error() != Some(WSAENETRESET)
+        && !is_icmp_error(error)
 }
 
 /// A voucher counts from this clock reading, so the reading must not precede the sending of the datagram: the voter would

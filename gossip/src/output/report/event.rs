@@ -52,6 +52,12 @@ impl Report {
                     crate::Opinion::Unsure => Self::Unsure { node, incarnation, phi },
                 }
             }
+            Event::SuspicionReason { observer, target, incarnation, reason } => Self::SuspicionReason {
+                observer: observer.clone(),
+                node: target.clone(),
+                incarnation: *incarnation,
+                reason: (*reason).into(),
+            },
             Event::ProcessPaused { length } => {
                 Self::Paused { node: own.clone(), seconds: length.as_secs_f64() }
             }

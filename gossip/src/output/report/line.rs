@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     Counters, DenialReason, KeyUse, LeaseState, Member, MemberClock, MetadataChange, Opinion, RefusalReason,
-    Standing, Status, Storage, Suspicion, Verdict, View, Voter,
+    Standing, Status, Storage, Suspicion, SuspicionReason, Verdict, View, Voter,
 };
 use crate::{Epoch, Incarnation, LeaseName, NodeId};
 
@@ -134,6 +134,18 @@ pub enum Report {
         incarnation: Incarnation,
         /// The suspicion level.
         phi: f64,
+    },
+    /// An observer, possibly the node that prints the line, has a reason other than silence to suspect a node.
+    #[non_exhaustive]
+    SuspicionReason {
+        /// The observer.
+        observer: NodeId,
+        /// The suspected node.
+        node: NodeId,
+        /// Its incarnation.
+        incarnation: Incarnation,
+        /// The reason.
+        reason: SuspicionReason,
     },
     /// Another observer changed its opinion of a node.
     #[non_exhaustive]

@@ -33,7 +33,8 @@ pub use decided::{Grant, Life, View};
 pub use line::{Line, Report};
 pub use state::{Counters, KeyUse, Member, MemberClock, MetadataChange, Suspicion, Voter};
 pub use word::{
-    DenialReason, LeaseState, Opinion, RefusalReason, Standing, Status, Storage, Verdict, VoterCondition,
+    DenialReason, LeaseState, Opinion, RefusalReason, Standing, Status, Storage, SuspicionReason, Verdict,
+    VoterCondition,
 };
 
 /// Bounds in microseconds, as seconds.

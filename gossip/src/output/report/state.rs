@@ -190,6 +190,15 @@ pub struct Counters {
     /// Datagrams for silent hosts that were dropped to keep room in the send buffer for live hosts.
     #[serde(skip_serializing_if = "is_zero")]
     pub sends_throttled: u64,
+    /// Datagrams that were refused with ICMP "port unreachable".
+    #[serde(skip_serializing_if = "is_zero")]
+    pub refusals: u64,
+    /// How often a neighbour proved to be alive after a refusal.
+    #[serde(skip_serializing_if = "is_zero")]
+    pub refusals_wrong: u64,
+    /// Refusals that were ignored because they quote no datagram that the node has sent lately.
+    #[serde(skip_serializing_if = "is_zero")]
+    pub refusals_unmatched: u64,
 }
 
 #[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
@@ -222,6 +231,9 @@ impl From<&crate::Counters> for Counters {
             leases_lost: counters.leases_lost,
             send_errors: counters.send_errors,
             sends_throttled: counters.sends_throttled,
+            refusals: counters.refusals,
+            refusals_wrong: counters.refusals_wrong,
+            refusals_unmatched: counters.refusals_unmatched,
         }
     }
 }

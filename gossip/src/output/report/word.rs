@@ -39,6 +39,15 @@ words! {
         /// The node is not heard, but the observer cannot conclude that it has failed.
         Unsure,
     }
+    /// Why an observer suspects a node.
+    SuspicionReason {
+        /// The node has been silent for too long.
+        Silence,
+        /// Datagrams for the node are refused with ICMP "port unreachable".
+        Refused,
+        /// The node's host has reported that its process has ended.
+        Exited,
+    }
     /// The status in a node's record.
     Status {
         /// The node is working.
@@ -148,6 +157,16 @@ impl From<crate::Opinion> for Opinion {
             crate::Opinion::Trust => Self::Trust,
             crate::Opinion::Suspect => Self::Suspect,
             crate::Opinion::Unsure => Self::Unsure,
+        }
+    }
+}
+
+impl From<crate::SuspicionReason> for SuspicionReason {
+    fn from(reason: crate::SuspicionReason) -> Self {
+        match reason {
+            crate::SuspicionReason::Silence => Self::Silence,
+            crate::SuspicionReason::Refused => Self::Refused,
+            crate::SuspicionReason::Exited => Self::Exited,
         }
     }
 }

@@ -47,6 +47,9 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
         Event::Opinion { observer, target, opinion, phi, .. } => {
             write_opinion(f, observer, *opinion, &Name(target), *phi)
         }
+        Event::SuspicionReason { observer, target, reason, .. } => {
+            write!(f, "{} suspects {} because {reason}", Name(observer), Name(target))
+        }
         Event::Unobserved { id, .. } => write!(f, "this node no longer observes {}", Name(id)),
         Event::ProcessPaused { length } => write!(f, "this process did not run for {length:?}"),
         Event::SeedsSilent { rounds: 1 } => f.write_str("no seed has answered 1 round of join requests"),

@@ -169,6 +169,17 @@ impl Display for Member {
     }
 }
 
+/// A clause about the suspect, as `it is silent`.
+impl Display for crate::SuspicionReason {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        f.pad(match self {
+            Self::Silence => "it is silent",
+            Self::Refused => "its port is closed (ICMP port unreachable)",
+            Self::Exited => "its process has exited",
+        })
+    }
+}
+
 /// As `n1 suspects it, φ = 5.2`.
 impl Display for Suspicion {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {

@@ -94,6 +94,13 @@ impl Node {
         either!(self, handle_arrived(now, arrived, from, bytes));
     }
 
+    /// The releases ignore ICMP.
+    pub fn handle_port_unreachable(&mut self, now: Now, to: SocketAddr, sent: Duration) {
+        if let Self::Today(node) = self {
+            node.handle_port_unreachable(now, to, sent);
+        }
+    }
+
     pub fn handle_timeout(&mut self, now: Now) {
         either!(self, handle_timeout(now));
     }

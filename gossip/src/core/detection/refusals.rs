@@ -1,0 +1,216 @@
+//! Refusals: ICMP "port unreachable" as evidence that a neighbour's process has ended.
+//!
+//! An observer whose datagram is refused makes one *check*: a direct probe, and indirect probes through relays that report their own
+//! refusals. If the probes are refused and none is answered, it suspects the neighbour at once. Firewalls also refuse datagrams for live
+//! nodes, so the check has a nonce of its own and leaves the detector and [`Peer::opinion`] alone: the voters act only on silence.
+
+use std::collections::VecDeque;
+use std::net::SocketAddr;
+use std::time::Duration;
+
+use super::peer::Peer;
+use super::probe_budget::ProbeKind;
+use super::probing::relay_timeout;
+use super::{Detection, is_same_addr};
+use crate::core::context::Context;
+use crate::core::types::identity::InstanceId;
+use crate::core::types::opinion::{Opinion, SuspicionReason};
+use crate::wire::{Head, Item, Minor, More, Tag};
+
+/// For how long a link's refusals are ignored after one has proved wrong. Each repetition doubles it.
+const IGNORED_INTERVALS: u32 = 100;
+const DOUBLINGS_MAX: u32 = 6;
+/// The most relayed probes whose refusal can be reported. A reply takes one round trip, so few are outstanding.
+const RELAYED_MAX: usize = 32;
+
+/// The refusals of one link.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Refusals {
+    /// The check in the current silence. There is at most one, which bounds the cost of a mass failure.
+    check: Option<Box<Check>>,
+    /// The number of recent checks in which this link was refused although the peer was alive.
+    wrong: u32,
+    ignored_until: Duration,
+}
+
+#[derive(Debug, Clone)]
+struct Check {
+    nonce: Tag,
+    started: Duration,
+    /// Whether any datagram of this node was refused, and whether one sent since the start was.
+    refused: bool,
+    refused_again: bool,
+    /// Whether a relay must still confirm the refusal. None must if there is none to ask.
+    needs_relay: bool,
+    /// The relays that have not reported, and until when they may. `None` once that time has passed.
+    pending: Vec<InstanceId>,
+    deadline: Option<Duration>,
+}
+
+impl Refusals {
+    /// When the check stops waiting for relays.
+    pub(super) fn deadline(&self) -> Option<Duration> {
+        self.check.as_ref()?.deadline
+    }
+
+    fn are_ignored(&self, now: Duration) -> bool {
+        now < self.ignored_until
+    }
+
+    fn ignored_for(&self, interval: Duration) -> Duration {
+        interval * (IGNORED_INTERVALS << self.wrong.saturating_sub(1).min(DOUBLINGS_MAX))
+    }
+
+    /// Ends the check, because the peer is alive.
+    pub(super) fn refute(&mut self, cx: &mut Context) {
+        if self.check.take().is_some_and(|check| check.refused) {
+            let (now, interval) = (cx.now.boot, cx.config.interval);
+            let recent = now < self.ignored_until + self.ignored_for(interval);
+            self.wrong = if recent { self.wrong.saturating_add(1) } else { 1 };
+            self.ignored_until = now + self.ignored_for(interval);
+            cx.counters.refusals_wrong += 1;
+        }
+    }
+
+    /// Drops the check of a peer that is no longer observed.
+    pub(super) fn cancel(&mut self) {
+        self.check = None;
+    }
+}
+
+/// The latest probes that this node has relayed for a check, oldest first.
+#[derive(Debug, Clone, Default)]
+pub(super) struct RelayedProbes(VecDeque<RelayedProbe>);
+
+#[derive(Debug, Clone)]
+pub(crate) struct RelayedProbe {
+    pub(crate) nonce: Tag,
+    pub(crate) target: SocketAddr,
+    pub(crate) prober: (SocketAddr, Tag),
+    pub(crate) sent: Duration,
+}
+
+/// Whether this node's refusals from a peer can lead to a suspicion.
+fn is_checked(peer: &Peer, now: Duration) -> bool {
+    let trusted = peer.neighbour && peer.stated_opinion() == Opinion::Trust;
+    trusted && !peer.is_pausing(now) && !peer.refusals.are_ignored(now)
+}
+
+impl Detection {
+    /// Handles the refusal of a datagram that this node `sent` to `to`.
+    pub(crate) fn on_refusal(&mut self, cx: &mut Context, to: SocketAddr, sent: Duration) {
+        let (now, mut believed) = (cx.now.boot, true);
+        // A process that was replaced at its address stays a peer until it is evicted, so there may be several.
+        for at in 0..self.peers.len() {
+            let peer = self.peers.at(at);
+            if !is_same_addr(peer.addr, to) {
+                continue;
+            }
+            if peer.refusals.are_ignored(now) {
+                // A firewall that keeps refusing is not believed again.
+                peer.refusals.ignored_until = now + peer.refusals.ignored_for(cx.config.interval);
+                believed = false;
+            } else if sent >= peer.last_contact() {
+                let was_open = peer.refusals.check.is_some();
+                self.start_check(cx, at);
+                if let Some(check) = &mut self.peers.at(at).refusals.check {
+                    check.refused_again |= was_open && sent >= check.started;
+                    check.refused = true;
+                }
+                self.conclude_check(cx, at);
+            }
+        }
+        self.relayed.0.retain(|probe| {
+            let refused = is_same_addr(probe.target, to) && sent >= probe.sent;
+            if refused && believed {
+                let (addr, tag) = probe.prober;
+                cx.send_newest(addr, tag, &Head::Delta, &[Item::More(More::ProbeRefused(probe.nonce))]);
+            }
+            !refused
+        });
+    }
+
+    /// Probes a trusted neighbour directly and through relays, unless that was done in this silence.
+    pub(super) fn start_check(&mut self, cx: &mut Context, at: usize) {
+        let (now, peers) = (cx.now.boot, self.peers.len());
+        let peer = self.peers.at(at);
+        let wanted = cx.config.icmp && peer.refusals.check.is_none() && is_checked(peer, now);
+        if !wanted || !self.budget.try_spend(ProbeKind::Direct, peers) {
+            return;
+        }
+        let (addr, instance, target) = (peer.addr, peer.instance, peer.key);
+        let deadline = Some(now + relay_timeout(peer, cx.config.interval));
+        // The top bit avoids the nonces of observer polls, which voters number from one.
+        let nonce = Tag(cx.rng.word() as u32 | 1 << 31);
+        cx.counters.probes += 1;
+        cx.send(addr, instance.tag(), &Head::Ping { nonce, origin: cx.key }, &[]);
+        let reports = |relay: &Peer| relay.reads >= Minor::REFUSALS && relay.refusals.check.is_none();
+        let (relays, _) = self.pick_relays(cx, instance, reports);
+        let (needs_relay, mut pending) = (!relays.is_empty(), Vec::new());
+        for (addr, relay, reads) in relays {
+            if self.budget.try_spend(ProbeKind::Indirect, peers) {
+                let request = Item::More(More::ReportRefusal);
+                cx.write(addr, relay.tag(), reads, &Head::Probe { nonce, target }, |to| to.push(&request));
+                pending.push(relay);
+            }
+        }
+        let check = Check {
+            nonce,
+            started: now,
+            refused: false,
+            refused_again: false,
+            needs_relay,
+            pending,
+            deadline,
+        };
+        self.peers.at(at).refusals.check = Some(Box::new(check));
+        self.arm(cx);
+    }
+
+    /// Suspects a neighbour if its check has confirmed the refusal, and no relay may still reach it.
+    pub(super) fn conclude_check(&mut self, cx: &mut Context, at: usize) {
+        let now = cx.now.boot;
+        let peer = self.peers.at(at);
+        let Some(check) = &mut peer.refusals.check else { return };
+        check.deadline.take_if(|deadline| check.pending.is_empty() || now >= *deadline);
+        if check.refused_again && !check.needs_relay && check.deadline.is_none() && is_checked(peer, now) {
+            // The silence begins now at the latest, also on a link that skips heartbeats.
+            peer.skip_cut += peer.detector.shorten_skip(now.saturating_sub(peer.last_contact()));
+            self.suspect_for(cx, at, SuspicionReason::Refused);
+        }
+    }
+
+    /// Records a relay's report that its probe was refused.
+    pub(crate) fn on_probe_refused(&mut self, cx: &mut Context, relay: InstanceId, nonce: Tag) {
+        for at in 0..self.peers.len() {
+            if let Some(check) = &mut self.peers.at(at).refusals.check
+                && check.nonce == nonce
+                && check.pending.contains(&relay)
+            {
+                check.pending.retain(|pending| *pending != relay);
+                check.needs_relay = false;
+                self.conclude_check(cx, at);
+            }
+        }
+    }
+
+    /// Handles a reply to a probe, if it belongs to a check.
+    pub(super) fn on_check_reply(&mut self, cx: &mut Context, at: usize, nonce: Tag) {
+        if self.peers.at(at).refusals.check.as_ref().is_some_and(|check| check.nonce == nonce) {
+            self.withdraw_reason(cx, at);
+        }
+    }
+
+    /// Remembers a relayed probe, in order to report its refusal.
+    pub(crate) fn note_relayed(&mut self, probe: RelayedProbe) {
+        if self.relayed.0.len() >= RELAYED_MAX {
+            self.relayed.0.pop_front();
+        }
+        self.relayed.0.push_back(probe);
+    }
+
+    /// Forgets a relayed probe that was answered.
+    pub(crate) fn forget_relayed(&mut self, nonce: Tag) {
+        self.relayed.0.retain(|probe| probe.nonce != nonce);
+    }
+}

@@ -1,0 +1,211 @@
+//! ICMP "port unreachable": a killed process is suspected at once, and a firewall or a forger costs nothing that silence would not.
+//!
+//! `REFUSAL_KILLS=n` sets the number of kills in each profile. `--nocapture` shows how soon all nodes knew.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use gossip::{ConfigBuilder, Event, LeaseName, LeaseState, Opinion, SuspicionReason, Verdict};
+use gossip_sim::network::Rule;
+use gossip_sim::run::env;
+use gossip_sim::world::{Step, World, config};
+use gossip_sim::{MS, Nanos, SECOND};
+
+/// A cluster with three voters that has run for fifty intervals.
+fn cluster(config: ConfigBuilder, hosts: usize, seed: u64) -> World {
+    let config = config.voters((0..3.min(hosts)).map(|n| format!("n{n}"))).build().expect("valid");
+    let mut world = World::new(config, hosts, seed);
+    world.rests = true;
+    world.give_disks();
+    world.start_all();
+    world.run_for(Duration::from_nanos(50 * world.interval()));
+    world
+}
+
+/// The events of the next `length`, each with the time since now and its host.
+fn events(world: &mut World, length: Nanos) -> Vec<(Nanos, usize, Event)> {
+    let (began, mut all) = (world.now, Vec::new());
+    while let Some(step) = world.step(began + length) {
+        if let Step::Host(host, events) = step {
+            all.extend(events.into_iter().map(|event| (world.now - began, host, event)));
+        }
+    }
+    all
+}
+
+/// When each host first learnt that some observer suspects `victim` because of refusals.
+fn told_of_refusal(events: &[(Nanos, usize, Event)], victim: usize) -> BTreeMap<usize, Nanos> {
+    let name = format!("n{victim}");
+    let tells = |event: &Event| matches!(event, Event::SuspicionReason { target, reason: SuspicionReason::Refused, .. } if target.as_str() == name);
+    events.iter().rev().filter(|(.., event)| tells(event)).map(|&(at, host, _)| (host, at)).collect()
+}
+
+fn suspicions(events: &[(Nanos, usize, Event)]) -> usize {
+    events
+        .iter()
+        .filter(|(.., event)| matches!(event, Event::Opinion { opinion: Opinion::Suspect, .. }))
+        .count()
+}
+
+fn total(world: &World, count: impl Fn(gossip::Counters) -> u64) -> u64 {
+    world.hosts.iter().filter_map(|host| host.node.as_ref()).map(|node| count(node.counters())).sum()
+}
+
+#[test]
+fn all_know_of_a_killed_process_within_a_fraction_of_the_time_that_silence_takes() {
+    let kills = env("REFUSAL_KILLS", 30);
+    for (name, profile, median_max, worst_max) in
+        [("default", config(100), 50, 120), ("economy", config(800).economy(), 200, 450)]
+    {
+        let mut times = Vec::new();
+        for seed in 0..kills.div_ceil(15) {
+            let mut healthy = cluster(profile.clone(), 20, seed);
+            for _ in 0..15 {
+                let skew = healthy.rng.between(0, healthy.interval());
+                healthy.run_for(Duration::from_nanos(skew));
+                let (victim, mut world) = (healthy.rng.index(20), healthy.clone());
+                world.kill(victim);
+                let told = told_of_refusal(&events(&mut world, 2 * healthy.interval() + 20 * MS), victim);
+                assert_eq!(told.len(), 19, "{name}, seed {seed}: {told:?}");
+                times.extend(told.values().max().map(|at| at / MS));
+            }
+        }
+        times.sort_unstable();
+        let [median, p95, p99, worst] =
+            [50, 95, 99, 100].map(|percent| times[(times.len() - 1) * percent / 100]);
+        let late = times.iter().filter(|&&ms| ms > worst_max).count();
+        println!(
+            "{name}: {} kills; median {median}, 95 % {p95}, 99 % {p99}, worst {worst} ms; {late} late",
+            times.len()
+        );
+        // Now and then no neighbour is due to send for a while. Even then, a missed heartbeat leads to a probe within two intervals.
+        assert!(median <= median_max && p95 <= worst_max, "{name}: {times:?}");
+    }
+}
+
+#[test]
+fn a_node_with_no_relay_to_ask_relies_on_its_own_probe() {
+    let mut world = cluster(config(100), 2, 1);
+    world.kill(1);
+    assert!(told_of_refusal(&events(&mut world, 110 * MS), 1).contains_key(&0));
+}
+
+#[test]
+fn refusals_can_be_turned_off() {
+    let mut world = cluster(config(100).icmp(false), 5, 1);
+    world.kill(4);
+    let events = events(&mut world, SECOND);
+    assert!(told_of_refusal(&events, 4).is_empty() && suspicions(&events) > 0, "{events:?}");
+}
+
+#[test]
+fn a_killed_process_is_evicted_neither_sooner_nor_later_than_a_silent_host() {
+    for hosts in [6, 20] {
+        let healthy = cluster(config(100), hosts, 1);
+        let [killed, silent] = [World::kill, World::crash].map(|end| {
+            let mut world = healthy.clone();
+            end(&mut world, 5);
+            let dead = |event: &Event| matches!(event, Event::Verdict { verdict: Verdict::Dead { .. }, .. });
+            events(&mut world, 3 * SECOND).iter().find(|(.., event)| dead(event)).expect("it is evicted").0
+        });
+        // The lease length counts from the last heartbeat, which came up to an interval before the end.
+        assert!(
+            killed >= 900 * MS && killed.abs_diff(silent) <= 150 * MS,
+            "{hosts}: {killed} and {silent} ns"
+        );
+    }
+}
+
+#[test]
+fn a_node_that_others_reach_is_not_suspected_and_its_refusals_are_then_ignored() {
+    for seed in 0..4 {
+        let mut world = cluster(config(100), 6, seed);
+        // Any three relays include one that reaches n5.
+        world.network.rules.push((0, Rule::Reject(vec![0, 1, 2], vec![5])));
+        let events = events(&mut world, 2 * SECOND);
+        assert_eq!(told_of_refusal(&events, 5), BTreeMap::new(), "seed {seed}");
+        assert_eq!(total(&world, |counters| counters.refusals_wrong), 3, "one check on each link");
+    }
+}
+
+#[test]
+fn forged_refusals_cause_no_suspicion_that_outlasts_a_round_trip_and_none_later() {
+    let mut world = cluster(config(100), 6, 1);
+    world.network.rules.push((0, Rule::ForgedRefusals(1.0)));
+    let first = events(&mut world, SECOND);
+    let doubts = |event: &Event| matches!(event, Event::Verdict { verdict: Verdict::Suspended { .. }, .. });
+    assert!(!first.iter().any(|(.., event)| doubts(event)));
+    let members = world.hosts.iter().flat_map(|host| host.node.as_ref().expect("runs").members());
+    assert!(members.into_iter().all(|member| member.accusers == 0));
+    // That is longer than refusals are ignored at first.
+    assert_eq!(suspicions(&events(&mut world, 12 * SECOND)), 0);
+    assert_eq!(total(&world, |counters| counters.refusals_wrong), 6 * 5);
+
+    // Once the forger has gone, refusals count again.
+    world.network.rules.clear();
+    world.run_for(Duration::from_secs(11));
+    world.kill(5);
+    assert_eq!(told_of_refusal(&events(&mut world, 120 * MS), 5).len(), 5);
+}
+
+#[test]
+fn a_process_that_has_announced_a_pause_may_close_its_port() {
+    let mut world = cluster(config(100), 6, 1);
+    let now = world.hosts[5].now(world.now);
+    world.hosts[5].node.as_mut().expect("runs").announce_pause(now, Duration::from_secs(2)).expect("runs");
+    world.drain(5);
+    world.kill(5);
+    assert_eq!(suspicions(&events(&mut world, SECOND)), 0);
+    assert!(total(&world, |counters| counters.refusals) > 0);
+}
+
+/// The same outage twice from the same state: once the firewall drops datagrams, and once it rejects them.
+#[test]
+fn a_rejecting_firewall_costs_a_holder_nothing_that_a_dropping_one_would_not() {
+    let (lease, holder, others) = (LeaseName::new("lock").expect("a name"), vec![5], Vec::from_iter(0..5));
+    let mut healthy = cluster(config(100), 6, 1);
+    let now = healthy.hosts[5].now(healthy.now);
+    healthy.hosts[5].node.as_mut().expect("runs").acquire(now, &lease).expect("runs");
+    healthy.drain(5);
+    healthy.run_for(Duration::from_secs(1));
+    let (inbound, outbound) = ((others.clone(), holder.clone()), (holder, others));
+    let (mut outcomes, mut suspected) = (BTreeSet::new(), false);
+    for ways in [vec![inbound.clone()], vec![outbound.clone()], vec![inbound, outbound]] {
+        for length_ms in [30, 120, 300, 500, 1_500] {
+            let [dropped, rejected] = [Rule::OneWay, Rule::Reject].map(|rule| {
+                let mut world = healthy.clone();
+                world.network.rules.extend(ways.iter().map(|(from, to)| (0, rule(from.clone(), to.clone()))));
+                let mut seen = events(&mut world, length_ms * MS);
+                world.network.rules.clear();
+                seen.extend(events(&mut world, 1_500 * MS));
+                suspected |= !told_of_refusal(&seen, 5).is_empty();
+                let any = |wanted: fn(&Event) -> bool| seen.iter().any(|(.., event)| wanted(event));
+                [
+                    any(|event| matches!(event, Event::Verdict { verdict: Verdict::Suspended { .. }, .. })),
+                    any(|event| {
+                        matches!(event, Event::Lease { state: LeaseState::Expired | LeaseState::Lost, .. })
+                    }),
+                ]
+            });
+            assert!(rejected[0] <= dropped[0] && rejected[1] <= dropped[1], "{ways:?} for {length_ms} ms");
+            outcomes.insert(rejected);
+        }
+    }
+    assert!(
+        suspected && outcomes.contains(&[false, false]) && outcomes.contains(&[true, true]),
+        "{outcomes:?}"
+    );
+}
+
+#[test]
+fn refusals_add_little_traffic_when_a_third_of_the_nodes_are_killed_at_once() {
+    let healthy = cluster(config(100), 36, 1);
+    let [killed, silent] = [World::kill, World::crash].map(|end| {
+        let mut world = healthy.clone();
+        (24..36).for_each(|victim| end(&mut world, victim));
+        world.run_for(Duration::from_secs(2));
+        world.network.stats.datagrams - healthy.network.stats.datagrams
+    });
+    println!("datagrams in two seconds: {killed} if killed, {silent} if silent");
+    assert!(killed <= silent * 5 / 4, "{killed} and {silent}");
+}
