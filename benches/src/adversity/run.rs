@@ -106,6 +106,7 @@ impl Run {
         let can = |backend: &&Backend| {
             scenario.needs.iter().all(|need| match need {
                 Need::Network(impairment) => backend.can(*impairment),
+                Need::Namespaces => **backend == Backend::Namespaces,
                 _ => true,
             })
         };
@@ -184,6 +185,9 @@ impl Run {
                      what the packet filter cannot do"
                         .into(),
                 )
+            }
+            Need::Namespaces if backend != Backend::Namespaces => {
+                Some("needs network namespaces, and so root, ip and nft, and a run that is not quick".into())
             }
             Need::Verdicts if !system.has_verdicts() => {
                 Some("this node has no quorum: its --help knows no --voters".into())

@@ -15,6 +15,13 @@ impl Claim {
         Self::new(text, move |log| detected(log, all_s, median_s))
     }
 
+    /// The time from a kill until the last survivor knows of it has at most this median, and this maximum.
+    pub(crate) fn all_know_within_ms(median_ms: f64, worst_ms: f64) -> Self {
+        let text =
+            format!("all survivors know of a kill within {median_ms} ms (median) and {worst_ms} ms (worst)");
+        Self::new(text, move |log| all_know(log, median_ms, worst_ms))
+    }
+
     /// A node that cannot hear another suspects it within this time, and so does every observer of a stopped node. A fault that
     /// nobody notices tests nothing.
     pub(crate) fn noticed_within_s(seconds: f64) -> Self {
@@ -89,6 +96,22 @@ fn detected(log: &Log, all_s: f64, median_s: f64) -> Judgement {
     let holds = last <= all_s && middle <= median_s;
     let kills = counted(detections.len(), "kill");
     Judgement::of(holds, format!("first {first:.2}, median {middle:.2}, last {last:.2} s over {kills}"))
+}
+
+fn all_know(log: &Log, median_ms: f64, worst_ms: f64) -> Judgement {
+    let mut times_ms = Vec::new();
+    for detection in detections(log) {
+        let last = detection.after.iter().try_fold(0.0, |last: f64, (_, after)| Some(last.max((*after)?)));
+        let Some(last) = last else {
+            let (target, at) = (name(detection.target), detection.at);
+            return Judgement::Broken(format!("not all knew of {target}, killed at {at:.1} s"));
+        };
+        times_ms.push(1e3 * last);
+    }
+    let Some(middle) = median(&mut times_ms) else { return Judgement::Open("nobody was killed".into()) };
+    let (worst, kills) = (times_ms[times_ms.len() - 1], counted(times_ms.len(), "kill"));
+    let holds = middle <= median_ms && worst <= worst_ms;
+    Judgement::of(holds, format!("median {middle:.0} ms, worst {worst:.0} ms over {kills}"))
 }
 
 /// Counts from the moment when all links were cut for certain, which takes a busy machine up to two seconds.
@@ -256,6 +279,8 @@ mod tests {
         assert!(matches!(detected(&log, 1.0, 0.6), Judgement::Held(_)));
         assert!(detected(&log, 0.3, 0.3).is_broken(), "too late for all");
         assert!(detected(&log, 1.0, 0.3).is_broken(), "too late for half");
+        assert!(matches!(all_know(&log, 410.0, 410.0), Judgement::Held(_)));
+        assert!(all_know(&log, 390.0, 500.0).is_broken() && all_know(&log, 500.0, 390.0).is_broken());
 
         let mut log = healthy(4);
         log.did(5.0, Deed::Killed(0));

@@ -45,7 +45,7 @@ impl Emulated {
 fn words(impairment: Impairment) -> String {
     match impairment {
         // `fault cut` requires a peer. This has the same effect for all.
-        Impairment::Cut => "loss 1".into(),
+        Impairment::Cut | Impairment::Reject => "loss 1".into(),
         Impairment::Loss(p) => format!("loss {p}"),
         Impairment::Burst { loss, length } => format!("burst {loss} {length}"),
         Impairment::Delay(delay) => format!("delay {}ms", delay.as_millis()),

@@ -8,6 +8,8 @@ use std::time::Duration;
 pub(crate) enum Impairment {
     /// Nothing passes.
     Cut,
+    /// No datagram passes, and the sender gets ICMP "port unreachable" for each.
+    Reject,
     /// Each datagram is lost with this probability.
     Loss(f64),
     /// Datagrams are lost with this probability, `length` in a row on average.
@@ -65,9 +67,13 @@ impl Links {
             .fold(self, |links, (from, to)| links.one_way(from, to, Impairment::Cut))
     }
 
-    /// All pairs of observer and target in which the observer cannot hear the target.
+    /// All pairs of observer and target in which the observer cannot hear the target, or has its datagrams to the target rejected.
     pub(crate) fn silent_pairs(&self) -> impl Iterator<Item = (usize, usize)> {
-        self.faults.iter().filter(|(_, i)| **i == Impairment::Cut).map(|((from, to), _)| (*to, *from))
+        self.faults.iter().flat_map(|(&(from, to), impairment)| match impairment {
+            Impairment::Cut => vec![(to, from)],
+            Impairment::Reject => vec![(to, from), (from, to)],
+            _ => Vec::new(),
+        })
     }
 
     /// The fault of a link, if it has one.

@@ -62,7 +62,11 @@ impl Backend {
 
     /// Whether this kind of network can cause this fault.
     pub(crate) fn can(self, impairment: Impairment) -> bool {
-        self != Self::Namespaces || matches!(impairment, Impairment::Cut | Impairment::Loss(_))
+        match impairment {
+            Impairment::Cut | Impairment::Loss(_) => true,
+            Impairment::Reject => self == Self::Namespaces,
+            _ => self != Self::Namespaces,
+        }
     }
 
     /// Whether namespaces can be created here, or why not.
@@ -134,6 +138,22 @@ impl Network {
             Self::Emulated(emulated) => Ok((0..nodes).map(|node| emulated.commands(links, node)).collect()),
             Self::Namespaces(namespaces) => namespaces.apply_all(links).map(|()| Vec::new()),
             Self::Relayed(relayed) => relayed.apply_all(links).map(|()| Vec::new()),
+        }
+    }
+
+    /// Prepares the hosts for [`Impairment::Reject`].
+    pub(crate) fn install_firewalls(&self) -> anyhow::Result<()> {
+        match self {
+            Self::Namespaces(namespaces) => namespaces.install_firewalls(),
+            _ => anyhow::bail!("only the packet filter can reject a datagram"),
+        }
+    }
+
+    /// From now on, a host whose node is killed is silent, as if it had lost power.
+    pub(crate) fn silence_dead_hosts(&self) -> anyhow::Result<()> {
+        match self {
+            Self::Namespaces(namespaces) => namespaces.drop_kernel_replies(),
+            _ => anyhow::bail!("only the packet filter can silence a host"),
         }
     }
 

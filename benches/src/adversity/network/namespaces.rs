@@ -12,6 +12,9 @@ use super::hosts::Hosts;
 use super::mac::Mac;
 use super::{Impairment, Links};
 
+/// The code point with which the bridge marks a datagram for its receiver's firewall. Not every kernel can reject one in a bridge.
+const REJECTED: u8 = 63;
+
 #[derive(Debug)]
 pub(crate) struct Namespaces {
     hosts: Hosts,
@@ -36,14 +39,34 @@ impl Namespaces {
         &self.hosts
     }
 
+    /// Drops what a kernel sends for a process that has ended: ICMP errors and TCP resets.
+    pub(super) fn drop_kernel_replies(&self) -> anyhow::Result<()> {
+        let rules = "table bridge silence {\n  chain passing {\n    type filter hook forward priority 0;\n    ip protocol icmp drop\n    \
+                     tcp flags & rst != 0 drop\n  }\n}\n";
+        apply(&self.hosts.hub(), rules)
+    }
+
+    /// Makes every host reject the datagrams that the bridge marks.
+    pub(super) fn install_firewalls(&self) -> anyhow::Result<()> {
+        let rules = format!(
+            "table ip adversity {{\n  chain arriving {{\n    type filter hook input priority 0;\n    \
+             ip dscp {REJECTED} ip protocol udp reject\n  }}\n}}\n"
+        );
+        (0..self.hosts.nodes()).try_for_each(|node| apply(&self.hosts.name(node), &rules))
+    }
+
     /// Replaces the rules of all links, in one transaction.
     pub(super) fn apply_all(&self, links: &Links) -> anyhow::Result<()> {
         let ip = |node| self.hosts.addr(node).ip();
         let faults = (0..self.hosts.nodes())
             .flat_map(|to| links.sent_to(to).map(move |(from, impairment)| (ip(from), ip(to), impairment)));
-        feed(&["ip", "netns", "exec", &self.hosts.hub(), "nft", "-f", "-"], &rules(faults)?)
-            .context("cannot set packet filter rules")
+        apply(&self.hosts.hub(), &rules(faults)?)
     }
+}
+
+fn apply(namespace: &str, rules: &str) -> anyhow::Result<()> {
+    feed(&["ip", "netns", "exec", namespace, "nft", "-f", "-"], rules)
+        .context("cannot set packet filter rules")
 }
 
 /// One rule for each kind of fault, with the senders and receivers that have it.
@@ -52,6 +75,7 @@ fn rules(faults: impl Iterator<Item = (IpAddr, IpAddr, Impairment)>) -> anyhow::
     for (from, to, impairment) in faults {
         let verdict = match impairment {
             Impairment::Cut => "drop".to_owned(),
+            Impairment::Reject => format!("ip protocol udp ip dscp set {REJECTED}"),
             Impairment::Loss(p) => format!("numgen random mod 10000 < {} drop", (p * 1e4).round()),
             other => anyhow::bail!("the packet filter cannot do {other:?}: run without --netns"),
         };

@@ -1,4 +1,7 @@
-//! Scenarios in which nodes crash.
+//! Scenarios in which nodes crash. The host of a killed process refuses datagrams for it. A silent host answers nothing.
+
+use anyhow::Context as _;
+use rand::RngExt as _;
 
 use super::{Claim, Need, Scenario, Stage, dead_soon};
 use crate::adversity::network::{Impairment, Links};
@@ -7,13 +10,17 @@ use crate::adversity::network::{Impairment, Links};
 const AWAY_S: f64 = 2.0;
 /// How long to wait until all have noticed it.
 const NOTICED_MAX_S: f64 = 10.0;
+/// How many kills a scenario that measures the time of detection has, unless `ADVERSITY_KILLS` says otherwise.
+const TIMED_KILLS: usize = 30;
+/// How long after a restart, beyond what `settle` waits, the node's links still run at the full heartbeat rate, which shortens detection.
+const FULL_RATE_S: f64 = 1.5;
 
 pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
         Scenario::new(
             "crash",
-            "SIGKILL for a random node, ten times, each started again once all have noticed; on loopback and in namespaces the \
-             kernel answers that nobody listens, which nobody may rely on",
+            "SIGKILL for a random node, ten times, each started again once all have noticed; its host stays up, and \
+             answers with ICMP \"port unreachable\"",
             vec![
                 Claim::detected_within_s(1.0, 0.6),
                 dead_soon(),
@@ -36,7 +43,70 @@ pub(super) fn scenarios() -> Vec<Scenario> {
             dark,
         )
         .needs(Need::Network(Impairment::Cut)),
+        timed(
+            "kill",
+            "SIGKILL for each node in turn, thirty times, in an idle cluster; its host stays up",
+            Claim::all_know_within_ms(50.0, 120.0),
+            |stage| timed_kills(stage, FULL_RATE_S, Stage::kill),
+        ),
+        timed(
+            "kill-economy",
+            "as kill, with nodes in the economy profile",
+            Claim::all_know_within_ms(200.0, 450.0),
+            |stage| timed_kills(stage, 0.0, Stage::kill),
+        )
+        .in_economy()
+        .ours_only(),
+        timed(
+            "silent",
+            "as kill, but the network drops ICMP and TCP resets, so that the host is silent from the moment of the kill",
+            Claim::all_know_within_ms(300.0, 500.0),
+            |stage| {
+                stage.fleet().network().silence_dead_hosts()?;
+                // Silence is judged by detectors, which must first learn about the node that was restarted.
+                timed_kills(stage, FULL_RATE_S.max(stage.young_s() - 2.0), Stage::kill)
+            },
+        ),
     ]
+}
+
+/// A scenario that measures how soon all nodes know of a crash. On loopback, the kernel would not limit the rate of ICMP.
+pub(super) fn timed(
+    name: &'static str,
+    about: &'static str,
+    claim: Claim,
+    play: fn(&mut Stage) -> anyhow::Result<()>,
+) -> Scenario {
+    Scenario::new(name, about, vec![claim], play).needs(Need::Namespaces).uncontested().long()
+}
+
+/// Ends one node after the other with `kill`. Each is started again once all have noticed, and the cluster then rests for `rest_s`.
+pub(super) fn timed_kills(
+    stage: &mut Stage,
+    rest_s: f64,
+    kill: fn(&mut Stage, usize) -> anyhow::Result<()>,
+) -> anyhow::Result<()> {
+    let kills = match std::env::var("ADVERSITY_KILLS") {
+        Ok(text) => {
+            text.parse().with_context(|| format!("ADVERSITY_KILLS is {text:?}: give a whole number"))?
+        }
+        Err(_) => TIMED_KILLS,
+    };
+    stage.gather()?;
+    let first = stage.any()?;
+    for count in 0..kills {
+        let victim = (first + count) % stage.nodes();
+        // Without a random part, every kill could come at the same phase of the heartbeats.
+        let pause = rest_s + stage.rng.random_range(0.0..0.8);
+        stage.wait(pause);
+        kill(stage, victim)?;
+        stage.wait_until(NOTICED_MAX_S, |stage| stage.all_suspect(victim));
+        // Nodes that do not observe the victim are told.
+        stage.wait(0.2);
+        stage.start(victim)?;
+        stage.settle()?;
+    }
+    Ok(())
 }
 
 fn crash(stage: &mut Stage) -> anyhow::Result<()> {

@@ -1,6 +1,6 @@
-//! What each system costs and how soon it notices a death, for several settings of each: the choice that its user has.
+//! What each system costs and how soon it notices a silent host, for several settings of each: the choice that its user has.
 
-use super::{Claim, Scenario, Stage};
+use super::{Claim, Need, Scenario, Stage};
 
 /// How often each node is killed.
 const ROUNDS: usize = 3;
@@ -14,11 +14,12 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         Scenario::new(
             "frontier",
             "with five settings of each system: nothing is done for 20 s, over which costs are measured; then ten nodes are killed one \
-             after the other, each started again once all have noticed, three times",
+             after the other, each started again once all have noticed, three times; their hosts stay silent",
             vec![Claim::mistakes_end_within_s(1.0)],
             frontier,
         )
         .with_settings()
+        .needs(Need::Namespaces)
         .long()
         .uncontested(),
     ]
@@ -26,6 +27,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
 
 fn frontier(stage: &mut Stage) -> anyhow::Result<()> {
     let (rounds, kills) = if stage.setting.quick { (1, 2) } else { (ROUNDS, KILLS) };
+    stage.fleet().network().silence_dead_hosts()?;
     stage.gather()?;
     stage.wait(stage.young_s());
     stage.measure("idle from");

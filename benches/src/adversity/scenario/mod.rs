@@ -9,6 +9,7 @@ mod contest;
 mod crash;
 mod delay;
 mod economy;
+mod firewall;
 mod frontier;
 mod idle;
 mod join;
@@ -70,6 +71,8 @@ pub(crate) struct Scenario {
 pub(crate) enum Need {
     /// A network that can cause this fault.
     Network(Impairment),
+    /// A kernel network stack for each node, with its packet filter and its limits on ICMP.
+    Namespaces,
     /// Nodes whose quorum decides.
     Verdicts,
     /// Root privileges, to mount a file system.
@@ -164,6 +167,7 @@ pub(crate) fn all() -> Vec<Scenario> {
         join::scenarios(),
         churn::scenarios(),
         quorum::scenarios(),
+        firewall::scenarios(),
         idle::scenarios(),
         economy::scenarios(),
         frontier::scenarios(),
@@ -190,6 +194,9 @@ mod tests {
         let all = super::all();
         let without: Vec<&str> = all.iter().filter(|s| !s.contested).map(|s| s.name).collect();
         let expected = [
+            "kill",
+            "kill-economy",
+            "silent",
             "clock-step",
             "clock-second",
             "cpu-quota",
@@ -200,6 +207,8 @@ mod tests {
             "lease-kills",
             "wiped-voter",
             "majority-lost",
+            "reject-brief",
+            "reject",
         ];
         assert_eq!(without, [&expected[..], &["idle-20", "idle-50", "economy", "frontier"]].concat());
         let used =

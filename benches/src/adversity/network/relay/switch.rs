@@ -115,7 +115,7 @@ fn cost(frame: &[u8]) -> usize {
 fn fault(impairment: Impairment) -> Fault {
     let none = Fault::default();
     match impairment {
-        Impairment::Cut => Fault::CUT,
+        Impairment::Cut | Impairment::Reject => Fault::CUT,
         Impairment::Loss(loss) => Fault { loss, ..none },
         Impairment::Burst { loss, length } => Fault { loss, burst: length, ..none },
         Impairment::Delay(delay) => Fault { delay, ..none },
