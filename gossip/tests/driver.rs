@@ -4,11 +4,11 @@
 
 #[path = "driver/pool.rs"]
 mod pool;
-#[path = "driver/state.rs"]
-mod state;
 #[cfg(target_os = "linux")]
 #[path = "driver/refusals.rs"]
 mod refusals;
+#[path = "driver/state.rs"]
+mod state;
 #[path = "driver/store.rs"]
 mod store;
 
