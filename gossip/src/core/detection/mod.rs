@@ -112,7 +112,9 @@ impl Detection {
                 }
                 let same_interval = skips_max > 0 && peer.detector.interval() == interval;
                 // If the peer's process has ended, this heartbeat is refused. A probe would wait until lateness is unusual.
-                let overdue = cx.config.icmp && cx.now.boot >= peer.silent_for(interval + interval / 50);
+                let overdue = cx.config.icmp
+                    && peer.opinion == Opinion::Trust
+                    && cx.now.boot >= peer.silent_for(interval + interval / 50);
                 if peer.rate.sends(
                     seq,
                     self.wall_offset,

@@ -268,6 +268,11 @@ impl Peer {
         self.restore_skip();
     }
 
+    /// Makes the peer's silence begin `now` at the latest, although it has announced to skip heartbeats.
+    pub(super) fn cut_skip(&mut self, now: Duration) {
+        self.skip_cut += self.detector.shorten_skip(now.saturating_sub(self.last_contact()));
+    }
+
     /// Undoes the shortening of the peer's skip, because the peer has proved to be alive.
     pub(super) fn restore_skip(&mut self) {
         let cut = std::mem::take(&mut self.skip_cut);

@@ -131,7 +131,8 @@ impl Detection {
             let suspect = |p: &Peer| p.key == doubt.target && p.incarnation == doubt.incarnation;
             let Some(at) = self.peers.iter().position(suspect) else { continue };
             if doubt.level.reason() != SuspicionReason::Silence {
-                // This says nothing about how long the peer has been silent.
+                // The peer may have been heard until now. But its silence must count from now on, also if this node gets no ICMP.
+                self.peers.at(at).cut_skip(now);
                 self.start_check(cx, at);
                 continue;
             }

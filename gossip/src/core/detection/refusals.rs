@@ -2,7 +2,8 @@
 //!
 //! An observer whose datagram is refused makes one *check*: a direct probe, and indirect probes through relays that report their own
 //! refusals. If the probes are refused and none is answered, it suspects the neighbour at once. Firewalls also refuse datagrams for live
-//! nodes, so the check has a nonce of its own and leaves the detector and [`Peer::opinion`] alone: the voters act only on silence.
+//! nodes, so the check has a nonce of its own and does not change [`Peer::opinion`]: the voters act only on silence. Its one
+//! effect on that is to end a skip of heartbeats, and links that carry vouchers have none.
 
 use std::collections::VecDeque;
 use std::net::SocketAddr;
@@ -174,8 +175,7 @@ impl Detection {
         let Some(check) = &mut peer.refusals.check else { return };
         check.deadline.take_if(|deadline| check.pending.is_empty() || now >= *deadline);
         if check.refused_again && !check.needs_relay && check.deadline.is_none() && is_checked(peer, now) {
-            // The silence begins now at the latest, also on a link that skips heartbeats.
-            peer.skip_cut += peer.detector.shorten_skip(now.saturating_sub(peer.last_contact()));
+            peer.cut_skip(now);
             self.suspect_for(cx, at, SuspicionReason::Refused);
         }
     }

@@ -231,8 +231,8 @@ impl Detection {
     pub(super) fn withdraw_reason(&mut self, cx: &mut Context, at: usize) {
         let peer = self.peers.at(at);
         peer.refusals.refute(cx);
+        peer.restore_skip();
         if peer.reason.take().is_some() {
-            peer.restore_skip();
             cx.revision += 1;
             if peer.opinion != Opinion::Suspect {
                 let phi = peer.level(cx.now.boot);

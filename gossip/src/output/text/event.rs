@@ -210,7 +210,7 @@ pub(crate) fn log_problem(event: &Event) {
         Event::DuplicateCluster { .. } => error!(advice = %event, "gossip.duplicate_cluster"),
         Event::StoreFailed { error } => warn!(%error, "gossip.store_failed"),
         Event::TakeoverPending { by, wait, record_lost } => {
-            warn!(?by, ?wait, record_lost, advice, "gossip.takeover_pending")
+            warn!(?by, ?wait, record_lost, advice, "gossip.takeover_pending");
         }
         Event::TakeoverCancelled { by } => warn!(?by, advice, "gossip.takeover_cancelled"),
         Event::HistoryAwaited => warn!(advice, "gossip.history_awaited"),
