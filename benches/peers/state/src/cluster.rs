@@ -1,0 +1,177 @@
+//! Starts the processes of one system, sends them commands, and collects their lines.
+
+use std::io::{BufRead as _, BufReader, Write as _};
+use std::net::SocketAddr;
+use std::process::{Child, Command, Stdio};
+use std::sync::mpsc::{Receiver, Sender, channel};
+use std::time::{Duration, Instant};
+
+use anyhow::{Context as _, Result, ensure};
+
+use crate::network::{FAR, Far};
+use crate::node::addr;
+
+/// What Linux grants at most unless `net.core.rmem_max` is raised.
+pub const BUFFER_DEFAULT: usize = 212_992;
+pub const BUFFER_LARGE: usize = 4 << 20;
+
+#[derive(Debug, Clone, Copy)]
+pub struct System {
+    pub name: &'static str,
+    /// Chitchat's gossip interval in milliseconds, or `None` for gossip.
+    pub chitchat: Option<u64>,
+    pub socket_buffer: usize,
+}
+
+/// A line of a node: its first word, its second, and the numbers that follow the first.
+pub struct Line {
+    pub node: usize,
+    pub kind: String,
+    pub subject: String,
+    pub numbers: Vec<u64>,
+}
+
+/// What gossip's nodes have counted.
+#[derive(Debug, Clone, Copy)]
+pub struct Health {
+    pub suspicions: u64,
+    pub leases_lost: u64,
+    pub least_left_ms: u64,
+}
+
+/// Dropping it kills the processes.
+pub struct Cluster {
+    system: System,
+    /// By index. The first `size` are the members, and later ones are newcomers.
+    processes: Vec<Child>,
+    pub size: usize,
+    keys: usize,
+    lines: (Sender<Line>, Receiver<Line>),
+    data: tempfile::TempDir,
+}
+
+impl Cluster {
+    /// Starts `size` nodes, of which `writers` have `keys` keys each, and waits until all have all of them.
+    pub fn start(system: System, size: usize, writers: usize, keys: usize) -> Result<Self> {
+        let (lines, data) = (channel(), tempfile::tempdir()?);
+        let mut cluster = Self { system, processes: Vec::new(), size, keys: writers * keys, lines, data };
+        for index in 0..size {
+            let preload = if writers == size { size } else { 0 };
+            cluster.spawn(
+                Command::new(std::env::current_exe()?),
+                addr(index),
+                if index < writers { keys } else { 0 },
+                preload,
+            )?;
+        }
+        let full = cluster.collect("full", size, Duration::from_secs(120)).len();
+        ensure!(
+            full == size,
+            "only {full} of {size} nodes of {} have got all keys in two minutes",
+            system.name
+        );
+        // Failure detectors need some heartbeats of each neighbour, and chitchat some rounds to know who is live.
+        std::thread::sleep(Duration::from_secs(3));
+        cluster.health()?;
+        Ok(cluster)
+    }
+
+    /// Starts a node without keys, and returns its index.
+    pub fn add_newcomer(&mut self, far: Option<&Far>) -> Result<usize> {
+        let (index, program) = (self.processes.len(), std::env::current_exe()?);
+        match far {
+            Some(far) => self.spawn(far.command(program), (FAR, addr(index).port()).into(), 0, 0)?,
+            None => self.spawn(Command::new(program), addr(index), 0, 0)?,
+        }
+        Ok(index)
+    }
+
+    fn spawn(&mut self, mut command: Command, bind: SocketAddr, keys: usize, preload: usize) -> Result<()> {
+        let node = self.processes.len();
+        command
+            .args(["node", "--bind", &bind.to_string(), "--data"])
+            .arg(self.data.path().join(node.to_string()));
+        let numbers = [
+            ("index", node),
+            ("keys", keys),
+            ("expect", self.keys),
+            ("preload", preload),
+            ("socket-buffer", self.system.socket_buffer),
+        ];
+        command.args(numbers.map(|(name, value)| format!("--{name}={value}")));
+        command.args(self.system.chitchat.map(|interval| format!("--chitchat={interval}")));
+        let mut process = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
+        let (output, sender) = (process.stdout.take().context("no output")?, self.lines.0.clone());
+        self.processes.push(process);
+        std::thread::spawn(move || {
+            for line in BufReader::new(output).lines().map_while(Result::ok) {
+                let word = |at| line.split(' ').nth(at).unwrap_or_default().to_owned();
+                let numbers = line.split(' ').filter_map(|word| word.parse().ok()).collect();
+                _ = sender.send(Line { node, kind: word(0), subject: word(1), numbers });
+            }
+        });
+        Ok(())
+    }
+
+    pub fn tell(&mut self, node: usize, command: &str) -> Result<()> {
+        let input = self.processes[node].stdin.as_mut().context("no input")?;
+        input.write_all(format!("{command}\n").as_bytes()).with_context(|| format!("node {node} has ended"))
+    }
+
+    /// Ends a newcomer: gracefully if it has all keys, and so reads commands.
+    pub fn remove(&mut self, node: usize, is_full: bool) -> Result<()> {
+        if is_full {
+            self.tell(node, "leave")?
+        } else {
+            self.processes[node].kill()?
+        }
+        self.processes[node].wait()?;
+        Ok(())
+    }
+
+    /// Up to `count` lines of one kind, as many as arrive in time. Other lines are dropped.
+    pub fn collect(&self, kind: &str, count: usize, time: Duration) -> Vec<Line> {
+        let until = Instant::now() + time;
+        let lines = std::iter::from_fn(|| {
+            self.lines.1.recv_timeout(until.checked_duration_since(Instant::now())?).ok()
+        });
+        lines.filter(|line| line.kind == kind).take(count).collect()
+    }
+
+    /// What the members have counted since the last call. `None` for chitchat.
+    pub fn health(&mut self) -> Result<Option<Health>> {
+        self.health_of(&(0..self.size).collect::<Vec<_>>())
+    }
+
+    pub fn health_of(&mut self, nodes: &[usize]) -> Result<Option<Health>> {
+        if self.system.chitchat.is_some() {
+            return Ok(None);
+        }
+        nodes.iter().try_for_each(|&node| self.tell(node, "health"))?;
+        let lines = self.collect("health", nodes.len(), Duration::from_secs(30));
+        ensure!(lines.len() == nodes.len(), "a node does not answer");
+        let column = |at: usize| lines.iter().map(move |line| line.numbers[at]);
+        let least_left_ms = column(2).min().unwrap_or(u64::MAX);
+        Ok(Some(Health { suspicions: column(0).sum(), leases_lost: column(1).sum(), least_left_ms }))
+    }
+
+    /// The CPU time of all threads of the members.
+    pub fn cpu(&self) -> Result<Duration> {
+        let mut nanos = 0;
+        for process in &self.processes[..self.size] {
+            for task in std::fs::read_dir(format!("/proc/{}/task", process.id()))? {
+                let statistics = std::fs::read_to_string(task?.path().join("schedstat"))?;
+                nanos += statistics.split(' ').next().unwrap_or_default().parse::<u64>()?;
+            }
+        }
+        Ok(Duration::from_nanos(nanos))
+    }
+}
+
+impl Drop for Cluster {
+    fn drop(&mut self) {
+        // A process may have ended already.
+        self.processes.iter_mut().for_each(|process| _ = process.kill());
+        self.processes.iter_mut().for_each(|process| _ = process.wait());
+    }
+}

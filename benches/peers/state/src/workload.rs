@@ -1,0 +1,66 @@
+//! Keys and values in the shape of Quickwit's: five for each shard, with its prefixes, and random ULIDs that do not compress.
+
+/// The key that a writer sets last, to the wall-clock time of its write.
+pub const STAMP: &str = "stamp";
+
+/// SplitMix64.
+pub struct Rng(pub u64);
+
+impl Rng {
+    pub fn word(&mut self) -> u64 {
+        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
+        let z = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        let z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+        z ^ (z >> 31)
+    }
+
+    /// Six characters of a common time, and twenty random ones.
+    fn ulid(&mut self) -> String {
+        let random =
+            (0..20).map(|_| char::from(b"0123456789ABCDEFGHJKMNPQRSTVWXYZ"[self.word() as usize % 32]));
+        "01JF3K".chars().chain(random).collect()
+    }
+}
+
+/// The `count` keys of a node, as they are after `round` bursts. The keys are the same in each round.
+pub fn entries(node: usize, count: usize, round: u64) -> Vec<(String, String)> {
+    let (mut names, mut values) = (Rng(node as u64), Rng(round << 32 | node as u64));
+    let score = format!(r#"{{"capacity_score":{},"open_shard_count":1}}"#, 10 + (node as u64 + round) % 90);
+    let mut shard = |number: usize| {
+        let index = format!("logs-{node:02}-{number:04}:{}", names.ulid());
+        let (shard, pipeline) = (names.ulid(), names.ulid());
+        let load = format!(r#"["{shard}:open:{}:{}"]"#, 10 + values.word() % 90, 10 + values.word() % 90);
+        // Positions and metrics change less often: in one burst of four, between them.
+        let slow = |every: u64| {
+            Rng((round + number as u64) / every ^ (number as u64) << 20 ^ (node as u64) << 44).word()
+        };
+        [
+            (format!("ingester.primary_shards:{index}:_ingest-source"), load),
+            (format!("ingester.capacity_score:{index}:_ingest-source"), score.clone()),
+            (
+                format!("indexer.task:{pipeline}"),
+                format!("{index}:_ingest-source:{:020}:{shard}", names.word()),
+            ),
+            (
+                format!("pipeline_metrics:{index}:_ingest-source"),
+                format!("{}m,{}MB/s", 1000 + slow(6) % 3000, 10 + slow(6) % 89),
+            ),
+            (
+                format!("indexer.shard_positions:{index}:_ingest-source:{shard}"),
+                format!("{:020}", slow(12) % 1_000_000_000),
+            ),
+        ]
+    };
+    let all = (0..).flat_map(&mut shard);
+    all.take(count.saturating_sub(1)).chain((count > 0).then(|| (STAMP.to_owned(), String::new()))).collect()
+}
+
+/// The bytes of keys and values in a cluster.
+pub fn bytes(nodes: usize, keys: usize) -> usize {
+    nodes * entries(0, keys, 0).iter().map(|(key, value)| key.len() + value.len()).sum::<usize>()
+}
+
+/// Microseconds on the wall clock, which all processes share.
+pub fn now() -> u64 {
+    std::time::UNIX_EPOCH.elapsed().map_or(0, |since| since.as_micros() as u64)
+}
