@@ -225,3 +225,17 @@ fn scripts_are_up_to_date_and_survived() {
     assert_eq!(everything.rejected_all(), 0);
     assert!(everything.heartbeats >= 3 && everything.sent > 100 && everything.syncs > 0, "{everything:?}");
 }
+
+#[test]
+fn store_records_are_up_to_date_and_survived_with_any_byte_changed() {
+    let sample = fuzz::record::sample().encode();
+    let initial = gossip::store::INITIAL_RECORD.into();
+    check("record", &Inputs::from([("full".to_owned(), sample.clone()), ("initial".to_owned(), initial)]));
+    on_disk("record").values().for_each(|bytes| fuzz::record::check(bytes));
+    for at in 0..sample.len() {
+        fuzz::record::check(&sample[..at]);
+        for value in [0, 1, 0xfd, sample[at] ^ 1] {
+            fuzz::record::check(&[&sample[..at], &[value], &sample[at + 1..]].concat());
+        }
+    }
+}

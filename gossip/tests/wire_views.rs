@@ -525,3 +525,23 @@ fn who_is_told_that_it_is_below_the_floor_says_so() {
     let told = Event::Refused { by: fixture::addr(1), reason };
     assert!(iter::from_fn(|| node.poll_event()).any(|event| event == told));
 }
+
+#[test]
+fn the_record_in_a_store_has_golden_bytes_and_rejects_damage() {
+    use gossip::store::{Record, RecordError};
+
+    let record = fuzz::record::sample();
+    let bytes = record.encode();
+    golden::check(&config(), "store_record", &bytes);
+    assert_eq!(Record::decode(&bytes), Ok(record));
+    assert_eq!(Record::decode(b"gossip-initial-record"), Ok(Record::default()));
+    for at in 0..bytes.len() {
+        let mut damaged = bytes.clone();
+        damaged[at] ^= 0x10;
+        let error = if at < "gossip-record".len() { RecordError::Foreign } else { RecordError::Corrupt };
+        assert_eq!([&damaged, &bytes[..at]].map(Record::decode), [Err(error), Err(error)], "byte {at}");
+    }
+    let later = b"gossip-record\x02";
+    let later = [&later[..], &crc32c::crc32c(later).to_le_bytes()].concat();
+    assert_eq!(Record::decode(&later), Err(RecordError::Newer));
+}

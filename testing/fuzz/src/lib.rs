@@ -8,6 +8,7 @@
 pub mod decode;
 pub mod fixture;
 pub mod messages;
+pub mod record;
 pub mod sample;
 pub mod script;
 pub mod state;

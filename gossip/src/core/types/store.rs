@@ -29,7 +29,7 @@ impl fmt::Display for Version {
 }
 
 /// A failed request to a [`Store`](crate::store::Store). The node retries after every error, and reports the message.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, thiserror::Error)]
 #[error("{message}")]
 pub struct StoreError {
     message: Arc<str>,
@@ -62,7 +62,7 @@ impl StoreError {
 }
 
 /// A request that the driver of a [`core::Node`](crate::core::Node) must pass to the store.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum StoreRequest {
     /// Call [`Store::read`](crate::store::Store::read).
@@ -77,7 +77,7 @@ pub enum StoreRequest {
 }
 
 /// The outcome of a [`StoreRequest`].
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum StoreReply {
     /// The result of a read: the record and its version, if there is one.

@@ -6,6 +6,8 @@
 
 mod client;
 mod confirmation;
+#[cfg(test)]
+mod model;
 pub(crate) mod record;
 mod takeover;
 

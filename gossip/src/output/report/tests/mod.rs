@@ -88,6 +88,31 @@ fn what_is_said_about_clocks_is_written_as_documented() {
 }
 
 #[test]
+fn what_is_said_about_the_store_is_written_as_documented() {
+    let pending = |wait| Event::TakeoverPending { by: id("n2"), wait, record_lost: false };
+    let minute = std::time::Duration::from_secs(60);
+    for (event, name, fields) in [
+        (Event::StoreFailed { error: crate::store::StoreError::new("no\nroute") }, "store_failed", json!({})),
+        (Event::StoreRecovered, "store_recovered", json!({})),
+        (
+            pending(Some(minute)),
+            "takeover_pending",
+            json!({ "node": "n2", "wait": 60.0, "record_lost": false }),
+        ),
+        (pending(None), "takeover_pending", json!({ "node": "n2", "wait": null, "record_lost": false })),
+        (Event::TakeoverCancelled { by: id("n2") }, "takeover_cancelled", json!({ "node": "n2" })),
+        (Event::TakenOver { epoch: crate::Epoch::GENESIS }, "taken_over", json!({ "epoch": 0 })),
+    ] {
+        let line = written(Report::of(&id("n1"), &event, |_| String::new()).expect("has a line"));
+        let Value::Object(mut said) = serde_json::from_str(&line).expect("JSON") else { panic!("{line}") };
+        assert_eq!(serde_json::to_string(&read(&line)).expect("can be written"), line);
+        assert!(said["event"] == name && !event.to_string().contains('\n'), "{line}");
+        said.retain(|field, _| !["t", "event", "message"].contains(&field.as_str()));
+        assert_eq!(Value::Object(said), fields);
+    }
+}
+
+#[test]
 fn a_released_line_is_read_and_written_again_unchanged() {
     for line in RELEASED.lines() {
         assert_eq!(serde_json::to_string(&read(line)).expect("can be written"), line);
