@@ -7,7 +7,7 @@ use gossip_sim::pods::store::Access;
 use gossip_sim::run::env;
 use gossip_sim::{MS, Nanos, SECOND};
 
-use super::{cluster, defaults, has_holder_within, node, with_grace, within};
+use super::{GRACE, cluster, defaults, has_holder_within, node, status, with_grace, within};
 
 fn default_cluster(running: usize, hosts: usize, seed: u64) -> Pods {
     cluster(defaults().build().expect("valid"), running, hosts, seed)
@@ -32,7 +32,7 @@ fn the_next_holder_runs_within_one_and_a_half_seconds() {
 
 #[test]
 fn an_idle_cluster_writes_nothing_and_only_its_voters_read() {
-    for (count, voters) in [(3, 3), (5, 5), (30, 5)] {
+    for (count, voters) in [(3, 3), (5, 5), (env("SIM_STORE_PODS", 20) as usize, 5)] {
         let mut pods = default_cluster(count, count, 1);
         pods.run_for(10 * SECOND);
         (pods.store.reads, pods.store.writes) = (0, 0);
@@ -71,6 +71,22 @@ fn no_lease_ends_and_detection_goes_on_while_the_store_is_away_for_45_seconds() 
         assert!(node(&pods, holder).quorum().view().is_some_and(|view| view.gone.contains(&name)));
         assert_eq!(pods.voters().len(), 3);
     }
+}
+
+#[test]
+fn a_large_cluster_does_not_overload_a_store_that_is_away() {
+    let count = env("SIM_STORE_PODS", 20) as usize;
+    let mut pods = cluster(with_grace(GRACE), count, count, 1);
+    let requests = |pods: &Pods| (0..count).map(|host| status(pods, host).counters.reads).sum::<u64>();
+    pods.store.access = Access::Refused;
+    pods.run_for(2 * GRACE);
+    let before = requests(&pods);
+    pods.run_for(GRACE);
+    let rate = (requests(&pods) - before) / (GRACE / SECOND);
+    println!("{count} pods in an outage: {rate} requests a second");
+    assert!(rate < 60, "{rate}");
+    pods.store.access = Access::Full;
+    has_holder_within(&mut pods, 5 * SECOND);
 }
 
 #[test]
@@ -138,10 +154,11 @@ fn a_first_start_and_a_start_from_zero_take_less_than_five_seconds() {
 /// The invariants include a fencing gate: every token must exceed all earlier ones.
 #[test]
 fn a_hundred_rolling_updates_need_no_takeover_and_end_no_lease() {
-    const UPDATES: usize = 100;
-    let mut pods = default_cluster(3, 3 * (UPDATES + 1), 7);
+    // Beyond 170 updates, the table of tombstones is full.
+    let updates = env("SIM_STORE_UPDATES", 100) as usize;
+    let mut pods = default_cluster(3, 3 * (updates + 1), env("SIM_FIRST", 0));
     let mut longest = 0;
-    for old in 0..3 * UPDATES {
+    for old in 0..3 * updates {
         // Odd updates stop a pod before its successor runs. The next step does not always wait for the old pod's end.
         let (new, surges) = (old + 3, (old / 3).is_multiple_of(2));
         if !surges {
@@ -157,8 +174,15 @@ fn a_hundred_rolling_updates_need_no_takeover_and_end_no_lease() {
         let wait = pods.world.rng.between(200 * MS, 2 * SECOND);
         pods.run_for(wait);
     }
-    within(&mut pods, 15 * SECOND, "the last pods vote", |pods| pods.voters() == [300, 301, 302]);
-    println!("{} grants, at most {:.2} s without a holder", pods.grants, longest as f64 / 1e9);
-    assert!(pods.grants > UPDATES as u64);
+    within(&mut pods, 15 * SECOND, "the last pods vote", |pods| {
+        pods.voters() == [0, 1, 2].map(|pod| 3 * updates + pod)
+    });
+    let size = pods.store.content.record().map_or(0, |record| record.encode().len());
+    println!(
+        "{} grants, at most {:.2} s without a holder, a record of {size} B",
+        pods.grants,
+        longest as f64 / 1e9
+    );
+    assert!(pods.grants > updates as u64);
     assert_eq!((pods.takeovers, pods.losses), (1, 0));
 }

@@ -148,6 +148,10 @@ impl StoreEngine {
     /// [`confirm`](Self::confirm).
     pub(super) fn on_reply(&mut self, cx: &mut Context, reply: StoreReply) -> Option<Fitting> {
         self.read_again();
+        if matches!(reply, StoreReply::Failed(_)) && !is_voter(cx) {
+            // In a long outage all nodes turn to the store, and must not overload it when it returns.
+            self.read_due = cx.now.boot + self.situation.jitter.mul_f64(cx.rng.unit());
+        }
         let Observed { found, sent, view, written } =
             self.client.on_reply(cx, self.cluster.as_str(), reply)?;
         let (version, record) = found.unzip();

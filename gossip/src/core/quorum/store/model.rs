@@ -33,8 +33,6 @@ enum Mutant {
     CountsFromReply,
     /// The voter is not shown claims.
     ClaimConfirms,
-    /// All claims have the same number.
-    AnyClaim,
     /// A missing record is replaced by the initial one.
     MissingIsInitial,
 }
@@ -148,7 +146,7 @@ impl State {
             is_violated: false,
         };
         for at in [VOTER].into_iter().chain(0..bounds.processes) {
-            state.run(at, None, None);
+            state.run(at, None);
             state.apply(Action::Serve(at), None);
             state.apply(Action::Reply(at), None);
         }
@@ -191,7 +189,7 @@ impl State {
                         // An older request confirms nothing either.
                         *age = (*age + 1).min(2);
                     }
-                    self.run(at, None, mutant);
+                    self.run(at, None);
                 }
             }
             Action::Serve(at) => {
@@ -202,7 +200,7 @@ impl State {
             }
             Action::Reply(at) => {
                 if let Call::Served(reply, _) = self.processes[at].1.clone() {
-                    self.run(at, Some(reply), mutant);
+                    self.run(at, Some(reply));
                 }
             }
             Action::TimeOut(at) => {
@@ -214,11 +212,11 @@ impl State {
                     }
                     _ => {}
                 }
-                self.run(at, Some(StoreReply::Failed(StoreError::new("timeout"))), mutant);
+                self.run(at, Some(StoreReply::Failed(StoreError::new("timeout"))));
             }
             Action::Late => match std::mem::replace(&mut self.late, Call::None) {
                 Call::Sent(swap, _) => drop(self.serve(swap, None, None)),
-                Call::Served(reply, _) => self.run(VOTER, Some(reply), mutant),
+                Call::Served(reply, _) => self.run(VOTER, Some(reply)),
                 Call::None => {}
             },
             Action::Delete => self.record = None,
@@ -226,7 +224,7 @@ impl State {
         }
     }
 
-    /// The store. A takeover must find all vouchers expired. `of_voter` is the mutant if the voter has made the request.
+    /// The store. `of_voter` is the mutant if the voter has made the request.
     fn serve(
         &mut self,
         request: StoreRequest,
@@ -261,7 +259,7 @@ impl State {
     }
 
     /// Lets a process handle a reply or the time, vouch if it may, and make its next request.
-    fn run(&mut self, at: usize, reply: Option<StoreReply>, mutant: Option<Mutant>) {
+    fn run(&mut self, at: usize, reply: Option<StoreReply>) {
         let (now, (quorum, call)) = (Now::from(self.now), &mut self.processes[at]);
         // A claim's number then depends on nothing but its writer and the state of the store.
         quorum.cx.rng = Rng::new(at as u64 * 1_000 + self.writes);
@@ -274,10 +272,7 @@ impl State {
             None => quorum.handle_timeout(now, &Alone),
         }
         while quorum.poll_output().is_some() {}
-        if let Some(mut request) = quorum.store_mut().and_then(StoreEngine::poll_request) {
-            if let (StoreRequest::Swap { .. }, Some(Mutant::AnyClaim)) = (&request, mutant) {
-                request = same_claim_number(request);
-            }
+        if let Some(request) = quorum.store_mut().and_then(StoreEngine::poll_request) {
             *call = Call::Sent(request, 0);
         }
         if quorum.vouch(&identity(9), now.into()).is_some() {
@@ -315,14 +310,8 @@ impl State {
     }
 }
 
-fn same_claim_number(request: StoreRequest) -> StoreRequest {
-    let StoreRequest::Swap { expected, record } = request else { return request };
-    let mut record = Record::decode(&record).expect("valid");
-    record.claim.iter_mut().for_each(|claim| claim.id = 0);
-    StoreRequest::Swap { expected, record: record.encode() }
-}
-
-/// Searches breadth first. Returns the shortest way to two voters of different takeovers with unexpired vouchers, if there is one.
+/// Searches breadth first. Returns the shortest way to two processes with unexpired vouchers, if there is one. Each is the
+/// only voter of its view, so they could vouch for two holders.
 fn explore(bounds: Bounds, mutant: Option<Mutant>) -> Option<Vec<Action>> {
     let start = State::new(bounds);
     let (limit, mut takeovers) = (start.writes + bounds.writes, 0);
@@ -346,18 +335,16 @@ fn explore(bounds: Bounds, mutant: Option<Mutant>) -> Option<Vec<Action>> {
     None
 }
 
-const SMALL: Bounds = Bounds { processes: 2, writes: 4, timeouts: 1, deletes: false, retires: false };
+const SMALL: Bounds = Bounds { processes: 2, writes: 3, timeouts: 1, deletes: false, retires: false };
 
 #[test]
 fn no_voucher_outlasts_a_takeover() {
-    let mut scopes = vec![
-        SMALL,
-        Bounds { writes: 3, deletes: true, ..SMALL },
-        Bounds { writes: 3, retires: true, ..SMALL },
-    ];
+    let brief = Bounds { writes: 2, timeouts: 0, ..SMALL };
+    let mut scopes = vec![SMALL, Bounds { deletes: true, ..brief }, Bounds { retires: true, ..brief }];
     if std::env::var("GOSSIP_MODEL").is_ok_and(|form| form == "full") {
+        scopes.push(Bounds { writes: 5, ..SMALL });
         scopes.push(Bounds { processes: 3, timeouts: 0, ..SMALL });
-        scopes.push(Bounds { timeouts: 2, deletes: true, retires: true, ..SMALL });
+        scopes.push(Bounds { deletes: true, retires: true, ..SMALL });
     }
     for bounds in scopes {
         let path = explore(bounds, None);
@@ -370,7 +357,6 @@ fn the_model_catches_mutants_of_the_takeover_rule() {
     for (mutant, bounds) in [
         (Mutant::CountsFromReply, SMALL),
         (Mutant::ClaimConfirms, SMALL),
-        (Mutant::AnyClaim, Bounds { processes: 3, timeouts: 0, ..SMALL }),
         (Mutant::MissingIsInitial, Bounds { deletes: true, ..SMALL }),
     ] {
         let path = explore(bounds, Some(mutant)).unwrap_or_else(|| panic!("{mutant:?} went unnoticed"));

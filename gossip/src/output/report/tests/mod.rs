@@ -90,7 +90,7 @@ fn what_is_said_about_clocks_is_written_as_documented() {
 #[test]
 fn what_is_said_about_the_store_is_written_as_documented() {
     let pending = |wait| Event::TakeoverPending { by: id("n2"), wait, record_lost: false };
-    let minute = std::time::Duration::from_secs(60);
+    let minute = Duration::from_secs(60);
     for (event, name, fields) in [
         (Event::StoreFailed { error: crate::store::StoreError::new("no\nroute") }, "store_failed", json!({})),
         (Event::StoreRecovered, "store_recovered", json!({})),
@@ -101,7 +101,7 @@ fn what_is_said_about_the_store_is_written_as_documented() {
         ),
         (pending(None), "takeover_pending", json!({ "node": "n2", "wait": null, "record_lost": false })),
         (Event::TakeoverCancelled { by: id("n2") }, "takeover_cancelled", json!({ "node": "n2" })),
-        (Event::TakenOver { epoch: crate::Epoch::GENESIS }, "taken_over", json!({ "epoch": 0 })),
+        (Event::TakenOver { epoch: Epoch::GENESIS }, "taken_over", json!({ "epoch": 0 })),
     ] {
         let line = written(Report::of(&id("n1"), &event, |_| String::new()).expect("has a line"));
         let Value::Object(mut said) = serde_json::from_str(&line).expect("JSON") else { panic!("{line}") };
