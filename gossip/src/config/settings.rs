@@ -226,7 +226,7 @@ settings! {
     auto_voters: bool = false;
 
     /// Sets how long a voter must be unhealthy before [`auto_voters`](Self::auto_voters) replaces it. Default 5 min, but at least
-    /// 20 intervals; 20 intervals to 30 days. With a store, a voter is replaced after one lease length instead.
+    /// 20 intervals; 20 intervals to 30 days. With a store, a voter is replaced soon after its eviction instead.
     replace_voter_after: Duration as Time = (5 * MINUTE).max(20 * interval), check duration(20 * interval, 720 * HOUR);
 
     /// Sets the grace period of a node with a [store](crate::store). Default 60 s, but at least 10 lease lengths; 10 lease lengths

@@ -16,8 +16,8 @@ impl Node {
     /// the next process is heard by the voters within [`good_for`](crate::Permit::good_for), the leases end as after a crash. The
     /// handles in this process end at once, but the leases are not released.
     ///
-    /// Returns `None`, and keeps running, if the node holds no lease or is leaving, and always on systems other than Linux. Otherwise
-    /// the socket is closed and the data directory is unlocked when the call returns.
+    /// Returns `None`, and keeps running, if the node holds no lease, is leaving or has a [store](crate::store), and always on systems
+    /// other than Linux. Otherwise the socket is closed and the data directory is unlocked when the call returns.
     ///
     /// ```
     /// # use std::time::Duration;

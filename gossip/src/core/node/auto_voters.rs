@@ -87,8 +87,13 @@ impl Node {
     /// The voters to change to, if they differ from the current ones, and for how long they must have been wanted.
     fn wanted_voters(&self, view: &View) -> Option<(Names, Duration)> {
         let (config, has_store) = (&self.cx.config, self.quorum.store().is_some());
-        // A voter with a disk may come back with it. One without is gone once it can be evicted.
-        let patience = if has_store { view.vouch_for.get() } else { config.replace_voter_after };
+        // A voter with a disk may come back with it. One without is replaced after its eviction and the next grant, which a
+        // joint configuration would delay.
+        let patience = if has_store {
+            view.vouch_for.get() + 2 * config.ballot_timeout
+        } else {
+            config.replace_voter_after
+        };
         let unhealthy = &self.auto_voters.unhealthy;
         if unhealthy.iter().any(|(_, since)| self.cx.now.boot < *since + patience) {
             // A change needs a reply from every voter that stays.

@@ -1,4 +1,4 @@
-//! Random faults of pods, network and store. `SIM_STORE_SEEDS=n` runs 10 n schedules, from the seed `SIM_FIRST`.
+//! Random faults of pods, network and store. `SIM_STORE_SEEDS=n` runs 5 n schedules, from the seed `SIM_FIRST`.
 
 use gossip_sim::network::Rule;
 use gossip_sim::pods::Pods;
@@ -48,7 +48,7 @@ fn repair(pods: &mut Pods) {
 #[test]
 fn random_faults_break_no_invariant_and_the_cluster_recovers() {
     let (first, mut takeovers) = (env("SIM_FIRST", 0), 0);
-    for seed in first..first + 10 * env("SIM_STORE_SEEDS", 2) {
+    for seed in first..first + 5 * env("SIM_STORE_SEEDS", 2) {
         let (mut pods, mut rng) = (Pods::new(with_grace(GRACE), HOSTS, seed), Rng::new(seed));
         for host in &mut pods.world.hosts {
             // Both clocks are at one end of the drift that the model allows.

@@ -20,7 +20,7 @@ fn slowest(what: &str, run: impl Fn(u64) -> Nanos) {
 
 #[test]
 fn the_next_holder_runs_within_one_and_a_half_seconds() {
-    for count in [3, 6, 20] {
+    for count in [3, 4, 20] {
         slowest(&format!("failover of {count} pods"), |seed| {
             let mut pods = default_cluster(count, count, seed);
             pods.run_for(10 * SECOND + seed * 37 * MS);

@@ -149,7 +149,9 @@ impl StoreEngine {
     pub(super) fn on_reply(&mut self, cx: &mut Context, reply: StoreReply) -> Option<Fitting> {
         self.read_again();
         if matches!(reply, StoreReply::Failed(_)) && !is_voter(cx) {
-            // In a long outage all nodes turn to the store, and must not overload it when it returns.
+            // In a long outage all nodes turn to the store, and must not overload it when it returns. A voter that still
+            // wants this candidate asks again.
+            self.enlisted_by = None;
             self.read_due = cx.now.boot + self.situation.jitter.mul_f64(cx.rng.unit());
         }
         let Observed { found, sent, view, written } =
