@@ -61,7 +61,8 @@ impl Node {
             return;
         }
         let rank = self.note_unhealthy();
-        let wanted = self.wanted_voters(view).filter(|_| self.has_majority());
+        let decides = self.has_majority() && self.voter_mark(&self.cx.identity.id) != Some(NO_STORE);
+        let wanted = decides.then(|| self.wanted_voters(view)).flatten();
         let auto = &mut self.auto_voters;
         let earlier = auto.wanted.take();
         auto.wanted = wanted
