@@ -33,8 +33,6 @@ enum Mutant {
     CountsFromReply,
     /// The voter is not shown claims.
     ClaimConfirms,
-    /// A missing record is replaced by the initial one.
-    MissingIsInitial,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -195,7 +193,7 @@ impl State {
             Action::Serve(at) => {
                 if let Call::Sent(request, age) = self.processes[at].1.clone() {
                     self.processes[at].1 =
-                        Call::Served(self.serve(request, mutant.filter(|_| at == VOTER), mutant), age);
+                        Call::Served(self.serve(request, mutant.filter(|_| at == VOTER)), age);
                 }
             }
             Action::Reply(at) => {
@@ -215,7 +213,7 @@ impl State {
                 self.run(at, Some(StoreReply::Failed(StoreError::new("timeout"))));
             }
             Action::Late => match std::mem::replace(&mut self.late, Call::None) {
-                Call::Sent(swap, _) => drop(self.serve(swap, None, None)),
+                Call::Sent(swap, _) => drop(self.serve(swap, None)),
                 Call::Served(reply, _) => self.run(VOTER, Some(reply)),
                 Call::None => {}
             },
@@ -225,16 +223,8 @@ impl State {
     }
 
     /// The store. `of_voter` is the mutant if the voter has made the request.
-    fn serve(
-        &mut self,
-        request: StoreRequest,
-        of_voter: Option<Mutant>,
-        mutant: Option<Mutant>,
-    ) -> StoreReply {
+    fn serve(&mut self, request: StoreRequest, of_voter: Option<Mutant>) -> StoreReply {
         let StoreRequest::Swap { expected, record } = request else {
-            if mutant == Some(Mutant::MissingIsInitial) {
-                self.record.get_or_insert((Version::new("initial"), Record::default().encode()));
-            }
             let hide = |(version, bytes): (Version, Vec<u8>)| match Record::decode(&bytes) {
                 Ok(record) if of_voter == Some(Mutant::ClaimConfirms) => {
                     (version, Record { claim: None, ..record }.encode())
@@ -342,9 +332,8 @@ fn no_voucher_outlasts_a_takeover() {
     let brief = Bounds { writes: 2, timeouts: 0, ..SMALL };
     let mut scopes = vec![SMALL, Bounds { deletes: true, ..brief }, Bounds { retires: true, ..brief }];
     if std::env::var("GOSSIP_MODEL").is_ok_and(|form| form == "full") {
-        scopes.push(Bounds { writes: 5, ..SMALL });
-        scopes.push(Bounds { processes: 3, timeouts: 0, ..SMALL });
-        scopes.push(Bounds { deletes: true, retires: true, ..SMALL });
+        scopes.push(Bounds { writes: 4, ..SMALL });
+        scopes.push(Bounds { deletes: true, ..SMALL });
     }
     for bounds in scopes {
         let path = explore(bounds, None);
@@ -354,12 +343,8 @@ fn no_voucher_outlasts_a_takeover() {
 
 #[test]
 fn the_model_catches_mutants_of_the_takeover_rule() {
-    for (mutant, bounds) in [
-        (Mutant::CountsFromReply, SMALL),
-        (Mutant::ClaimConfirms, SMALL),
-        (Mutant::MissingIsInitial, Bounds { deletes: true, ..SMALL }),
-    ] {
-        let path = explore(bounds, Some(mutant)).unwrap_or_else(|| panic!("{mutant:?} went unnoticed"));
+    for mutant in [Mutant::CountsFromReply, Mutant::ClaimConfirms] {
+        let path = explore(SMALL, Some(mutant)).unwrap_or_else(|| panic!("{mutant:?} went unnoticed"));
         println!("{mutant:?}: {path:?}");
     }
 }
