@@ -162,6 +162,11 @@ pub enum CommandError {
         "this node hears a majority of the voters, and a takeover could give a lease two holders: stop them first"
     )]
     VotersAlive,
+    /// A takeover was refused, because the node's metadata says that it must not vote.
+    #[error(
+        "this node has the metadata gossip.voter, so it must not vote: force the takeover on another node"
+    )]
+    Unwilling,
     /// The node has stopped, because the record in its store belongs to another cluster id.
     #[error(
         "the record in the store was deleted and created anew: start this node again to join the new cluster"

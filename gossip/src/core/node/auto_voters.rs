@@ -64,6 +64,10 @@ impl Node {
         let decides = self.has_majority() && self.voter_mark(&self.cx.identity.id) != Some(NO_STORE);
         let wanted = decides.then(|| self.wanted_voters(view)).flatten();
         let auto = &mut self.auto_voters;
+        if wanted.is_none() {
+            // No other candidates are left to try, and the skipped ones may only have been slow.
+            auto.skipped.clear();
+        }
         let earlier = auto.wanted.take();
         auto.wanted = wanted
             .as_ref()

@@ -92,10 +92,12 @@ impl Node {
     pub fn force_takeover(&mut self, now: Now) -> Result<(), CommandError> {
         self.advance(now);
         self.check_running()?;
-        let status = self.store_status(self.cx.now).ok_or(CommandError::NoStore)?;
-        let record_lost = status.takeover.is_some_and(|takeover| takeover.record_lost);
-        if self.has_majority() && !record_lost {
+        self.quorum.store().ok_or(CommandError::NoStore)?;
+        if self.has_majority() {
             return Err(CommandError::VotersAlive);
+        }
+        if !self.is_willing() {
+            return Err(CommandError::Unwilling);
         }
         let (configuration, now) = (self.quorum.view().map(|view| view.electorate.since), self.cx.now.boot);
         self.quorum.store_mut().into_iter().for_each(|store| store.order_takeover(configuration, now));
@@ -123,6 +125,9 @@ impl Node {
     /// Runs once per interval.
     pub(super) fn tick_store(&mut self) {
         if self.quorum.store().is_some() {
+            if self.has_majority() || !self.is_willing() {
+                self.quorum.store_mut().into_iter().for_each(StoreEngine::cancel_order);
+            }
             self.update_voter_mark();
             self.update_situation();
             self.continue_leave();
@@ -146,12 +151,15 @@ impl Node {
         };
         let situation = Situation {
             addr: self.record().addr,
-            willing: !self.is_leaving()
-                && matches!(self.record().metadata.value(Metadata::VOTER), None | Some(NO_STORE)),
+            willing: self.is_willing(),
             lacks_voters: self.store.lacks_voters_at.is_some_and(|(_, at)| now >= at),
             jitter,
         };
         self.quorum.store_mut().into_iter().for_each(|store| store.set_situation(situation));
+    }
+
+    fn is_willing(&self) -> bool {
+        !self.is_leaving() && matches!(self.record().metadata.value(Metadata::VOTER), None | Some(NO_STORE))
     }
 
     fn hears_willing_majority(&self, view: &View) -> bool {

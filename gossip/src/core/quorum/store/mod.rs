@@ -119,6 +119,10 @@ impl StoreEngine {
         self.read_again();
     }
 
+    pub(crate) fn cancel_order(&mut self) {
+        self.order = None;
+    }
+
     pub(super) fn retire(&mut self, last_voucher: Moment) {
         self.confirmation.retire(last_voucher);
     }
@@ -148,14 +152,15 @@ impl StoreEngine {
     /// [`confirm`](Self::confirm).
     pub(super) fn on_reply(&mut self, cx: &mut Context, reply: StoreReply) -> Option<Fitting> {
         self.read_again();
-        if matches!(reply, StoreReply::Failed(_)) && !is_voter(cx) {
+        let errors = self.client.counters.errors;
+        let observed = self.client.on_reply(cx, self.cluster.as_str(), reply);
+        if self.client.counters.errors > errors && !is_voter(cx) {
             // In a long outage all nodes turn to the store, and must not overload it when it returns. A voter that still
             // wants this candidate asks again.
             self.enlisted_by = None;
             self.read_due = cx.now.boot + self.situation.jitter.mul_f64(cx.rng.unit());
         }
-        let Observed { found, sent, view, written } =
-            self.client.on_reply(cx, self.cluster.as_str(), reply)?;
+        let Observed { found, sent, view, written } = observed?;
         let (version, record) = found.unzip();
         let theirs = record.as_ref().and_then(|record| record.view.as_deref());
         if let Some(other) =
@@ -330,7 +335,7 @@ impl StoreEngine {
             Some(_) => removes_claim.then(|| Record { claim: None, ..record.clone() }),
             None if registers => Some(record.with_voter(storage, own)),
             None if willing && lacks_voters && !decides && self.claim.may_claim(now.boot) => {
-                let claim = takeover::claim(cx, addr, self.grace.max(record.longest_grace()), false);
+                let claim = takeover::claim(cx, addr, record.longest_grace(), false);
                 Some(Record { claim: Some(claim), ..record.clone() })
             }
             None => None,
