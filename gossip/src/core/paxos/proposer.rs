@@ -187,8 +187,8 @@ impl Paxos {
     /// If this voter has accepted a value, schedules a ballot to finish it in case no decision has arrived by then (P4).
     fn schedule_recovery(&mut self, cx: &mut PaxosContext<'_>) {
         if cx.ballots.accepted.is_some() && self.due.is_none() {
-            let delay = self.timeout.mul_f64(1.0 + cx.rng.unit());
-            self.due = Some((cx.now + delay).max(self.not_before));
+            let earliest = (cx.now + self.timeout).max(self.not_before);
+            self.due = Some(earliest + self.timeout.mul_f64(cx.rng.unit()));
         }
     }
 

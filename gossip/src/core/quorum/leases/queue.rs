@@ -114,7 +114,10 @@ impl RequestQueue {
             .iter()
             .position(|(r, _)| matches!(&r.kind, Wish::Acquire { lease } if is_failover(lease)))?;
         self.queue.make_contiguous()[..=at].rotate_right(1);
+        // If that request is dropped, the next one keeps its place and the time that it has waited.
+        let held_back = self.held_back;
         let delta = self.next_delta(cx, seen, view, |_| false);
+        self.held_back = held_back;
         delta.filter(|delta| matches!(delta, Delta::Acquire { lease, .. } if self.waiters.was_freed_by_eviction(lease)))
     }
 
