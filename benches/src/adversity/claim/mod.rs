@@ -8,6 +8,7 @@ mod cost;
 mod lease;
 mod offer;
 mod suspicion;
+mod traffic;
 mod verdict;
 
 pub(crate) use verdict::quantile;

@@ -59,6 +59,15 @@ pub(crate) enum What {
     },
     /// The mean processor time of bare loops, which only exchange heartbeats, and of nodes at the same time.
     BareLoops(BareLoops),
+    /// The traffic of the nodes that survive a failure.
+    Traffic(Sent),
+}
+
+/// What a node has sent since it started, with all headers: the mean over the watched nodes.
+#[derive(Debug, Clone, Copy, PartialEq, Default)]
+pub(crate) struct Sent {
+    pub(crate) bytes: f64,
+    pub(crate) datagrams: f64,
 }
 
 /// The mean processor time of bare loops and of the nodes beside them, in per cent of one processor.

@@ -14,15 +14,17 @@ mod quorum;
 mod recovery;
 #[cfg(test)]
 pub(crate) mod synthetic;
+mod traffic;
 
 pub(crate) use belief::{Beliefs, Held};
 pub(crate) use lease::holder;
 pub(crate) use line::{LeaseState, Line, View, parse, parse_of_peer, parse_write};
 pub(crate) use log::{
-    BareLoops, Deed, Fault, LINKS_ARE_SET, LINKS_CHANGE, Log, OVERSLEPT_S, Sample, What, name,
+    BareLoops, Deed, Fault, LINKS_ARE_SET, LINKS_CHANGE, Log, OVERSLEPT_S, Sample, Sent, What, name,
 };
 pub(crate) use metrics::{Cost, Detection, accusations, burials, costs, detections, mistakes, notices};
 pub(crate) use offers::{OFFERS_WATCHED, Offers};
 pub(crate) use presence::Presence;
 pub(crate) use quorum::{Quorum, deaths};
 pub(crate) use recovery::{known_by_all, recoveries};
+pub(crate) use traffic::Traffic;

@@ -2,8 +2,8 @@
 
 use crate::adversity::claim::{median, quantile};
 use crate::adversity::observe::{
-    Cost, Detection, Log, Offers, accusations, burials, costs, detections, known_by_all, mistakes, notices,
-    recoveries,
+    Cost, Detection, Log, Offers, Traffic, accusations, burials, costs, detections, known_by_all, mistakes,
+    notices, recoveries,
 };
 
 /// One figure.
@@ -80,6 +80,11 @@ pub(super) fn of(log: &Log) -> Vec<Figure> {
     let held_back =
         log.throttled().map(|(_, _, periods, throttled)| throttled as f64 / periods.max(1) as f64);
     push("throttled periods", held_back.reduce(f64::min).map(|share| share * 100.0), "%");
+
+    let traffic = Traffic::of(log);
+    push("traffic before", traffic.as_ref().map(|traffic| traffic.idle().bytes), "B/s");
+    push("traffic after", traffic.as_ref().map(Traffic::bytes_after), "B");
+    push("busiest second", traffic.as_ref().map(Traffic::peak_ratio), "times");
 
     let costs = costs(log);
     push("processor mean", mean_cost(&costs, |c| Some(c.cpu_percent)), "%");

@@ -12,13 +12,16 @@ mod markdown;
 mod raw;
 mod redraw;
 mod timeline;
+mod traffic;
 
 pub(crate) use redraw::redraw;
 
+use std::collections::BTreeMap;
 use std::path::Path;
 
 use anyhow::anyhow;
 
+use super::observe::Traffic;
 use super::run::{End, Outcome};
 use crate::out::write;
 
@@ -53,5 +56,24 @@ pub(crate) fn summary(outcomes: &[Outcome], context: &Context, out: &Path) -> an
     write(out, "verdicts.csv", &csv::verdicts(outcomes))?;
     let figures = csv::figures(outcomes);
     write(out, "figures.csv", &figures)?;
+    traffic_charts(outcomes, out)?;
     redraw::pictures(&figures, out)
+}
+
+/// Draws the first repetition of each scenario that has watched the traffic around a failure.
+fn traffic_charts(outcomes: &[Outcome], out: &Path) -> anyhow::Result<()> {
+    let mut scenarios: BTreeMap<&str, Vec<_>> = BTreeMap::new();
+    for outcome in outcomes.iter().filter(|outcome| outcome.repeat == 1) {
+        if let End::Played { log, .. } = &outcome.end
+            && let Some(traffic) = Traffic::of(log)
+        {
+            let system = (outcome.system.as_str(), outcome.ours, traffic);
+            scenarios.entry(outcome.scenario.name).or_default().push(system);
+        }
+    }
+    for (name, systems) in scenarios {
+        let svg = traffic::draw(name, &systems).map_err(|error| anyhow!("drawing {name}: {error}"))?;
+        write(out, &format!("{name}.traffic.svg"), svg.as_bytes())?;
+    }
+    Ok(())
 }

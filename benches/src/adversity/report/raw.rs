@@ -34,6 +34,9 @@ pub(super) fn packed(log: &Log) -> anyhow::Result<Vec<u8>> {
                 "cpu_percent": loop_percent,
                 "cpu_percent_of_nodes": node_percent,
             }),
+            What::Traffic(sent) => {
+                json!({ "at": at, "sent": { "bytes": sent.bytes, "datagrams": sent.datagrams } })
+            }
             What::Did(deed) => json!({ "at": at, "deed": deed.text() }),
             What::Sampled { node, sample } => json!({
                 "at": at,

@@ -21,6 +21,7 @@ mod quorum;
 mod quota;
 mod restart;
 mod stage;
+mod zone;
 
 pub(crate) use stage::{Setting, Stage};
 
@@ -171,6 +172,7 @@ pub(crate) fn all() -> Vec<Scenario> {
         idle::scenarios(),
         economy::scenarios(),
         frontier::scenarios(),
+        zone::scenarios(),
     ]
     .concat()
 }
@@ -210,7 +212,10 @@ mod tests {
             "reject-brief",
             "reject",
         ];
-        assert_eq!(without, [&expected[..], &["idle-20", "idle-50", "economy", "frontier"]].concat());
+        assert_eq!(
+            without,
+            [&expected[..], &["idle-20", "idle-50", "economy", "frontier", "zone", "regions"]].concat()
+        );
         let used =
             |s: &super::Scenario| s.all_claims().iter().any(|claim| *claim == super::Claim::lease_used(2));
         assert!(all.iter().filter(|s| s.contested).all(used));

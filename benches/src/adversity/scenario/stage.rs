@@ -13,7 +13,7 @@ use crate::adversity::fleet::{Fleet, Heard, Printed, State, Throttling, Trouble,
 use crate::adversity::network::{Backend, Links};
 use crate::adversity::observe::{
     BareLoops, Beliefs, Deed, Fault, LINKS_ARE_SET, LINKS_CHANGE, LeaseState, Line, Log, OFFERS_WATCHED,
-    What, parse, parse_of_peer,
+    Sent, What, parse, parse_of_peer,
 };
 
 /// The settings of a run that do not depend on the scenario.
@@ -238,6 +238,24 @@ impl Stage {
         self.beliefs.forget(self.fleet.elapsed(), node);
         self.note(&format!("n{} killed", node + 1));
         Ok(())
+    }
+
+    /// Records the mean traffic of these nodes, four times a second. Each needs its own network namespace.
+    pub(crate) fn watch_traffic(&mut self, nodes: &[usize], seconds: f64) {
+        for _ in 0..(4.0 * seconds) as usize {
+            let (at, count) = (self.now(), nodes.len() as f64);
+            let sent = nodes.iter().try_fold(Sent::default(), |mean, node| {
+                let sample = self.fleet.sample(*node)?;
+                Some(Sent {
+                    bytes: mean.bytes + sample.wire_bytes? as f64 / count,
+                    datagrams: mean.datagrams + sample.wire_datagrams? as f64 / count,
+                })
+            });
+            if let Some(sent) = sent {
+                self.log.push(at, What::Traffic(sent));
+            }
+            self.wait(0.25);
+        }
     }
 
     /// Deletes the data directory of a node that is down.

@@ -165,7 +165,9 @@ impl Node {
     fn hears_willing_majority(&self, view: &View) -> bool {
         let voters = &view.electorate.voters;
         let willing = voters.iter().enumerate().filter(|(at, (_, name))| {
-            self.verdicts.in_touch.has(*at) && self.voter_mark(name) != Some(NO_STORE)
+            self.verdicts.in_touch.has(*at)
+                && !self.detection.doubts(name.key())
+                && self.voter_mark(name) != Some(NO_STORE)
         });
         2 * willing.count() > voters.len()
     }
