@@ -189,6 +189,10 @@ async fn state_of(agent: &Agent, name: &str) -> Result<(NodeId, MemberState), Pr
     if node != *agent.node().id() {
         require_caught_up(agent).await?;
     }
+    // The copy may have arrived just before the node caught up.
+    if let Some(state) = agent.node().state().of(&node) {
+        return Ok((node, state));
+    }
     match agent.node().member(&node).await? {
         Some(_) => Ok((node, MemberState::default())),
         None => Err(Problem::not_found(format!(
