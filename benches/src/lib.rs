@@ -4,7 +4,7 @@
 //! - `adversity`: what real processes report about each other while they and their network are being broken (Linux only, as it
 //!   reads `/proc`).
 //! - [`scale`]: what a node costs, and how fast news spreads, in simulated clusters of many nodes.
-//! - [`cost`]: the processor time and the throughput of real nodes, compared with a bare loop.
+//! - [`cost`]: the CPU time and the throughput of real nodes, compared with a bare loop.
 //!
 //! The programs stand in the same folders: `main.rs`, and in `cost` two files with the programs' names.
 

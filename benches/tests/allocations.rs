@@ -17,7 +17,7 @@ fn arrivals(count: u64) -> impl Iterator<Item = (u64, Duration)> {
     })
 }
 
-/// Counts what `detector` allocates over a life with everything in it.
+/// Counts what `detector` allocates over an incarnation with everything in it.
 fn allocations(mut detector: impl AccrualDetector) -> u64 {
     measure(|| {
         for (seq, now) in arrivals(20_000) {

@@ -107,7 +107,7 @@ fn keys_are_replaced_while_nodes_run_and_one_is_away() {
 
     for (old, new, order) in [("plain", KEYS[0], [2, 4, 0, 3, 1]), (KEYS[0], KEYS[1], [1, 3, 4, 0, 2])] {
         cluster.fleet.tell(AWAY, "leave");
-        cluster.hear("a farewell", |by, report| {
+        cluster.hear("a leave notice", |by, report| {
             (by == AWAY && matches!(report, Report::Stopped { .. })).then_some(())
         });
         for node in order {

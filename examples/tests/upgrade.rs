@@ -118,7 +118,7 @@ impl Cluster {
 
     fn stop(&mut self, node: usize) {
         self.fleet.tell(node, "leave");
-        self.await_report("a farewell", node, |report| {
+        self.await_report("a leave notice", node, |report| {
             matches!(report, Report::Stopped { .. }).then_some(())
         });
         self.fleet.await_end(node, Duration::from_secs(10)).expect("it ends");

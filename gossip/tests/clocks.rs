@@ -84,7 +84,7 @@ async fn all_know_the_time_and_nobody_is_wrong_about_a_clock() {
 }
 
 #[tokio::test]
-async fn whoever_waits_until_a_moment_is_over_is_after_it_on_any_node() {
+async fn a_node_that_waits_until_a_moment_is_over_is_after_it_on_any_node() {
     let Trio { nodes, .. } = start().await;
     let (one, other) = (nodes[0].clock(), nodes[1].clock());
     for _ in 0..20 {

@@ -61,7 +61,7 @@ async fn joined(events: &mut Events, name: &str) -> Incarnation {
 }
 
 async fn started(events: &mut Events) -> Incarnation {
-    event(events, "a life", |e| match e {
+    event(events, "an incarnation", |e| match e {
         Event::Started { incarnation } => Some(*incarnation),
         _ => None,
     })
@@ -106,7 +106,7 @@ async fn nodes_join_share_metadata_and_leave_without_suspicion() {
     assert_eq!(soon("farewell", two.leave()).await.expect("leaves"), Farewell { acknowledged: 1, told: 1 });
     assert!(matches!(two.members().await.expect_err("gone").0, StopReason::Left { .. }));
     assert_eq!(two.leave().await.expect("left"), Farewell { acknowledged: 1, told: 1 });
-    let gone = event(&mut events, "a farewell", |e| match e {
+    let gone = event(&mut events, "a leave notice", |e| match e {
         Event::Left { id, .. } => Some(id.clone()),
         Event::Opinion { opinion: Opinion::Suspect, .. } => panic!("suspected: {e:?}"),
         _ => None,
@@ -157,7 +157,10 @@ async fn a_node_that_lost_its_disk_rises_above_what_others_remember() {
     let mut own = back.events();
     assert_eq!(started(&mut own).await.get(), 1, "a new disk");
     event(&mut own, "a refusal", |e| matches!(e, Event::Refused { .. }).then_some(())).await;
-    assert!(started(&mut own).await > high, "the next life begins after all that the former one had to say");
+    assert!(
+        started(&mut own).await > high,
+        "the next incarnation begins after all that the former one had to say"
+    );
     assert!(joined(&mut events, "two").await > high);
     assert!(back.identity().await.expect("runs").incarnation > high);
     back.shutdown().await;
@@ -334,7 +337,7 @@ async fn free(addr: SocketAddr) {
 /// `shutdown` or by dropping the last handle.
 #[cfg(unix)]
 #[tokio::test]
-async fn a_node_whose_next_life_hangs_can_be_stopped() {
+async fn a_node_whose_next_incarnation_hangs_can_be_stopped() {
     for told in [true, false] {
         let one = start("one", &[]).await;
         let disk = tempfile::tempdir().expect("a directory");
@@ -359,7 +362,7 @@ async fn a_node_whose_next_life_hangs_can_be_stopped() {
         .await;
         // The query waits for the next incarnation, and so is never answered.
         let early = tokio::time::timeout(Duration::from_millis(50), back.identity()).await;
-        assert!(early.is_err(), "the next life has begun: {early:?}");
+        assert!(early.is_err(), "the next incarnation has begun: {early:?}");
         if told {
             let end = tokio::spawn(async move { back.shutdown().await });
             free(addr).await;
@@ -377,7 +380,7 @@ async fn a_node_whose_next_life_hangs_can_be_stopped() {
 /// that loses power in between would restart with an incarnation that they already know.
 #[cfg(unix)]
 #[tokio::test]
-async fn nobody_hears_of_a_life_that_is_not_on_the_disk() {
+async fn no_incarnation_is_announced_before_it_is_persisted() {
     let seed = std::net::UdpSocket::bind("127.0.0.1:0").expect("a free port");
     seed.set_nonblocking(true).expect("a socket");
     let heard = || seed.recv(&mut [0; 2048]).is_ok();

@@ -85,7 +85,7 @@ async fn said(node: &Node, what: &str, mut pick: impl FnMut(&Event) -> bool) {
 }
 
 #[tokio::test]
-async fn three_found_a_history_and_grant_leases_with_growing_tokens() {
+async fn three_nodes_bootstrap_and_grant_leases_with_growing_tokens() {
     let trio = Trio::new();
     let nodes = trio.start().await;
     let genesis = soon("a history", nodes[1].genesis()).await.expect("runs");
@@ -119,7 +119,7 @@ async fn three_found_a_history_and_grant_leases_with_growing_tokens() {
 }
 
 #[tokio::test]
-async fn whoever_loses_the_majority_loses_the_lease_by_its_own_clock() {
+async fn a_node_that_loses_the_majority_loses_the_lease_by_its_own_clock() {
     let trio = Trio::new();
     let mut nodes = trio.start().await;
     let lease = soon("a grant", nodes[2].acquire("db")).await.expect("granted");
@@ -384,7 +384,7 @@ async fn a_follower_leaves_for_good_and_that_is_decided() {
         .expect("starts");
     let lease = soon("a grant", fourth.acquire("db")).await.expect("granted");
     let id = fourth.id().clone();
-    soon("a farewell", fourth.leave()).await.expect("leaves, and does not begin another life");
+    soon("a leave notice", fourth.leave()).await.expect("leaves, and does not begin another incarnation");
     assert!(lease.check().is_err());
     for node in &nodes {
         soon("a verdict", async {
@@ -529,14 +529,14 @@ mod faults {
         // The call to `acquire` waits through the eviction.
         let (waiter, _) = tokio::join!(soon("a grant", nodes[2].acquire("mine")), async {
             faults.heal();
-            soon("another life", nodes[2].reborn(before)).await.expect("runs");
+            soon("another incarnation", nodes[2].reborn(before)).await.expect("runs");
             let now = nodes[2].counters().await.expect("runs");
             assert!(
                 now.heartbeats >= counted.heartbeats && now.sent > counted.sent,
                 "{counted:?}, then {now:?}"
             );
         });
-        assert!(waiter.expect("granted in the new life").token() > moved.token());
+        assert!(waiter.expect("granted in the new incarnation").token() > moved.token());
         assert!(lease.check().is_err());
         no_view_is_forgotten(&mut events, before).await;
     }
@@ -559,7 +559,7 @@ mod faults {
             }
         }
         let Some(Event::View { view }) = soon("an event", events.next()).await else {
-            panic!("a life begins with the view on the disk");
+            panic!("an incarnation begins with the view on the disk");
         };
         assert!(view.epoch >= newest, "{:?} after {newest:?}", view.epoch);
     }

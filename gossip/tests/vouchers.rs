@@ -205,12 +205,12 @@ impl Pair {
 /// V4: an acknowledgement for one incarnation is not valid for the next, even if that has sent a
 /// heartbeat with the same number.
 #[test]
-fn an_acknowledgement_of_a_former_life_counts_for_nothing() {
+fn an_acknowledgement_of_a_previous_incarnation_counts_for_nothing() {
     let mut pair = Pair::new();
     let late = pair.delay_some();
     let before = pair.holder.lease_until();
     pair.give(late.last().expect("some"));
-    assert!(pair.holder.lease_until() > before, "it is good for the life that it was meant for");
+    assert!(pair.holder.lease_until() > before, "it is good for the incarnation that it was meant for");
 
     // An ordinary restart, and one from a disk that has no record of the previous start.
     for (incarnation, boot) in [(2, 9), (1, 9)] {
@@ -220,7 +220,7 @@ fn an_acknowledgement_of_a_former_life_counts_for_nothing() {
             let own = pair.holder.node.identity().life().tag();
             for bytes in &late {
                 let acked = heartbeat(bytes).and_then(|beat| beat.ack).expect("an acknowledgement");
-                assert!(acked.seq.get() < 40, "this life has sent such a number too");
+                assert!(acked.seq.get() < 40, "this incarnation has sent such a number too");
                 let bytes = forged(bytes, |frame| frame.to = if readdressed { own } else { frame.to });
                 pair.give(&bytes);
             }

@@ -17,7 +17,7 @@ impl Drop for Agent {
 }
 
 #[tokio::test]
-async fn whoever_opens_the_page_sees_what_happened_before() {
+async fn a_new_visitor_of_the_page_sees_earlier_events() {
     let Some(browser) = Browser::start() else { return };
     let dir = tempfile::tempdir().unwrap();
     // The system gives these ports to nobody else so soon.

@@ -17,7 +17,7 @@ use super::soak;
 /// The number of seeds, which all nodes contact to join.
 const SEEDS: usize = 3;
 const VOTERS: usize = 5;
-/// Above this load average, a node's processor time says more about the machine than about the node.
+/// Above this load average, a node's CPU time says more about the machine than about the node.
 const QUIET_LOAD: f64 = 1.0;
 
 /// The outcome of one scenario with one system.
@@ -257,7 +257,7 @@ fn insist(scenario: &Scenario, claim: &Claim, judgement: Judgement) -> Judgement
     }
 }
 
-/// Does not hold high processor time against a node if other programs kept the machine busy.
+/// Does not hold high CPU time against a node if other programs kept the machine busy.
 fn excuse_busy_machine(claim: &Claim, judgement: Judgement, load: &str) -> Judgement {
     let busy = load.split(' ').next().and_then(|l| l.parse::<f64>().ok()).is_none_or(|l| l > QUIET_LOAD);
     match judgement {
@@ -300,7 +300,7 @@ mod tests {
     }
 
     #[test]
-    fn whoever_cannot_be_put_through_a_scenario_is_told_what_is_missing() {
+    fn a_node_that_cannot_be_put_through_a_scenario_is_told_what_is_missing() {
         let all = super::super::scenario::all();
         let jump = all.iter().find(|scenario| scenario.name == "delay-jump").unwrap();
         let mut peers =
@@ -353,7 +353,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_processor_s_share_is_excused_and_only_on_a_busy_machine() {
+    fn only_the_cpu_s_share_is_excused_and_only_on_a_busy_machine() {
         let broken = || Judgement::Broken("0.9 %".into());
         let cpu = Claim::of_bare_loop(0.8);
         assert!(matches!(excuse_busy_machine(&cpu, broken(), "3.10 2 1"), Judgement::Open(_)));

@@ -182,7 +182,7 @@ impl Drop for Cluster {
     }
 }
 
-/// CPU seconds, and how often threads got a processor.
+/// CPU seconds, and how often threads got a CPU.
 #[derive(Debug, Clone, Copy, Default)]
 struct Usage {
     cpu: f64,
@@ -195,7 +195,7 @@ impl Usage {
         let mut sum = Self::default();
         for thread in fs::read_dir(format!("/proc/{pid}/task")).with_context(unreadable)? {
             let text = fs::read_to_string(thread?.path().join("schedstat")).with_context(unreadable)?;
-            // Nanoseconds on a processor, nanoseconds of waiting for one, and how often it got one.
+            // Nanoseconds on a CPU, nanoseconds of waiting for one, and how often it got one.
             let field = |at| text.split_whitespace().nth(at)?.parse::<f64>().ok();
             sum.cpu += field(0).with_context(unreadable)? / 1e9;
             sum.wakeups += field(2).with_context(unreadable)?;

@@ -201,7 +201,7 @@ fn rank_is_the_position_by_name() {
 
 /// The model: a member is in the pool if it is eligible, and has been since it last took work, and its hold time has not ended.
 #[test]
-fn random_histories_match_the_model_and_a_slow_reader_of_changes_ends_with_the_pool() {
+fn random_sequences_match_the_model_and_a_slow_reader_of_changes_ends_with_the_pool() {
     for seed in 0..40 {
         let mut below = random(seed);
         let mut tracker = Tracker::new(id("0"), Filter::default(), HOLD_DEFAULT);

@@ -275,7 +275,7 @@ fn an_eviction_that_was_accepted_is_finished_although_its_subject_is_heard_again
 
 /// D3: a vote belongs to a storage id, whatever the verdict about the node that has it.
 #[test]
-fn whoever_is_suspended_or_dead_votes_and_is_counted_like_any_other() {
+fn a_node_that_is_suspended_or_dead_votes_and_is_counted_like_any_other() {
     let (suspend, evict) = (Delta::Suspend(subjects("c", 1)), Delta::Evict(subjects("c", 1)));
     for decided in [vec![suspend.clone()], vec![suspend, evict]] {
         let after = |name: &str, number: u8| {

@@ -77,7 +77,7 @@ fn a_list_is_announced_once_it_is_on_the_disk() {
 /// One initial voter that has heard of an existing cluster keeps all of them from bootstrapping a
 /// second one.
 #[test]
-fn who_has_been_shown_a_history_agrees_to_no_list_of_those_who_have_not() {
+fn a_node_that_knows_of_a_cluster_agrees_to_no_list() {
     let list = Founders { voters: voters([(4, "a"), (2, "b"), (3, "c")]), vouch_for: genesis().vouch_for };
     let agrees = |shown: bool| {
         let mut voter = wiped_founder(Durable::default());
@@ -92,7 +92,7 @@ fn who_has_been_shown_a_history_agrees_to_no_list_of_those_who_have_not() {
 }
 
 #[test]
-fn a_founder_that_missed_the_beginning_follows_the_history_it_agreed_to() {
+fn an_initial_voter_that_missed_the_bootstrap_follows_the_cluster_it_agreed_to() {
     let list = Founders { voters: voters([(4, "a"), (2, "b"), (3, "c")]), vouch_for: genesis().vouch_for };
     let mut voter = wiped_founder(Durable { founders: Some(list.clone()), ..Durable::default() });
     let later = list.view().after(&Delta::Suspend(subjects("x", 1))).expect("applicable");

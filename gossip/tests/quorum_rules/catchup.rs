@@ -113,7 +113,7 @@ fn who_slept_while_the_record_of_the_dead_filled_up_counts_itself_among_them() {
 
 /// L2: the node that serves the snapshot may merely have no deltas to send. Other nodes have them.
 #[test]
-fn a_life_a_few_steps_behind_is_not_ended_by_a_whole_view_at_once() {
+fn an_incarnation_a_few_views_behind_is_not_ended_by_a_snapshot_at_once() {
     let view = later(5, Some(3));
     let offered = || {
         let mut node = Bench::new("x", 8, 3);
@@ -194,7 +194,7 @@ fn who_has_seen_its_own_end_decided_counts_itself_out_for_ever() {
 /// L2: the member that refuses this incarnation knows the newest low-water mark but few names. A
 /// node that is in quorum gets some time to learn of that mark too.
 #[test]
-fn a_stranger_a_step_ahead_does_not_end_a_life_in_quorum() {
+fn a_stranger_a_step_ahead_does_not_end_an_incarnation_in_quorum() {
     let mut node = among_many_dead();
     node.vouched();
     let next = node.chain.after(&Delta::Leave(subject("y", 1_800_000_000_000))).expect("applicable");
@@ -216,7 +216,7 @@ fn a_stranger_a_step_ahead_does_not_end_a_life_in_quorum() {
 /// otherwise neither a node that missed its own eviction nor a member that refuses it could tell
 /// that its tombstone has been dropped.
 #[test]
-fn the_floor_rises_with_whoever_is_forgotten() {
+fn the_floor_rises_with_each_dropped_tombstone() {
     let mut view = View { floor: Some(life(1_700_000_000_000)), ..later(5, None) };
     let gone =
         |incarnation| Gone { incarnation: life(incarnation), cause: Cause::Dead, epoch: Epoch::GENESIS };
@@ -231,7 +231,7 @@ fn the_floor_rises_with_whoever_is_forgotten() {
 /// S2: all nodes have to drop the same tombstones, whatever release they run: the lowest
 /// incarnation in the older half; among equals the older, then the first name.
 #[test]
-fn which_life_is_forgotten_is_the_same_in_every_release() {
+fn which_incarnation_is_forgotten_is_the_same_in_every_release() {
     let forgotten_first = |view: &View| {
         let mut all: Vec<_> = view.gone.iter().map(|(id, gone)| (gone.epoch, gone.incarnation, id)).collect();
         all.sort();
@@ -257,7 +257,7 @@ fn which_life_is_forgotten_is_the_same_in_every_release() {
 /// the low-water mark as dead. A node that has stored a view with that mark, and is not dead in it,
 /// ignores the refusal.
 #[test]
-fn a_stranger_does_not_end_a_life_that_has_outlived_the_floor() {
+fn a_stranger_does_not_end_an_incarnation_that_has_outlived_the_floor() {
     let node = |floor: Option<u64>| follower(later(7, floor));
     let mut knows = node(Some(5));
     assert!(!knows.quorum.outlives_floor(life(5)), "it was never in quorum: it has merely begun too low");
@@ -272,7 +272,7 @@ fn a_stranger_does_not_end_a_life_that_has_outlived_the_floor() {
 /// L2: most nodes of a large cluster never get vouchers. One that joined above the low-water mark,
 /// and has seen each decision since, is as healthy as any other when the mark passes it.
 #[test]
-fn a_stranger_does_not_end_a_life_that_nobody_vouches_for_and_that_the_floor_has_passed() {
+fn a_stranger_does_not_end_an_incarnation_that_nobody_vouches_for_and_that_the_floor_has_passed() {
     let full = |floor: Option<u64>| {
         let mut view = later(7, floor);
         for number in 0..GONE_MAX {
@@ -303,7 +303,7 @@ fn a_stranger_does_not_end_a_life_that_nobody_vouches_for_and_that_the_floor_has
 /// that has all deltas since an earlier view can also use these: the mark may rise faster than a
 /// healthy node can show that it knows of it.
 #[test]
-fn a_life_that_the_floor_has_passed_has_to_have_seen_it() {
+fn an_incarnation_that_the_floor_has_passed_has_to_have_seen_it() {
     let who = |name: &str, incarnation| Identity {
         id: id(name),
         storage: disk(7),
@@ -435,7 +435,7 @@ fn a_refusal_does_not_use_up_the_time_in_which_steps_are_looked_for() {
 /// L2: in a large cluster, a node that has released its last lease gets no more vouchers. It still
 /// counts that the node was in quorum.
 #[test]
-fn a_life_that_was_in_quorum_once_outlives_the_floor() {
+fn an_incarnation_that_was_in_quorum_once_outlives_the_floor() {
     let guest = || {
         let mut guest = follower(later(7, Some(5)));
         guest.quorum.set_renewing(false);
@@ -454,7 +454,7 @@ fn a_life_that_was_in_quorum_once_outlives_the_floor() {
 /// A member that has just started knows few names, and refuses all unknown incarnations up to the
 /// low-water mark. So a new incarnation starts above it.
 #[test]
-fn a_life_begins_above_the_floor_that_its_disk_knows() {
+fn an_incarnation_begins_above_the_floor_that_its_disk_knows() {
     let disk = |floor| Durable { view: Some(later(7, floor).into()), ..Durable::default() };
     assert_eq!(Durable::default().begins_at(life(3)), life(3));
     assert_eq!(disk(None).begins_at(life(3)), life(3));

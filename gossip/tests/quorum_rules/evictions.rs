@@ -220,7 +220,7 @@ fn a_voter_s_own_stop_is_no_time_in_which_a_node_could_have_answered() {
 /// D7: if a later incarnation is heard, the reason is not silence, so the voter need not wait for
 /// L_v.
 #[test]
-fn a_life_that_is_over_is_certified_at_once() {
+fn an_ended_incarnation_is_certified_at_once() {
     let mut voter = asking();
     assert!((1..=3).any(|_| step(&mut voter, Some((Opinion::Suspect, u32::MAX))).0));
 }
@@ -228,7 +228,7 @@ fn a_life_that_is_over_is_certified_at_once() {
 /// D7: if no observer is left, the voter probes the node. The silence begins with the first
 /// unanswered probe.
 #[test]
-fn whoever_nobody_observes_is_certified_after_as_long_a_time_without_an_answer() {
+fn an_unobserved_node_is_certified_after_as_long_a_time_without_an_answer() {
     let mut voter = asking();
     let question = (0..100).find_map(|_| step(&mut voter, None).1).expect("it is called");
     let until_certified = |voter: &mut Bench| (1..300).find(|_| step(voter, None).0);

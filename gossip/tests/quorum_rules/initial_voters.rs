@@ -224,7 +224,7 @@ fn only_new_disks_everywhere_free_founders_that_are_bound_to_different_lists() {
 /// An initial voter with an empty disk has heard that the cluster exists. No node sends it the
 /// view, so it reports what it is waiting for.
 #[test]
-fn a_history_that_nobody_sends_is_asked_for() {
+fn a_view_that_no_node_sends_is_fetched() {
     let mut voter = Bench::new("a", 1, 1);
     let settings = Settings { founders: ALL.iter().map(|name| id(name)).collect(), ..settings() };
     let identity = Identity { id: id("a"), storage: disk(1), incarnation: life(1), boot: BootId([1; 16]) };

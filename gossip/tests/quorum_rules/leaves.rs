@@ -23,7 +23,7 @@ fn owned() -> Delta {
 /// The earlier incarnation's handle may still be valid, on another machine of that name. Only an
 /// eviction proves that it is not.
 #[test]
-fn nobody_leaves_while_an_earlier_life_of_it_owns_a_lease() {
+fn no_node_leaves_while_its_previous_incarnation_owns_a_lease() {
     let view = after(&[owned()]);
     assert_eq!(view.after(&leave("x", 2)).err(), Some(Inapplicable::EarlierLife));
     assert_eq!(view.after(&leave("y", 2)).err(), None, "it is another's");
@@ -75,7 +75,7 @@ fn a_voter_does_not_leave_and_neither_does_one_to_come() {
 }
 
 /// Sends a leave request to the first voter. Returns its denials, and what it then proposes.
-fn on_farewell(voter: &mut Bench, owner: Identity) -> (Vec<Message>, Option<Delta>) {
+fn on_leave_notice(voter: &mut Bench, owner: Identity) -> (Vec<Message>, Option<Delta>) {
     voter.hear(8, Message::Request { owner, number: 7, wish: Wish::Leave });
     let denied =
         voter.said().into_iter().filter(|message| matches!(message, Message::Denied { .. })).collect();
@@ -84,13 +84,16 @@ fn on_farewell(voter: &mut Bench, owner: Identity) -> (Vec<Message>, Option<Delt
 
 /// A node whose `Leave` can never be decided gets a denial.
 #[test]
-fn whoever_may_not_leave_is_denied_it() {
+fn a_node_that_may_not_leave_is_denied_it() {
     let reason = Denial::EarlierLife;
     let mut voter = Bench::new("a", 1, 1);
     voter.learn(owned());
     voter.write(true);
     let next = Identity { incarnation: life(2), ..voter.owner() };
-    assert_eq!(on_farewell(&mut voter, next.clone()), (vec![Message::Denied { number: 7, reason }], None));
+    assert_eq!(
+        on_leave_notice(&mut voter, next.clone()),
+        (vec![Message::Denied { number: 7, reason }], None)
+    );
     for delta in [Delta::Suspend(subjects("x", 1)), Delta::Evict(subjects("x", 1))] {
         voter.learn(delta);
         voter.write(true);
@@ -101,7 +104,11 @@ fn whoever_may_not_leave_is_denied_it() {
 
     let mut voter = Bench::new("a", 1, 1);
     let second = Identity { id: id("b"), ..voter.owner() };
-    assert_eq!(on_farewell(&mut voter, second), (Vec::new(), None), "it does not ask, and is told nothing");
+    assert_eq!(
+        on_leave_notice(&mut voter, second),
+        (Vec::new(), None),
+        "it does not ask, and is told nothing"
+    );
 
     let mut owner = Bench::new("x", 8, 2);
     owner.quorum.leave(true);

@@ -24,7 +24,7 @@ fn answer_to(voter: &mut Bench, asker: u8, about: Subject) -> Option<Opinion> {
 }
 
 #[test]
-fn a_voter_knows_that_its_own_former_life_is_over() {
+fn a_voter_knows_that_its_own_previous_incarnation_is_over() {
     let mut voter = Bench::new("b", 2, 5);
     assert_eq!(answer(&mut voter, subject("b", 5)), Some(Opinion::Trust), "whoever answers lives");
     assert_eq!(answer(&mut voter, subject("b", 4)), Some(Opinion::Suspect));
@@ -45,7 +45,7 @@ fn a_voter_accuses_nobody_when_one_asks_that_it_has_not_heard_again() {
     voter.sees.observers = vec![Key(1), Key(2)];
     assert_eq!(answer(&mut voter, subject("y", 1)), Some(Opinion::Unsure));
     voter.sees.whom = Some((subject("x", 2), Opinion::Suspect));
-    assert_eq!(answer(&mut voter, subject("x", 1)), Some(Opinion::Suspect), "a later life is heard");
+    assert_eq!(answer(&mut voter, subject("x", 1)), Some(Opinion::Suspect), "a later incarnation is heard");
     voter.sees.whom = Some((subject("x", 1), Opinion::Trust));
     assert_eq!(answer(&mut voter, subject("x", 1)), Some(Opinion::Trust));
 }
@@ -53,7 +53,7 @@ fn a_voter_accuses_nobody_when_one_asks_that_it_has_not_heard_again() {
 /// L3: others may reach the node, or this voter may be cut off. But a node that the voters have not heard for W keeps no
 /// lease.
 #[test]
-fn a_silence_of_w_is_one_whoever_else_reaches_the_node() {
+fn a_silence_of_w_counts_even_if_others_reach_the_node() {
     let mut voter = Bench::new("b", 2, 1);
     voter.sees.whom = Some((subject("x", 1), Opinion::Unsure));
     voter.sees.heard_at = voter.now;
@@ -357,7 +357,7 @@ fn testimony(observer: &mut Bench, about: Subject) -> Option<Opinion> {
 /// voters reach that node, so they probe it themselves, suspended or not. Otherwise the lease of an
 /// owner that only its neighbours hear would never become free.
 #[test]
-fn whoever_is_heard_and_has_long_been_isolated_is_called_by_the_voters() {
+fn the_voters_probe_a_node_that_is_heard_but_long_isolated() {
     let mut observer = Bench::new("c", 7, 1);
     observer.sees.whom = Some((subject("y", 1), Opinion::Trust));
     assert_eq!(testimony(&mut observer, subject("y", 1)), Some(Opinion::Trust));

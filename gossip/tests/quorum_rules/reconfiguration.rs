@@ -144,7 +144,7 @@ fn wish(message: Message) -> Option<Wish> {
 }
 
 #[test]
-fn whoever_waits_for_the_disks_of_all_names_proposes_nothing() {
+fn a_node_that_waits_for_the_disks_of_all_names_proposes_nothing() {
     let mut voter = Bench::new("a", 1, 1);
     let (owner, voters) = (voter.owner(), names(&["a", "d"]));
     let wish = Wish::Change { voters, since: voter.chain.electorate.since };

@@ -242,7 +242,7 @@ fn who_leaves_owes_nobody_what_it_asked_for() {
 /// S2: an incarnation whose tombstone has been dropped may still have a request in flight. An
 /// incarnation that is heard is alive, and its request counts.
 #[test]
-fn a_life_that_the_floor_has_passed_is_granted_nothing_unless_it_is_heard() {
+fn an_incarnation_that_the_floor_has_passed_is_granted_nothing_unless_it_is_heard() {
     for (floor, heard, granted) in [(0, false, true), (1, false, false), (1, true, true)] {
         let mut voter = Bench::new("a", 1, 1);
         let owner = voter.owner();

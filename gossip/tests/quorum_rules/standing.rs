@@ -38,7 +38,7 @@ fn who_is_suspended_keeps_its_lease_for_as_long_as_it_was_promised() {
 }
 
 #[test]
-fn the_suspension_of_an_earlier_life_is_none_of_the_next_one() {
+fn the_suspension_of_an_earlier_incarnation_is_none_of_the_next_one() {
     let mut node = Bench::new("x", 8, 3);
     node.vouched();
     node.learn(Delta::Suspend(subjects("x", 2)));

@@ -60,7 +60,7 @@ fn where_many_are_doubted_all_have_their_turn() {
 }
 
 #[test]
-fn whoever_is_suspended_stays_a_case_among_many() {
+fn a_suspended_node_keeps_its_round_among_many() {
     let mut voter = crowded("a", 1);
     ask(&mut voter, 10);
     voter.sees.whom = Some((subject("c", 1), Opinion::Suspect));

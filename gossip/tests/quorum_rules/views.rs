@@ -48,7 +48,7 @@ fn vouches(view: &View, incarnation: u64) -> bool {
 /// If a death or a suspension were about one incarnation only, an old machine of that name could go on as before, with a
 /// lease that is granted to others meanwhile.
 #[test]
-fn whoever_is_gone_or_suspended_is_so_with_all_its_earlier_lives() {
+fn a_tombstone_or_suspension_covers_all_previous_incarnations() {
     let (mut gone, mut suspended) = (0, 0);
     explore(&genesis(), &deltas(), 5, &mut |before, delta, view| {
         let is_gone = |view: &View, i: u64| view.is_gone(&id("x"), life(i));

@@ -108,7 +108,7 @@ fn an_answer_to_a_copy_is_no_longer_than_the_copy() {
 /// A recorded datagram that was addressed to another node or to a previous incarnation does not
 /// change the receiver's state.
 #[test]
-fn only_what_is_said_to_this_very_life_counts() {
+fn only_messages_to_this_incarnation_count() {
     let mut a = sealer(1, &KEYS[..1]);
     let recorded: Vec<_> = (0..20).map(|_| said(&mut a)).collect();
     for mut other in [sealer(3, &KEYS[..1]), Sealer::new(&config(), keys(&KEYS[..1]), &identity(2, 2))] {

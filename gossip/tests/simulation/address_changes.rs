@@ -61,7 +61,7 @@ fn moves(
 }
 
 #[test]
-fn whoever_moves_is_found_again() {
+fn a_node_that_moves_is_found_again() {
     let mut slowest = Duration::ZERO;
     for seed in 0..30 {
         let mut rng = Rng::new(seed);

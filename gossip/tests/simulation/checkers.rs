@@ -35,7 +35,7 @@ fn with_disks_changed(change: Change<'_>) -> Result<(), String> {
         run.step().unwrap_or_else(|failure| panic!("{}", failure.what));
     }
     let newest = newest_view(&run.world);
-    assert!(newest.is_gone(&name("n4"), second_life()) && newest.leases.len() == 1, "{newest:?}");
+    assert!(newest.is_gone(&name("n4"), second_incarnation()) && newest.leases.len() == 1, "{newest:?}");
     let changed = Arc::new(change(&newest));
     for host in 0..4 {
         run.world.crash(host);
@@ -54,7 +54,7 @@ fn name(name: &str) -> NodeId {
     NodeId::new(name).expect("a name")
 }
 
-fn second_life() -> Incarnation {
+fn second_incarnation() -> Incarnation {
     Incarnation::FIRST.next()
 }
 
@@ -86,7 +86,7 @@ fn a_view_that_does_not_follow_from_the_one_before_is_caught() {
         }),
         ("forgets a death for a floor", &|view| View {
             gone: Table::default(),
-            floor: Some(second_life()),
+            floor: Some(second_incarnation()),
             ..next(view)
         }),
     ];
@@ -100,7 +100,7 @@ fn a_view_that_does_not_follow_from_the_one_before_is_caught() {
             floor: Some(Incarnation::FIRST),
             ..next(view)
         }),
-        ("S2", "puts it down for the former life", &|view| {
+        ("S2", "puts it down for the previous incarnation", &|view| {
             let mut next = next(view);
             let mut gone = *next.gone.get(&name("n4")).expect("it is dead");
             gone.incarnation = Incarnation::FIRST;

@@ -269,7 +269,7 @@ fn members_that_crashed_without_a_majority_get_their_verdicts_later() {
     world.run_for(Duration::from_secs(30));
     let view = world.view(0).expect("founded");
     assert!(pods.iter().all(|&host| view.gone.contains(&world.hosts[host].id)), "{:?}", view.gone);
-    assert!((3..20).all(|host| world.hosts[host].life == 1), "no running member was declared dead");
+    assert!((3..20).all(|host| world.hosts[host].starts == 1), "no running member was declared dead");
     assert!((0..20).all(|host| node(&world, host).members().count() == 20));
 }
 

@@ -20,7 +20,7 @@ fn calm(seed: u64, hosts: usize) -> Scenario {
 }
 
 /// In which incarnation each host is at the end.
-fn lives_after(scenario: &Scenario) -> Vec<u64> {
+fn incarnations_after(scenario: &Scenario) -> Vec<u64> {
     let world = run(scenario, false, &|_| {})
         .unwrap_or_else(|failure| panic!("seed {}: {}", scenario.seed, failure.what));
     let newest = crate::newest_view(&world);
@@ -38,7 +38,7 @@ fn who_is_evicted_together_with_others_does_not_go_on_as_before() {
         // tombstone would be evicted once more.
         let apart = Fault::Net(Rule::Partition(Vec::from_iter(VOTERS..hosts)));
         let scenario = calm(seed, hosts).with(50, 68, apart);
-        let lives = lives_after(&scenario);
+        let lives = incarnations_after(&scenario);
         assert!(lives[VOTERS..].iter().filter(|&&life| life > 1).count() > 1, "seed {seed}: {lives:?}");
         assert_eq!(lives[..VOTERS], [1; VOTERS], "seed {seed}");
     }
@@ -52,7 +52,7 @@ fn a_restart_does_not_end_neighbours_that_the_floor_has_passed() {
     scenario = scenario.with(100, 110, Fault::Crash { host: restarted, disk: true });
     scenario.full_mesh_max = 8;
     scenario.end = 20_000 * MS;
-    let lives = lives_after(&scenario);
+    let lives = incarnations_after(&scenario);
     let over: Vec<usize> = (0..hosts).filter(|&host| lives[host] > 1).collect();
     assert_eq!(over, [restarted]);
 }

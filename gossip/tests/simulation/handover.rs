@@ -33,7 +33,7 @@ fn hand_over(world: &mut World, host: usize, away: Nanos) -> Option<Pending> {
     world.disturbed = world.now;
     Some(Pending {
         host,
-        process: world.hosts[host].life,
+        process: world.hosts[host].starts,
         pauses: world.pauses[host].len(),
         state,
         due: world.now + away,
@@ -44,7 +44,7 @@ fn hand_over(world: &mut World, host: usize, away: Nanos) -> Option<Pending> {
 fn take_over(world: &mut World, Pending { host: index, process, pauses, state, .. }: Pending) -> bool {
     let (seeds, rng_seed) = (world.seeds(), world.rng.word());
     let host = &mut world.hosts[index];
-    let stopped = host.paused && host.life == process && world.pauses[index].len() == pauses;
+    let stopped = host.paused && host.starts == process && world.pauses[index].len() == pauses;
     let Some(record) = host.node.as_ref().filter(|_| stopped).map(|node| node.record().clone()) else {
         return false;
     };
@@ -60,7 +60,7 @@ fn take_over(world: &mut World, Pending { host: index, process, pauses, state, .
     let successor = Node::take_over(host.now(world.now), setup, state);
     let started = successor.is_some();
     if started {
-        (host.node, host.last_record, host.life, host.started) =
+        (host.node, host.last_record, host.starts, host.started) =
             (successor, Some(record), process + 1, world.now);
         (host.wake, host.excused) = (Nanos::MAX, 0);
         host.inbox.clear();

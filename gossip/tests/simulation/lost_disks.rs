@@ -175,7 +175,7 @@ fn given_up(seed: u64, left_out: &[usize]) -> Result<(), String> {
 }
 
 #[test]
-fn a_history_whose_disks_are_lost_is_given_up_and_another_begins() {
+fn a_cluster_whose_disks_are_lost_is_abandoned_and_another_is_bootstrapped() {
     for seed in 0..20 {
         given_up(seed, &[]).unwrap_or_else(|what| panic!("seed {seed}: {what}"));
     }
@@ -183,6 +183,6 @@ fn a_history_whose_disks_are_lost_is_given_up_and_another_begins() {
 
 /// Initial voters that still have the old cluster state.
 #[test]
-fn founders_that_follow_the_old_history_are_caught() {
+fn initial_voters_that_follow_the_old_cluster_are_caught() {
     assert!((0..4).all(|seed| given_up(seed, &[0, 1, 2]).is_err()));
 }

@@ -111,7 +111,7 @@ fn twenty_healthy_nodes_find_and_trust_each_other() {
 }
 
 #[test]
-fn voters_bury_a_dead_node() {
+fn voters_evict_a_dead_node() {
     let scenario = Scenario::calm(1, 5, 100).voters(5).with(50, 55, Fault::Kill(4));
     let world = run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
     let view = newest_view(&world);
@@ -143,7 +143,7 @@ fn what_a_dead_node_said_last_counts_for_nobody_who_never_heard_it() {
 /// S7: a second cluster id is an error while any node remembers the first. If all disks that stored
 /// the first are lost, no node can know of it (I1).
 #[test]
-fn a_second_history_is_caught_unless_every_trace_of_the_first_is_lost() {
+fn a_second_cluster_is_caught_unless_all_state_of_the_first_is_lost() {
     let founded =
         |seed| run(&Scenario::calm(seed, 5, 100).voters(1), false, &|_| {}).expect("nothing happens");
     let (first, mut second) = (founded(1), founded(2));
@@ -176,7 +176,11 @@ fn verdicts_told_in_another_order_or_otherwise_are_caught() {
     };
     assert_eq!(holds(&[(0, told(4, "n1", 1)), (0, told(4, "n2", 1)), (1, told(4, "n2", 1))]), Ok(()));
     let again = Event::Started { incarnation: gossip::Incarnation::FIRST };
-    assert_eq!(holds(&[(0, told(5, "n1", 1)), (0, again), (0, told(4, "n2", 1))]), Ok(()), "another life");
+    assert_eq!(
+        holds(&[(0, told(5, "n1", 1)), (0, again), (0, told(4, "n2", 1))]),
+        Ok(()),
+        "another incarnation"
+    );
     for broken in [
         [(0, told(5, "n1", 1)), (0, told(4, "n2", 1))],
         [(0, told(4, "n2", 1)), (0, told(4, "n1", 1))],
@@ -502,7 +506,7 @@ fn who_was_isolated_is_let_in_again_and_left_alone() {
 /// S3, E1: a voter that has never heard an incarnation has no opinion of it. If that incarnation
 /// does not reply to the voter's probe, the voter still counts among those that suspect it.
 #[test]
-fn a_voter_that_never_heard_a_life_may_count_against_it() {
+fn a_voter_that_never_heard_an_incarnation_may_count_against_it() {
     let scenario = Scenario::calm(1, 5, 100)
         .voters(5)
         .with(50, 60, Fault::Crash { host: 4, disk: true })

@@ -21,7 +21,7 @@ const STEP: Nanos = SECOND / 100;
 
 /// Kills these hosts together. Returns how long it takes until all are evicted, or an error after
 /// `longest`.
-fn buried_within(longest: Nanos, mut world: World, killed: &BTreeSet<usize>) -> Result<Nanos, String> {
+fn evicted_within(longest: Nanos, mut world: World, killed: &BTreeSet<usize>) -> Result<Nanos, String> {
     // Let the detectors learn the normal arrival times.
     world.run_for(50 * world.config.interval());
     killed.iter().for_each(|&host| world.crash(host));
@@ -93,7 +93,7 @@ fn however_many_die_together_they_are_on_record_within_five_seconds() {
     let sizes = [(153, 148), (60, 40 + rng.index(15)), (153, 20 + rng.index(120)), (2 * half, half)];
     for (seed, (nodes, count)) in (1..).zip(sizes) {
         let killed = random_hosts(nodes, count, &mut rng);
-        let took = buried_within(longest(count), acquainted(nodes, seed, &mut |_, _| ()), &killed);
+        let took = evicted_within(longest(count), acquainted(nodes, seed, &mut |_, _| ()), &killed);
         println!("{count} of {nodes}: {:.2?} s", took.as_ref().map(|took| *took as f64 / 1e9));
         // One decision evicts at most eight nodes, so beyond five hundred the time grows with their
         // number.
@@ -128,7 +128,7 @@ fn who_survives_all_its_observers_is_left_alone() {
                 killed.extend(observers);
             }
         }
-        let took = buried_within(12 * SECOND, world, &killed);
+        let took = evicted_within(12 * SECOND, world, &killed);
         assert!(took.is_ok(), "seed {seed}: {} of {orphans:?}", took.unwrap_err());
     }
 }
@@ -154,7 +154,7 @@ fn in_the_economy_profile_most_are_on_record_soon_after_their_leases() {
     let config = config(100).economy().members_max(20_000);
     let killed = random_hosts(2 * half, half, &mut rng);
     let world = acquainted_by(config, 2 * half, 1, &mut |_, _| ());
-    let took = buried_within(longest(half), world, &killed);
+    let took = evicted_within(longest(half), world, &killed);
     println!("{half} of {}: {:.2?} s", 2 * half, took.as_ref().map(|took| *took as f64 / 1e9));
     assert!(took.is_ok_and(|took| took <= (15 + half as u64 / 100) * SECOND));
 }
@@ -162,11 +162,11 @@ fn in_the_economy_profile_most_are_on_record_soon_after_their_leases() {
 /// Tests the check itself: it catches voters that never issue a certificate, and voters that evict
 /// live nodes.
 #[test]
-fn voters_that_bury_nobody_or_the_living_are_caught() {
+fn voters_that_evict_no_node_or_a_running_one_are_caught() {
     let caught = |mutation: Mutation<'_>| {
         let mut world = acquainted(60, 1, &mut |_, _| ());
         mutation(&mut world);
-        buried_within(8 * SECOND, world, &(20..60).collect()).expect_err("a mutant")
+        evicted_within(8 * SECOND, world, &(20..60).collect()).expect_err("a mutant")
     };
     assert!(caught(&mutant_quorum::certifies_nothing).starts_with("0 of 40"));
     assert!(caught(&mutant_quorum::hears_no_answer).contains("is alive"));

@@ -171,7 +171,7 @@ fn a_voter_that_comes_back_and_knows_nobody_is_called_soon() {
 /// Nodes that are evicted while they are cut off start a new incarnation and contact their seeds.
 /// If the seeds have moved, the other nodes contact them at their last known addresses.
 #[test]
-fn the_evicted_are_called_where_they_were_buried() {
+fn evicted_nodes_are_contacted_at_their_last_address() {
     let config = config(100).voters(["n0", "n1", "n2"]).build().expect("valid");
     let mut world = World::new(config, 5, 3);
     world.give_disks();
@@ -289,7 +289,7 @@ fn who_believes_in_a_node_that_left_is_told_and_who_does_not_is_not() {
 }
 
 #[test]
-fn a_restarted_node_is_a_new_life() {
+fn a_restarted_node_is_a_new_incarnation() {
     let mut world = cluster(6, 4);
     world.crash(2);
     world.run_for(Duration::from_secs(3));

@@ -42,13 +42,13 @@ fn copied(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
     let mut world = cluster(&mut rng);
     mutation(&mut world);
     let (copy, victim) = (world.hosts.len() - 1, rng.index(world.hosts.len() - 1));
-    let (id, life) = (world.hosts[victim].id.clone(), world.hosts[victim].life);
+    let (id, life) = (world.hosts[victim].id.clone(), world.hosts[victim].starts);
     world.hosts[copy].id = id.clone();
     let boot = world.hosts[victim].node.as_ref().map(|node| node.identity().boot);
     world.start(copy, 1 + rng.between(0, 3));
     world.drain(copy);
     let said = events(&mut world, 40 * SECOND);
-    if !world.hosts[victim].is_up() || world.hosts[victim].life != life {
+    if !world.hosts[victim].is_up() || world.hosts[victim].starts != life {
         return Err(format!("the running {id} has not gone on as it was"));
     }
     for host in (0..copy).filter(|&host| world.hosts[host].is_up()) {
@@ -88,7 +88,7 @@ fn a_copied_configuration_ends_no_running_node() {
 
 /// Nodes that tell a copy above which incarnation it has to begin, as if the known process had ended.
 #[test]
-fn whoever_helps_a_copy_above_the_running_node_is_caught() {
+fn a_node_that_helps_a_copy_above_the_running_node_is_caught() {
     let helps = |world: &mut World| {
         let config = world.config.clone();
         world.tamper = Some(forge(&config, |_, frame, _| {
@@ -133,7 +133,7 @@ fn a_machine_that_was_built_anew_gets_in_under_its_old_name() {
 
 /// Nodes that never believe that the known process has ended.
 #[test]
-fn whoever_refuses_a_rebuilt_machine_for_ever_is_caught() {
+fn a_node_that_refuses_a_rebuilt_machine_for_ever_is_caught() {
     let refuses = |world: &mut World| {
         let config = world.config.clone();
         world.tamper = Some(forge(&config, |_, frame, _| {
@@ -203,7 +203,7 @@ fn two_clusters(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
 }
 
 #[test]
-fn two_clusters_of_one_name_stay_apart_whoever_knows_both() {
+fn two_clusters_of_one_name_stay_apart_even_if_a_node_knows_both() {
     for seed in 0..20 {
         two_clusters(seed, &|_| {}).unwrap_or_else(|what| panic!("seed {seed}: {what}"));
     }

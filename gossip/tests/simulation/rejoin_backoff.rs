@@ -30,7 +30,7 @@ fn lives(seed: u64, large: bool, waits: bool) -> (u64, bool) {
     let deaf = (0..hosts).filter(|&host| host != lonely && host != hears && (large || host < 3));
     world.network.rules.push((0, Rule::OneWay(vec![lonely], deaf.collect())));
     world.run_for(Duration::from_secs(3600));
-    let lives = world.hosts[lonely].life;
+    let lives = world.hosts[lonely].starts;
     world.network.rules.clear();
     world.run_for(Duration::from_secs(310));
     (lives, gossip_sim::check::converged(&world).is_ok())
@@ -64,7 +64,7 @@ fn who_was_well_comes_back_at_once_however_often_it_has_died() {
             world.run_for(Duration::from_secs(6));
             world.unpause(9);
             world.run_for(Duration::from_secs(2));
-            assert_eq!(world.hosts[9].life, 1 + round, "large: {large}");
+            assert_eq!(world.hosts[9].starts, 1 + round, "large: {large}");
             world.run_for(Duration::from_secs(20));
         }
     }

@@ -30,14 +30,14 @@ fn restore_snapshot(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
         world.crash(host);
         world.run_for(Duration::from_millis(rng.between(0, 30_000)));
     }
-    let before = world.hosts[host].life;
+    let before = world.hosts[host].starts;
     let said = world.restore_snapshot(snapshot);
     let ended = |event: &Event| matches!(event, Event::Refused { reason: Refusal::Rewound { .. }, .. });
     assert!(!said.iter().any(ended), "nobody has spoken to it yet");
     world.run_for(Duration::from_secs(20));
 
     let own = world.hosts[host].node.as_ref().map(|node| node.identity().clone());
-    if world.hosts[host].life <= before + 1 {
+    if world.hosts[host].starts <= before + 1 {
         return Err(format!("n{host} goes on as if nothing had happened"));
     }
     for other in (0..hosts).filter(|&other| other != host) {

@@ -87,7 +87,7 @@ fn described(entry: &Entry) -> DescribedEvent {
 /// The last incarnation of a former member that is on record.
 fn last_incarnation(view: &View, id: &NodeId) -> Option<Incarnation> {
     let view = report::View::from(view);
-    view.dead.iter().chain(&view.left).find(|life| life.node == *id).map(|life| life.incarnation)
+    view.dead.iter().chain(&view.left).find(|ended| ended.node == *id).map(|ended| ended.incarnation)
 }
 
 /// When an observer came to its opinion, if its latest change is that.

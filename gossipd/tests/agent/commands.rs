@@ -144,7 +144,7 @@ fn each_option_is_a_variable_and_a_misspelt_one_is_an_error() {
 }
 
 #[test]
-fn a_service_manager_is_told_when_the_socket_answers_and_that_the_member_lives() {
+fn systemd_is_notified_when_the_socket_answers_and_while_the_node_runs() {
     let dir = tempfile::tempdir().expect("a directory");
     let socket = dir.path().join("notify");
     let manager = UnixDatagram::bind(&socket).expect("a socket");

@@ -86,7 +86,7 @@ async fn a_lease_lasts_as_long_as_its_connection_and_what_was_promised() {
 }
 
 #[tokio::test]
-async fn whoever_reads_renewals_gets_four_for_each_length_of_a_lease() {
+async fn a_reader_of_renewals_gets_four_in_each_lease_length() {
     let agent = Agent::start().await;
     let begun = Instant::now();
     let (_, mut held) = ask(&agent.socket, "POST /v1/leases/a?renewals");

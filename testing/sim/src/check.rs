@@ -37,7 +37,7 @@ struct Seen {
 impl Check for OwnerWrites {
     fn after(&mut self, world: &World, host: usize, _: &[Event]) -> Result<(), String> {
         let Some(node) = &world.hosts[host].node else { return Ok(()) };
-        let life = world.hosts[host].life;
+        let life = world.hosts[host].starts;
         let key = |r: &Record| (r.identity.clone(), r.version);
         let fresh = || Seen { life, revision: u64::MAX, records: BTreeMap::new() };
         if self.seen.len() <= host {
@@ -140,7 +140,7 @@ impl Check for OwnPause {
                 continue;
             }
             let Some(target) = world.hosts.iter().position(|h| h.id == *target) else { continue };
-            if !same_life(world, host, target) || !world.hosts[target].lives(*incarnation) {
+            if !same_incarnation(world, host, target) || !world.hosts[target].runs_incarnation(*incarnation) {
                 // The observer's opinion is about an incarnation that has ended.
                 continue;
             }
@@ -158,7 +158,7 @@ impl Check for OwnPause {
 }
 
 /// Whether `host` knows the incarnation that currently runs on `target`.
-fn same_life(world: &World, host: usize, target: usize) -> bool {
+fn same_incarnation(world: &World, host: usize, target: usize) -> bool {
     let known = world.hosts[host].node.as_ref().and_then(|node| node.member(&world.hosts[target].id));
     let running = world.hosts[target].node.as_ref().map(|node| node.identity().clone());
     known.map(|member| member.record.identity.clone()) == running

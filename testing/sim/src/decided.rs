@@ -25,7 +25,7 @@ pub struct OneViewChain {
 impl Check for OneViewChain {
     fn after(&mut self, world: &World, host: usize, _: &[Event]) -> Result<(), String> {
         let Some(view) = world.view(host) else { return Ok(()) };
-        let life = world.hosts[host].life;
+        let life = world.hosts[host].starts;
         match self.seen.insert(host, (life, view.epoch)) {
             Some((before, epoch)) if before == life && epoch == view.epoch => return Ok(()),
             Some((before, epoch)) if before == life && epoch > view.epoch => {
@@ -286,8 +286,9 @@ impl Check for SuspectedByMajority {
             let excepted =
                 trouble.saturating_add(Self::TROUBLE * world.interval()) >= world.now && trouble > 0;
             let host = world.hosts.iter().position(|h| h.id == *id);
-            let well =
-                |host: usize| world.hosts[host].lives(suspension.incarnation) && !slept(world, host, lately);
+            let well = |host: usize| {
+                world.hosts[host].runs_incarnation(suspension.incarnation) && !slept(world, host, lately)
+            };
             let Some(host) = host.filter(|&host| !excepted && well(host)) else { continue };
             let did = |voter: &StorageId| {
                 let until = self.suspected.get(&(*voter, id.clone())).copied().unwrap_or_default();

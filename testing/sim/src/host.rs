@@ -109,7 +109,7 @@ pub struct Host {
     pub durable: Durable,
     /// The write in progress, if any, and a number that identifies the current run of the node.
     pub writing: Option<Durable>,
-    pub life: u64,
+    pub starts: u64,
     /// The last record of the previous incarnation, if the same process rejoined.
     pub last_record: Option<Arc<Record>>,
     /// Whether writes fail.
@@ -149,9 +149,9 @@ pub struct Host {
     pub raw: Clock,
     /// Whether its node listens on all addresses, and has to learn from others which one they use.
     pub learns_addr: bool,
-    /// The rejoin backoff after an eviction, and the run (`life`) in which the host is waiting to
+    /// The rejoin backoff after an eviction, and the run (`incarnation`) in which the host is waiting to
     /// rejoin.
-    pub comebacks: Comebacks,
+    pub rejoin_backoff: Comebacks,
     pub waits_in: Option<u64>,
     /// The metadata that its node starts with.
     pub metadata: Metadata,
@@ -182,7 +182,7 @@ impl Host {
             disk: StorageId::default(),
             durable: Durable::default(),
             writing: None,
-            life: 0,
+            starts: 0,
             last_record: None,
             disk_fails: false,
             disk_replaced: false,
@@ -203,7 +203,7 @@ impl Host {
             was_known: false,
             raw,
             learns_addr: false,
-            comebacks: Comebacks::default(),
+            rejoin_backoff: Comebacks::default(),
             waits_in: None,
             metadata: Metadata::default(),
             has_store: false,
@@ -265,7 +265,7 @@ impl Host {
         let incarnation = self.durable.begins_at(Incarnation::new(incarnation).expect("a small number"));
         self.stored = incarnation.get();
         self.writing = None;
-        self.life += 1;
+        self.starts += 1;
         self.was_known = false;
         self.started = now;
         self.inbox.clear();
@@ -300,7 +300,7 @@ impl Host {
     }
 
     /// Whether the host runs in this incarnation.
-    pub fn lives(&self, incarnation: Incarnation) -> bool {
+    pub fn runs_incarnation(&self, incarnation: Incarnation) -> bool {
         let node = self.node.as_ref();
         node.is_some_and(|node| !node.is_stopped() && node.identity().incarnation == incarnation)
     }

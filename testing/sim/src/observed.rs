@@ -34,7 +34,7 @@ impl SuspectedByObservers {
             match event {
                 Event::Opinion { observer, target, opinion, .. } if *observer == own.id => {
                     let until = if *opinion == Opinion::Suspect { Nanos::MAX } else { world.now };
-                    self.suspected.insert((target.clone(), host, own.life), until);
+                    self.suspected.insert((target.clone(), host, own.starts), until);
                 }
                 Event::Standing { standing: Standing::Isolated, .. } => {
                     self.isolated.insert(own.id.clone(), Nanos::MAX);
@@ -49,7 +49,7 @@ impl SuspectedByObservers {
 
     fn was_suspected(&self, world: &World, target: &NodeId, since: Nanos) -> bool {
         let of_target = (target.clone(), 0, 0)..=(target.clone(), usize::MAX, u64::MAX);
-        let lives = |host: usize, life| world.hosts[host].life == life && world.hosts[host].is_up();
+        let lives = |host: usize, life| world.hosts[host].starts == life && world.hosts[host].is_up();
         self.suspected
             .range(of_target)
             .any(|(&(_, host, life), &until)| until >= since && (until < Nanos::MAX || lives(host, life)))
@@ -75,7 +75,7 @@ impl Check for SuspectedByObservers {
             let isolated = self.isolated.get(id).is_some_and(|&at| at >= since(Self::FELT));
             let well = |host: &super::host::Host| {
                 host.id == *id
-                    && host.lives(suspension.incarnation)
+                    && host.runs_incarnation(suspension.incarnation)
                     && !host.is_young(world.now, world.interval())
             };
             if !isolated

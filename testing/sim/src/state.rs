@@ -73,8 +73,8 @@ impl World {
             _ = host.node.as_mut().filter(|_| !host.paused).map(|node| node.write_state(now, &batch));
         }
         if let Some(state) = own(host)
-            && writers.versions.insert(index, (host.life, state.version()))
-                != Some((host.life, state.version()))
+            && writers.versions.insert(index, (host.starts, state.version()))
+                != Some((host.starts, state.version()))
         {
             writers.history.insert((host.id.clone(), state.version(), contents(state)));
         }

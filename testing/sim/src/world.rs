@@ -44,7 +44,7 @@ pub enum Next {
     /// A host that crashed at a write starts again.
     Restart(usize),
     /// An evicted node rejoins in this incarnation, unless it has done so already.
-    Comeback(usize, u64, u64),
+    Rejoin(usize, u64, u64),
     /// A number whose meaning is up to the caller of `World::step`.
     Mark(usize),
 }
@@ -337,8 +337,8 @@ impl World {
             Next::Dispatch(machine) => self.dispatch(machine),
             Next::Written(index, life) => self.written(index, life),
             Next::Restart(index) => self.restart(index),
-            Next::Comeback(index, life, incarnation) => {
-                if self.hosts[index].life != life || !self.hosts[index].is_up() {
+            Next::Rejoin(index, life, incarnation) => {
+                if self.hosts[index].starts != life || !self.hosts[index].is_up() {
                     return Some(Step::Nothing);
                 }
                 self.start(index, incarnation);
@@ -442,7 +442,7 @@ impl World {
         }
         if let Some(node) = &self.hosts[index].node {
             let (now, well) = (self.hosts[index].now(self.now).boot, node.is_well());
-            self.hosts[index].comebacks.note(now, well);
+            self.hosts[index].rejoin_backoff.note(now, well);
         }
         self.obey(index, &events);
         if self.lookups && self.hosts[index].node.as_mut().is_some_and(gossip::core::Node::takes_seeds) {
@@ -554,10 +554,10 @@ impl World {
     fn come_back_later(&mut self, index: usize, incarnation: u64) {
         let host = &mut self.hosts[index];
         let why = host.node.as_ref().and_then(|node| node.over()).map(|over| over.why);
-        if let Some(why) = why.filter(|_| host.waits_in != Some(host.life)) {
-            host.waits_in = Some(host.life);
-            let (wait, life) = (host.comebacks.wait(why), host.life);
-            self.schedule(self.now + wait.as_nanos() as Nanos, Next::Comeback(index, life, incarnation));
+        if let Some(why) = why.filter(|_| host.waits_in != Some(host.starts)) {
+            host.waits_in = Some(host.starts);
+            let (wait, life) = (host.rejoin_backoff.wait(why), host.starts);
+            self.schedule(self.now + wait.as_nanos() as Nanos, Next::Rejoin(index, life, incarnation));
         }
     }
 

@@ -1,7 +1,7 @@
 //! Shared by all agents: the part of the `node` example's command line, output and commands that the harness uses.
 //!
 //! The library's events are translated directly. A member that the library calls up or alive is reported as `joined`, the first
-//! time in each of its lives, and as `trusted`. A member that it calls down, dead or faulty is reported as `suspected`, since a
+//! time in each of its incarnations, and as `trusted`. A member that it calls down, dead or faulty is reported as `suspected`, since a
 //! user of the library would act then, and as `dead`. A member that leaves on purpose is reported as `left`, if the library can
 //! tell.
 
@@ -86,7 +86,7 @@ fn die_with_parent() -> Result<(), String> {
     set_parent_process_death_signal(Some(Signal::KILL)).map_err(|error| error.to_string())
 }
 
-/// Milliseconds since 1970. This is higher after each start, as the libraries need it to tell lives apart.
+/// Milliseconds since 1970. This is higher after each start, as the libraries need it to tell incarnations apart.
 pub fn generation() -> u64 {
     let since = std::time::UNIX_EPOCH.elapsed().unwrap_or(Duration::ZERO);
     u64::try_from(since.as_millis()).unwrap_or(u64::MAX)
@@ -118,7 +118,7 @@ impl Report {
         report
     }
 
-    /// Reports that the library calls this member up, in this life.
+    /// Reports that the library calls this member up, in this incarnation.
     pub fn up(&mut self, name: &str, generation: u64) {
         let before = self.members.insert(name.to_owned(), (generation, true));
         if name == self.own || before == Some((generation, true)) {

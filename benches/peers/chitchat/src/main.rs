@@ -55,7 +55,7 @@ async fn main() -> anyhow::Result<()> {
         tokio::select! {
             changed = live.changed() => {
                 changed?;
-                // If there are several lives of a node, only the latest counts.
+                // If there are several incarnations of a node, only the latest counts.
                 let mut now: BTreeMap<String, u64> = BTreeMap::new();
                 for id in live.borrow_and_update().keys() {
                     let generation = now.entry(id.node_id.to_string()).or_default();

@@ -20,7 +20,7 @@ const CLUSTER_SIZE: NonZeroU32 = NonZeroU32::new(20).unwrap();
 /// How often the agent checks for commands, and whether it has to contact its seeds.
 const GLANCE: Duration = Duration::from_millis(100);
 
-/// A node's identity: its address, the name that the harness knows, and a number for its current life.
+/// A node's identity: its address, the name that the harness knows, and a number for its current incarnation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 struct Id {
     addr: SocketAddr,
@@ -89,7 +89,7 @@ impl Node {
         while let Some(notification) = self.runtime.to_notify() {
             match notification {
                 OwnedNotification::MemberUp(id) => self.report.up(&id.name, id.generation),
-                // A newer life of a member that is up is up as well. foca does not report that separately.
+                // A newer incarnation of a member that is up is up as well. foca does not report that separately.
                 OwnedNotification::Rename(old, new) if self.report.members_up().contains(&old.name) => {
                     self.report.up(&new.name, new.generation);
                 }

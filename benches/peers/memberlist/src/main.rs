@@ -47,7 +47,7 @@ impl EventDelegate for Told {
     type Address = SocketAddr;
 
     async fn notify_join(&self, node: Peer) {
-        // memberlist does not tell which life of a node this is.
+        // memberlist does not tell which incarnation of a node this is.
         self.report().up(node.id(), 0);
     }
 

@@ -29,7 +29,7 @@ pub(crate) fn run(fd: &str, serf: i32, name: &str) -> anyhow::Result<()> {
             words.push(line.clone());
         }
         match log::parse(&line) {
-            // serf does not tell which life of a node this is.
+            // serf does not tell which incarnation of a node this is.
             Some(Event::Up(name)) => report.up(name, 0),
             Some(Event::Down(name)) => report.down(name),
             Some(Event::Left(name)) => report.left(name),

@@ -21,7 +21,7 @@ pub(crate) fn parse(line: &str) -> Option<Event<'_>> {
     match kind {
         "MemberJoin" => Some(Event::Up(name)),
         "MemberFailed" => Some(Event::Down(name)),
-        // The second form is for a member that was considered failed before its farewell arrived.
+        // The second form is for a member that was considered failed before its leave notice arrived.
         "MemberLeave" | "MemberLeave (forced)" => Some(Event::Left(name)),
         _ => None,
     }

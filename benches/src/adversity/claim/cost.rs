@@ -4,21 +4,21 @@ use super::{Claim, Judgement};
 use crate::adversity::observe::{BareLoops, Cost, Deed, Line, Log, costs, name};
 
 impl Claim {
-    /// The mean processor time of a node is at most this fraction of a bare loop's.
+    /// The mean CPU time of a node is at most this fraction of a bare loop's.
     pub(crate) fn of_bare_loop(share: f64) -> Self {
         let text = format!(
-            "a node takes at most {share} of the processor time of a loop beside it that only exchanges heartbeats with 19 others"
+            "a node takes at most {share} of the CPU time of a loop beside it that only exchanges heartbeats with 19 others"
         );
         Self::new(text, move |log| of_bare_loop(log, share)).about_processor()
     }
 
-    /// Nodes with a quota of processor time are held back in at least this share of all periods.
+    /// Nodes with a quota of CPU time are held back in at least this share of all periods.
     pub(crate) fn quota_bites(share: f64) -> Self {
         let text = format!("nodes with a quota are held back in at least {} % of all periods", share * 100.0);
         Self::new(text, move |log| quota_bites(log, share))
     }
 
-    /// The mean share of one processor that a node takes.
+    /// The mean share of one CPU that a node takes.
     pub(crate) fn processor_percent(percent: f64) -> Self {
         let text = format!("a node takes at most {percent} % of a processor");
         Self::new(text, move |log| processor(log, percent)).about_processor()
@@ -219,7 +219,7 @@ fn disk_is_full(log: &Log, node: usize, at: f64) -> bool {
     })
 }
 
-/// Whether the node had reported, in the life that ended at this moment, that it is evicted. It must then step down.
+/// Whether the node had reported, in the incarnation that ended at this moment, that it is evicted. It must then step down.
 fn evicted(log: &Log, node: usize, at: f64) -> bool {
     let started = log.deeds().filter(|(t, d)| *t < at && **d == Deed::Started(node)).map(|(t, _)| t).last();
     log.said().any(|(t, by, line)| {
@@ -322,7 +322,7 @@ mod tests {
         assert!(!no_surprise(&log).is_broken(), "it had to");
         log.did(7.0, Deed::Started(1));
         log.did(8.0, Deed::Ended(1));
-        assert!(no_surprise(&log).is_broken(), "that was another life");
+        assert!(no_surprise(&log).is_broken(), "that was another incarnation");
         let full = |sick: usize| {
             let mut log = healthy(3);
             let text = super::super::FULL_DISK.to_owned();

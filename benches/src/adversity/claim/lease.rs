@@ -101,8 +101,7 @@ fn one_holder(log: &Log) -> Judgement {
 /// The judgement if lines come late: then their arrival times prove nothing.
 fn late() -> Judgement {
     Judgement::Open(
-        "lines come late, of processes that get too little processor time: judged by its writes instead"
-            .into(),
+        "lines come late, of processes that get too little CPU time: judged by its writes instead".into(),
     )
 }
 

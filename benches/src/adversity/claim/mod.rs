@@ -58,7 +58,7 @@ impl Claim {
         Self { about_verdicts: true, ..self }
     }
 
-    /// The claim is about processor time, of which a node needs more while other programs keep the machine busy.
+    /// The claim is about CPU time, of which a node needs more while other programs keep the machine busy.
     fn about_processor(self) -> Self {
         Self { about_processor: true, ..self }
     }
@@ -91,7 +91,7 @@ impl Claim {
         self.about_verdicts
     }
 
-    /// Whether the claim is about processor time, and so cannot be judged on a busy machine.
+    /// Whether the claim is about CPU time, and so cannot be judged on a busy machine.
     pub(crate) fn needs_quiet_machine(&self) -> bool {
         self.about_processor
     }

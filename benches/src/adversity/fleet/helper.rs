@@ -24,7 +24,7 @@ const GARBAGE_MAX: usize = 256;
 /// A task of limited duration.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) enum Helper {
-    /// Keeps a processor busy.
+    /// Keeps a CPU busy.
     Busy { seconds: f64 },
     /// Sends random datagrams to an address at this rate.
     Flood { to: SocketAddr, per_second: f64, seconds: f64 },
@@ -109,7 +109,7 @@ impl Trouble {
         self.0.id()
     }
 
-    /// The processor time that it has taken so far, in seconds. `None` if it has ended.
+    /// The CPU time that it has taken so far, in seconds. `None` if it has ended.
     pub(crate) fn cpu_s(&self) -> Option<f64> {
         proc_fs::sample(self.id(), false).map(|sample| sample.cpu_s)
     }

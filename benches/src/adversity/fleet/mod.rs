@@ -1,7 +1,7 @@
 //! The processes under test: starts them, breaks and restores them, and always cleans them up.
 //!
 //! The crate `fleet` runs them. What is here knows which program to run ([`System`]) and on which network, gives the nodes disks,
-//! clocks and a common storage, and limits their processor time. It delivers the lines that the processes print, stamped with
+//! clocks and a common storage, and limits their CPU time. It delivers the lines that the processes print, stamped with
 //! their arrival time, but does not interpret them. All processes end with this one: they are told to do so
 //! (`--exit-with-parent`), and dropping the fleet kills them.
 

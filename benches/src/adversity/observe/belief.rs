@@ -5,7 +5,7 @@ use super::{Deed, Line, Log, What};
 /// What one node thinks of another.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(crate) enum Held {
-    /// The observer has not met the target in their current lives, or considers it gone.
+    /// The observer has not met the target in their current incarnations, or considers it gone.
     Nothing,
     /// The observer has met the target but has no opinion of it, because others observe it.
     Met,
@@ -37,7 +37,7 @@ pub(crate) struct Beliefs {
     changes: Vec<Vec<(f64, Held)>>,
     /// By observer and target: the incarnation of the target that the observer has met and does not consider gone.
     met: Vec<Option<u64>>,
-    /// For each node, its current incarnation as it reports itself. 0 for systems that do not number lives.
+    /// For each node, its current incarnation as it reports itself. 0 for systems that do not number incarnations.
     lives: Vec<u64>,
 }
 
@@ -78,7 +78,7 @@ impl Beliefs {
     /// Takes in another line, for a log that is still growing.
     pub(crate) fn hear(&mut self, at: f64, by: usize, line: &Line) {
         let (target, held) = match *line {
-            // The others only know its former life, until they report that they have met this one.
+            // The others only know its previous incarnation, until they report that they have met this one.
             Line::Started { incarnation } => return self.live_anew(at, by, incarnation),
             Line::Suspected(target) => (target, Held::Suspect),
             Line::Trusted(target) => {
@@ -87,7 +87,7 @@ impl Beliefs {
                 (target, Held::Trust)
             }
             Line::Unsure(target) => (target, Held::Unsure),
-            // Opinions about its former life do not count for this one.
+            // Opinions about its previous incarnation do not count for this one.
             Line::Joined { target, incarnation } => {
                 *self.met(by, target) = Some(incarnation);
                 (target, self.acquaintance(by, target))
@@ -200,7 +200,7 @@ mod tests {
     use crate::adversity::observe::synthetic::healthy;
 
     #[test]
-    fn who_lives_anew_is_unknown_until_it_is_met_in_that_life() {
+    fn who_lives_anew_is_unknown_until_it_is_met_in_that_incarnation() {
         let mut log = healthy(3);
         log.says(5.0, 1, Line::Started { incarnation: 2 });
         log.says(6.0, 0, Line::Joined { target: 1, incarnation: 1 });
@@ -217,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn whoever_is_on_record_as_dead_is_unknown_and_a_later_life_of_it_is_not() {
+    fn a_node_that_is_on_record_as_dead_is_unknown_and_a_later_incarnation_of_it_is_not() {
         for (incarnation, held) in [(1, Held::Nothing), (0, Held::Trust)] {
             let mut log = healthy(3);
             log.says(5.0, 0, Line::Verdict { target: 1, incarnation, verdict: "dead".into(), epoch: 3 });

@@ -7,11 +7,11 @@ use serde_json::Value;
 /// The meaning of a line. Lines that are not needed here become [`Line::Other`].
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) enum Line {
-    /// The process begins a life, its first or a later one.
+    /// The process begins an incarnation, its first or a later one.
     Started {
         incarnation: u64,
     },
-    /// The process has met a node in this incarnation. 0 for systems that do not number lives.
+    /// The process has met a node in this incarnation. 0 for systems that do not number incarnations.
     Joined {
         target: usize,
         incarnation: u64,

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::Line;
 
-/// From here on a pause can cost a node its lease, or its life. Promises last twice as long.
+/// From here on a pause can cost a node its lease, or its incarnation. Vouchers last twice as long.
 pub(crate) const OVERSLEPT_S: f64 = 0.5;
 
 /// Everything that happened, oldest first. Times are seconds since the beginning of the scenario.
@@ -36,7 +36,7 @@ pub(crate) enum What {
         node: usize,
         sample: Sample,
     },
-    /// How often a node was held back because its share of a processor was used up, and what limited it.
+    /// How often a node was held back because its share of a CPU was used up, and what limited it.
     Throttled {
         node: usize,
         means: String,
@@ -57,7 +57,7 @@ pub(crate) enum What {
     DiskTook {
         seconds: f64,
     },
-    /// The mean processor time of bare loops, which only exchange heartbeats, and of nodes at the same time.
+    /// The mean CPU time of bare loops, which only exchange heartbeats, and of nodes at the same time.
     BareLoops(BareLoops),
     /// The traffic of the nodes that survive a failure.
     Traffic(Sent),
@@ -70,7 +70,7 @@ pub(crate) struct Sent {
     pub(crate) datagrams: f64,
 }
 
-/// The mean processor time of bare loops and of the nodes beside them, in per cent of one processor.
+/// The mean CPU time of bare loops and of the nodes beside them, in per cent of one CPU.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) struct BareLoops {
     pub count: usize,
@@ -136,7 +136,7 @@ pub(crate) struct Fault {
     pub(crate) excused: BTreeSet<(usize, usize)>,
     /// Nodes that cause the trouble themselves, though they can be reached. A majority may evict them.
     pub(crate) sick: BTreeSet<usize>,
-    /// Whether the sick nodes get too little processor time. Then their lines come late, and it is right to suspect them.
+    /// Whether the sick nodes get too little CPU time. Then their lines come late, and it is right to suspect them.
     pub(crate) slow: bool,
 }
 
@@ -240,7 +240,7 @@ impl Log {
         })
     }
 
-    /// The processor time of bare loops and of nodes at the same time, if it was measured.
+    /// The CPU time of bare loops and of nodes at the same time, if it was measured.
     pub(crate) fn bare_loops(&self) -> Option<BareLoops> {
         self.entries.iter().find_map(|entry| match entry.what {
             What::BareLoops(measured) => Some(measured),

@@ -266,7 +266,7 @@ pub(crate) struct Cost {
     pub(crate) node: usize,
     /// How long the node was measured.
     pub(crate) span_s: f64,
-    /// In per cent of one processor.
+    /// In per cent of one CPU.
     pub(crate) cpu_percent: f64,
     /// The payload that the node itself counts. `None` if it does not count.
     pub(crate) payload_bytes_s: Option<f64>,

@@ -31,9 +31,9 @@ pub(crate) fn deaths(log: &Log) -> Vec<Death> {
 }
 
 impl Death {
-    /// Whether the node was running, and in a life that this death covers and that it had reported. Otherwise the death is about
-    /// a life that was already over.
-    pub(crate) fn of_a_running_life(&self, log: &Log) -> bool {
+    /// Whether the node was running, and in an incarnation that this death covers and that it had reported. Otherwise the death is about
+    /// an incarnation that was already over.
+    pub(crate) fn of_a_running_incarnation(&self, log: &Log) -> bool {
         if !Presence::of(log).runs(self.target, self.at) {
             return false;
         }

@@ -44,7 +44,7 @@ impl Log {
         self.says(at, by, Line::View(view));
     }
 
-    /// A node reports a verdict on the first life of another.
+    /// A node reports a verdict on the first incarnation of another.
     pub(crate) fn verdict(&mut self, at: f64, by: usize, target: usize, verdict: &str, epoch: u64) {
         self.says(at, by, Line::Verdict { target, incarnation: 1, verdict: verdict.into(), epoch });
     }

@@ -124,7 +124,7 @@ mod tests {
     use crate::adversity::observe::Fault;
 
     #[test]
-    fn whoever_may_keep_it_is_let_before_and_others_ask_again_after_that() {
+    fn a_node_that_may_keep_it_is_let_before_and_others_ask_again_after_that() {
         let mut contest = Contest::default();
         contest.begin(5);
         contest.let_keep(4);
@@ -188,7 +188,7 @@ mod tests {
         assert_eq!(one.due(23.5, &all), Some(2));
         let mut one = contest();
         one.see(11.0, &Deed::Started(2));
-        assert_eq!(one.due(20.0, &all), None, "that was another life");
+        assert_eq!(one.due(20.0, &all), None, "that was another incarnation");
     }
 
     #[test]

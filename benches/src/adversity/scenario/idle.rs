@@ -2,8 +2,8 @@
 
 use super::{Claim, Scenario, Stage};
 
-/// The largest share of a bare loop's processor time that a node may take, if the loop exchanges heartbeats with nineteen others.
-/// On machines where such a loop took 0.54 to 0.73 % of a processor, this is 0.27 to 0.37 %.
+/// The largest share of a bare loop's CPU time that a node may take, if the loop exchanges heartbeats with nineteen others.
+/// On machines where such a loop took 0.54 to 0.73 % of a CPU, this is 0.27 to 0.37 %.
 const OF_BARE_LOOP: f64 = 0.5;
 const BARE_LOOPS: usize = 20;
 

@@ -28,13 +28,13 @@ pub(crate) use stage::{Setting, Stage};
 use super::claim::Claim;
 use super::network::Impairment;
 
-/// How long a node may use its lease after it has lost the majority. Promises last ten intervals of 100 ms, and the log records a
+/// How long a node may use its lease after it has lost the majority. Vouchers last ten intervals of 100 ms, and the log records a
 /// deed a little before it is done.
 fn writes_in_touch() -> Claim {
     Claim::writes_in_touch(1.1)
 }
 
-/// How soon a killed node is declared dead, for the same promises.
+/// How soon a killed node is declared dead, for the same vouchers.
 fn dead_soon() -> Claim {
     Claim::dead_soon(1.0, 0.3, 2.0)
 }

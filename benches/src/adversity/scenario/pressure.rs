@@ -1,11 +1,11 @@
-//! Scenarios in which machines or nodes are overloaded: no processor time, or floods of datagrams.
+//! Scenarios in which machines or nodes are overloaded: no CPU time, or floods of datagrams.
 
 use super::{Claim, Scenario, Stage};
 use crate::adversity::fleet::Helper;
 
 const BUSY_PROCESSES: usize = 6;
 const FLOOD_PER_SECOND: f64 = 100_000.0;
-/// The number of senders in a burst: more than a node can keep up with, and they take most of the processors too.
+/// The number of senders in a burst: more than a node can keep up with, and they take most of the CPUs too.
 const SENDERS: usize = 8;
 const BURST_S: f64 = 1.0;
 
@@ -14,7 +14,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         Scenario::new(
             "starvation",
             "six processes compute for 30 s while all nodes run at the lowest priority (nice 19)",
-            // With few processors, the nodes share a few per cent of the time. Mistakes are unavoidable then, but must not last.
+            // With few CPUs, the nodes share a few per cent of the time. Mistakes are unavoidable then, but must not last.
             vec![Claim::mistakes_end_within_s(2.0), Claim::recovers_within_s(5.0)],
             starvation,
         )
@@ -40,7 +40,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
                 Claim::overflows(10_000),
                 // A node that a flood makes late would teach its observers to wait for longer than it is stopped.
                 Claim::noticed_within_s(0.75),
-                // Answers are lost for a second at a time, and the senders take the processors.
+                // Answers are lost for a second at a time, and the senders take the CPUs.
                 Claim::mistakes_end_within_s(2.0),
                 Claim::memory_growth_kb(2_000),
                 // The connection of a lease holder to the storage, as above.

@@ -1,4 +1,4 @@
-//! A scenario in which hosts get only a small share of a processor, like containers with a quota.
+//! A scenario in which hosts get only a small share of a CPU, like containers with a quota.
 
 use std::time::Duration;
 

@@ -347,7 +347,7 @@ impl Stage {
         self.did(Deed::FaultBegins(fault));
     }
 
-    /// Records that these nodes get too little processor time, until the fault with this text ends.
+    /// Records that these nodes get too little CPU time, until the fault with this text ends.
     pub(crate) fn starve(&mut self, text: &str, nodes: &[usize]) {
         self.note(text);
         let sick = nodes.iter().copied().collect();
@@ -444,7 +444,7 @@ impl Stage {
         self.wait(0.5);
     }
 
-    /// Measures the processor time of `count` bare loops and of the nodes at the same time.
+    /// Measures the CPU time of `count` bare loops and of the nodes at the same time.
     pub(crate) fn measure_bare_loops(&mut self, count: usize, seconds: f64) -> anyhow::Result<()> {
         self.note("measuring bare loops");
         let loops = self.fleet.bare_loops(count, BARE_LOOPS_SETTLE_S + 2.0 * seconds)?;
@@ -464,7 +464,7 @@ impl Stage {
         Ok(())
     }
 
-    /// The processor time of all running nodes since their start.
+    /// The CPU time of all running nodes since their start.
     fn cpu_s_of_nodes(&self) -> anyhow::Result<f64> {
         let nodes = self.fleet.in_state(State::Running).into_iter();
         nodes
@@ -514,7 +514,7 @@ impl Stage {
         }
     }
 
-    /// Whether all running nodes currently know and trust each other in their current lives.
+    /// Whether all running nodes currently know and trust each other in their current incarnations.
     pub(crate) fn all_well(&self) -> bool {
         let nodes = self.fleet.in_state(State::Running);
         self.beliefs.all_well(&nodes, self.log.full_mesh, f64::INFINITY)
@@ -606,7 +606,7 @@ impl Stage {
         }
         self.beliefs.hear(at, by, &line);
         match line {
-            // This may be a later life of the same process, which continues to ask for what the former life asked for.
+            // This may be a later incarnation of the same process, which continues to ask for what the previous incarnation asked for.
             Line::Started { .. } => _ = self.speaking.insert(by),
             Line::Lease { token, state: LeaseState::Granted, .. } => {
                 self.wanting.insert(by, Some(token));

@@ -1,5 +1,5 @@
 # Reads what `perf script -F ip,sym,dso` prints, a paragraph for each sample with the innermost function first, and tells where
-# the time went. `per`: microseconds of processor time per heartbeat; `each`: percent of a core that a sample stands for, or 0;
+# the time went. `per`: microseconds of CPU time per heartbeat; `each`: percent of a core that a sample stands for, or 0;
 # `top`: how many symbols to print.
 
 BEGIN {
@@ -30,7 +30,7 @@ function call_of(sample, i, name) {
     }
     if (sample !~ /do_syscall_64|entry_SYSCALL|el0_svc|do_el0_svc/)
         return ""
-    # On the way in or out: the C library's function has the name of the call. Whoever calls without it is not told apart.
+    # On the way in or out: the C library's function has the name of the call. Calls that bypass it are not told apart.
     for (i = 1; i <= NF; i++)
         if (!is_kernel($i)) {
             name = symbol($i)

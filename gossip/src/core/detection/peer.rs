@@ -449,7 +449,7 @@ mod tests {
 
     /// T4: a view that restores a peer restarts W, and doubles it at each quick repetition.
     #[test]
-    fn who_is_suspended_and_restored_again_and_again_is_left_alone_for_longer_each_time() {
+    fn a_node_that_is_restored_repeatedly_gets_more_time_each_time() {
         let mut peer = peer();
         peer.isolated = Some(Duration::ZERO);
         assert!(!peer.is_deaf(W, W - W / 10, W) && peer.is_deaf(W, W, W));

@@ -41,7 +41,7 @@ impl Membership {
 
     /// Whether this node is new, and still waits for its own seeds to determine its cluster.
     pub(crate) fn awaits_seeds(&self, cx: &Context) -> bool {
-        self.history.is_none() && cx.now.boot < self.seeds_awaited_until
+        self.cluster_id.is_none() && cx.now.boot < self.seeds_awaited_until
     }
 
     fn caller(&self, cx: &Context, addressee: Option<Key>) -> Item {
@@ -49,7 +49,7 @@ impl Membership {
     }
 
     fn cluster_item(&self, unknown: bool) -> Item {
-        Item::More(More::History(History { genesis: self.history, unknown }))
+        Item::More(More::History(History { genesis: self.cluster_id, unknown }))
     }
 
     /// Tells a peer the source address of its datagrams.

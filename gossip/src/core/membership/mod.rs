@@ -51,7 +51,7 @@ pub(crate) struct Membership {
     pub(crate) superseded: Vec<Subject>,
     pub(crate) voter_addrs: VoterAddrs,
     /// This node's cluster id, which it may have adopted from the first member that it met.
-    pub(crate) history: Option<GenesisId>,
+    pub(crate) cluster_id: Option<GenesisId>,
     /// Until when a new node joins only the cluster of its seeds. Zero once it has met one of them.
     pub(crate) seeds_awaited_until: Duration,
 }
@@ -71,7 +71,7 @@ impl Membership {
             rollbacks: Rollbacks::default(),
             superseded: Vec::new(),
             voter_addrs: VoterAddrs::default(),
-            history: None,
+            cluster_id: None,
             seeds_awaited_until: Duration::ZERO,
         }
     }

@@ -78,9 +78,9 @@ impl Node {
         if self.seeds.has(from) || !self.is_stranger(sender.identity.instance_id()) {
             return true;
         }
-        let has_history = cluster_id_item(items).is_some_and(|history| history.genesis.is_some());
+        let has_cluster_id = cluster_id_item(items).is_some_and(|item| item.genesis.is_some());
         let Caller { joined, addressee } =
-            caller(items).unwrap_or(Caller { joined: has_history, addressee: None });
+            caller(items).unwrap_or(Caller { joined: has_cluster_id, addressee: None });
         addressee.is_none_or(|key| key == self.cx.key) && !(joined && self.membership.awaits_seeds(&self.cx))
     }
 
@@ -115,11 +115,11 @@ impl Node {
         sender: &Record,
         cluster: Option<History>,
     ) -> bool {
-        let Some(theirs) = cluster.and_then(|history| history.genesis) else { return false };
+        let Some(theirs) = cluster.and_then(|item| item.genesis) else { return false };
         let genesis = if self.cx.config.abandoned == Some(theirs) {
-            self.membership.history.unwrap_or(GenesisId(0))
+            self.membership.cluster_id.unwrap_or(GenesisId(0))
         } else {
-            *self.membership.history.get_or_insert(theirs)
+            *self.membership.cluster_id.get_or_insert(theirs)
         };
         if genesis != theirs {
             self.cx.send(from, frame.from.tag(), &Head::Refused(Refusal::OtherCluster { genesis }), &[]);
@@ -240,7 +240,7 @@ impl Node {
         if let Some(History { genesis, unknown: true }) = cluster {
             self.membership.answer(&mut self.cx, from, (frame.from, frame.reads));
             let undecided = caller(items).is_some_and(|caller| !caller.joined) && is_stranger;
-            if (genesis.is_none() && self.membership.history.is_some())
+            if (genesis.is_none() && self.membership.cluster_id.is_some())
                 || (undecided && !self.membership.awaits_seeds(&self.cx))
             {
                 // The sender may join another cluster meanwhile. If it joins this one, its heartbeats cause an identity request.

@@ -205,7 +205,7 @@ impl Node {
         node.cx.events.push(Event::Started { incarnation: node.cx.identity.incarnation });
         node.cx.events.extend(abandoned.map(|view| Event::HistoryAbandoned { view }));
         if let Some(view) = node.quorum.view().cloned() {
-            node.membership.history = Some(view.genesis);
+            node.membership.cluster_id = Some(view.genesis);
             node.check_lease_owners(&view);
             node.cx.events.push(Event::View { view: view.clone() });
             node.check_lease_length(&view);

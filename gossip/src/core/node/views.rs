@@ -15,7 +15,7 @@ const ABSENT_VOTER_INTERVALS: u64 = 5;
 
 impl Node {
     pub(super) fn on_adopted(&mut self, view: &Arc<View>, before: Option<&View>, decided_here: bool) {
-        self.membership.history = Some(view.genesis);
+        self.membership.cluster_id = Some(view.genesis);
         self.verdicts.report_decided(&mut self.cx, view, before);
         self.check_lease_owners(view);
         let over = |(id, gone): (&NodeId, &Gone)| {

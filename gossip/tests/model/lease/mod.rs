@@ -107,9 +107,9 @@ fn lease_together() {
 }
 
 #[test]
-fn lease_lives() {
+fn lease_is_valid() {
     let lives = Scope { suspects: vec![("x", 2)], ..two() };
-    check("lease, an earlier life than the one suspected", lives.clone());
+    check("lease, an earlier incarnation than the one suspected", lives.clone());
     mutant(Mutant::OldLifeForgotten, lives.clone());
     if full() {
         check("lease, two lives of a name", Scope { holders: vec![("x", 1), ("x", 2)], ..lives });

@@ -22,7 +22,7 @@ impl World {
     /// A write has reached the disk. A paused process learns of it later; a process that has died never does.
     pub(super) fn written(&mut self, index: usize, life: u64) -> Step {
         let host = &mut self.hosts[index];
-        if host.life != life || host.node.is_none() {
+        if host.starts != life || host.node.is_none() {
             return Step::Nothing;
         }
         if host.paused {
@@ -73,7 +73,7 @@ impl World {
             fingerprint.wrote(self.now, index, &durable);
         }
         host.writing = Some(durable);
-        let life = host.life;
+        let life = host.starts;
         let chosen = self.crash_at.filter(|&(at, _)| at == self.writes).map(|(_, after)| after);
         self.writes += 1;
         if let Some(after) = host.power_fails.take().or(chosen) {

@@ -28,10 +28,10 @@ impl World {
         host.inbox.clear();
         // The write that was in progress at the snapshot is repeated.
         if host.writing.is_some() {
-            self.schedule(self.now + MS, Next::Written(index, self.hosts[index].life + 1));
+            self.schedule(self.now + MS, Next::Written(index, self.hosts[index].starts + 1));
         }
         (host.wake, host.look, host.looked) = (Nanos::MAX, Nanos::MAX, self.now);
-        host.life = self.hosts[index].life + 1;
+        host.starts = self.hosts[index].starts + 1;
         host.addr = self.hosts[index].addr;
         self.hosts[index] = host;
         self.disturbed = self.now;

@@ -10,7 +10,7 @@ impl Claim {
         Self::new(text, move |log| declared_dead(log, seconds)).about_verdicts()
     }
 
-    /// Every survivor reports the death of a killed node at most `slack_s` after all suspect it and all promises to it have run
+    /// Every survivor reports the death of a killed node at most `slack_s` after all suspect it and all its vouchers have run
     /// out, whichever is later, and in 99 of 100 cases within `p99_s`.
     pub(crate) fn dead_soon(promise_s: f64, slack_s: f64, p99_s: f64) -> Self {
         let text = format!(
@@ -46,7 +46,7 @@ fn unheard(survivor: usize, target: usize, at: f64) -> String {
     format!("{survivor} has not heard that {target}, killed at {at:.1} s, is dead")
 }
 
-/// Checks how long after both detection and the end of all promises a death is reported, and how late it is in 99 of 100 cases.
+/// Checks how long after both detection and the end of all vouchers a death is reported, and how late it is in 99 of 100 cases.
 fn dead_soon(log: &Log, promise_s: f64, slack_s: f64, p99_s: f64) -> Judgement {
     let burials = burials(log, p99_s);
     let mut all = Vec::new();

@@ -39,7 +39,7 @@ pub(super) fn steps_down_first(log: &Log) -> Judgement {
         // Skip nodes that could not have reported it: stopped, only just continued, or down.
         if presence.running_for(death.target, death.at).is_none_or(|running| running < GRACE_S)
             || log.overslept(death.target, death.at, GRACE_S)
-            || !death.of_a_running_life(log)
+            || !death.of_a_running_incarnation(log)
         {
             continue;
         }
@@ -70,7 +70,7 @@ pub(super) fn steps_down_first(log: &Log) -> Judgement {
         match standing {
             // If lines come late, the node's writes show until when it held the lease.
             _ if holding && !log.lines_come_late() => return late("had not said that its lease was over"),
-            // A node without processor time cannot report it, but its lease is void by its own clock all the same.
+            // A node without CPU time cannot report it, but its lease is void by its own clock all the same.
             Some((_, "in_quorum")) if log.is_slow(death.target) => {}
             Some((_, "in_quorum")) => return late("had not said that it was isolated"),
             Some((at, _)) => {
@@ -96,7 +96,7 @@ fn evicted_return(log: &Log, seconds: f64) -> Judgement {
     let (mut longest, mut times): (f64, usize) = (0.0, 0);
     for death in deaths(log) {
         if presence.running_for(death.target, death.at).is_none_or(|running| running < GRACE_S)
-            || !death.of_a_running_life(log)
+            || !death.of_a_running_incarnation(log)
         {
             continue;
         }

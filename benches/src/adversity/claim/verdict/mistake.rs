@@ -29,7 +29,7 @@ pub(super) fn no_healthy_dead(log: &Log) -> Judgement {
                 && !log.overslept(death.target, death.at, GRACE_S)
                 && quorum.hears(death.epoch, death.target, death.at, GRACE_S)
         };
-        if runs && death.of_a_running_life(log) && well() {
+        if runs && death.of_a_running_incarnation(log) && well() {
             let (by, target) = (name(death.by), name(death.target));
             return Judgement::Broken(format!(
                 "{by} reports that {target} is dead in view {} at {:.1} s",
@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn the_death_of_an_earlier_life_is_no_mistake_and_that_of_a_later_one_is() {
+    fn the_death_of_an_earlier_incarnation_is_no_mistake_and_that_of_a_later_one_is() {
         for (incarnation, broken) in [(2, false), (1, true)] {
             let mut log = healthy(3);
             log.did(4.0, Deed::Killed(1));

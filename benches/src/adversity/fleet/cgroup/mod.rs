@@ -1,4 +1,4 @@
-//! Control groups that limit processes to a share of a processor, as for a container with a quota.
+//! Control groups that limit processes to a share of a CPU, as for a container with a quota.
 //!
 //! A group also tells how often the kernel held its processes back. Both versions of control groups work, if this program may
 //! create one. Dropping a group releases its processes and removes it.
@@ -37,14 +37,14 @@ pub(crate) struct Throttling {
 }
 
 impl Cgroup {
-    /// Creates an empty group that gets `quota` of one processor in every `period`.
+    /// Creates an empty group that gets `quota` of one CPU in every `period`.
     ///
     /// # Errors
     ///
     /// Says why no group can be created here.
     pub(crate) fn new(name: &str, quota: Duration, period: Duration) -> anyhow::Result<Self> {
         let own = Process::myself().context("cannot find out about this process")?;
-        let mut why = anyhow!("no controller for processor time is mounted");
+        let mut why = anyhow!("no controller for CPU time is mounted");
         for place in places(&own.mountinfo()?.0, &own.cgroups()?.0) {
             match Self::make(place, name, quota, period) {
                 Ok(group) => return Ok(group),

@@ -1,4 +1,4 @@
-//! Finds places where control groups for processor time can be created.
+//! Finds places where control groups for CPU time can be created.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -45,7 +45,7 @@ pub(super) fn places(mounts: &[MountInfo], groups: &[ProcessCGroup]) -> Vec<Plac
         .collect()
 }
 
-/// The version, the root and this program's group of a mount, if the mount is about processor time.
+/// The version, the root and this program's group of a mount, if the mount is about CPU time.
 fn group_in(mount: &MountInfo, groups: &[ProcessCGroup]) -> Option<(Version, PathBuf, PathBuf)> {
     let version = match mount.fs_type.as_str() {
         "cgroup" if mount.super_options.contains_key("cpu") => Version::One,
@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn a_group_of_version_2_is_made_where_processor_time_is_handed_down() {
+    fn a_group_of_version_2_is_made_where_cpu_time_is_handed_down() {
         let root = tempfile::tempdir().unwrap();
         let home = root.path().join("a/b");
         fs::create_dir_all(&home).unwrap();

@@ -97,7 +97,7 @@ fn a_leaving_node_does_not_rejoin_and_reports_how_it_ended() {
 
 /// The storage is older than the tombstone. An incarnation that is not above the tombstone would end as soon as it starts.
 #[test]
-fn the_next_life_begins_above_the_one_on_record() {
+fn the_next_incarnation_begins_above_the_one_on_record() {
     let mut node = node(&[], Some(view_with(Some(1_000))));
     node.handle_timeout(Now::from(NOW));
     let why = Why::Evicted { epoch: Some(epoch(4)) };
@@ -106,7 +106,7 @@ fn the_next_life_begins_above_the_one_on_record() {
 
 /// I2, I3: another process of this name holds a lease, in this incarnation or a later one. The admitting member did not know.
 #[test]
-fn a_life_that_an_owner_of_its_name_outranks_is_over() {
+fn an_outranked_incarnation_ends() {
     let (own, other) = (BootId([1; 16]), BootId([2; 16]));
     let (this, another) = (StorageId([1; 16]), StorageId([2; 16]));
     for (number, boot, storage, expected) in [
@@ -130,7 +130,7 @@ fn a_life_that_an_owner_of_its_name_outranks_is_over() {
 
 /// The same case on other members: they refuse the process, and detect rolled-back storage even if only the view shows it.
 #[test]
-fn a_life_that_an_owner_of_its_name_outranks_is_not_let_in() {
+fn an_outranked_incarnation_is_refused() {
     let first = Identity { id: NodeId::new("n2").expect("a name"), ..node(&[], None).identity().clone() };
     let owner = Identity { incarnation: incarnation(5), boot: BootId([2; 16]), ..first.clone() };
     let view = owned(owner.clone());

@@ -101,9 +101,9 @@ fn an_evicted_node_is_introduced_only_in_a_later_incarnation() {
 fn a_roster_does_not_undo_a_leave() {
     let mut node = node(100);
     node.introduce(Now::from(NOW), [record(7, 1)]);
-    let mut farewell = Record::clone(&record(7, 1));
-    (farewell.status, farewell.version) = (Status::Left, farewell.version.next());
-    node.learn_record(&Arc::new(farewell), false);
+    let mut left = Record::clone(&record(7, 1));
+    (left.status, left.version) = (Status::Left, left.version.next());
+    node.learn_record(&Arc::new(left), false);
     assert_eq!(node.membership.members.len(), 1);
     node.introduce_all(Now::from(NOW), &roster(2));
     assert_eq!(node.membership.members.len(), 39, "all but the one that has left");

@@ -141,7 +141,7 @@ impl Voter {
 
 /// E2: an observer reports only on an incarnation that it has heard, not on one known from gossip or from hearing an earlier one.
 #[test]
-fn an_observer_says_nothing_of_a_life_that_it_never_heard() {
+fn an_observer_says_nothing_of_an_incarnation_that_it_never_heard() {
     let mut observer = Voter::new();
     let instance = |incarnation| Subject { id: identity(4).id, incarnation };
     assert_eq!(observer.poll_reply(instance(Incarnation::FIRST)), None, "it knows of it, and no more");
