@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use gossip::{Event, LeaseState, Opinion, Verdict};
+use gossip::{Event, LeaseState, SuspicionReason, Verdict};
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::network::Rule;
 use gossip_sim::run::{Mutation, Run, env, run};
@@ -12,7 +12,7 @@ use gossip_sim::{MS, Nanos, SECOND};
 /// The interval at which the holder ends. The voters' wait after their start (V3) is over by then.
 const EXIT: u64 = 170;
 
-/// How long after the exit the last node knew of a suspicion, the rival got the lease, and the last node had the verdict.
+/// How long after the exit the last node knew of it, the rival got the lease, and the last node had the verdict.
 #[derive(Debug, Default)]
 struct Times {
     known: Nanos,
@@ -51,7 +51,7 @@ fn measure(scenario: &Scenario, holder: usize, lease: Duration) -> Times {
             touched.iter().flat_map(|(host, events)| events.iter().map(|event| (*host, event)))
         {
             let (hosts, time) = match event {
-                Event::Opinion { target, opinion: Opinion::Suspect, .. } if *target == name => {
+                Event::SuspicionReason { target, reason: SuspicionReason::Exited, .. } if *target == name => {
                     (&mut known, &mut times.known)
                 }
                 Event::Verdict { id, verdict: Verdict::Dead { .. }, .. } if *id == name => {

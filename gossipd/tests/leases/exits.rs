@@ -101,6 +101,10 @@ fn the_wrapper_passes_on_signals_and_the_exit_status() {
     let output = run(wrap().args(["sh", "-c", script]));
     assert_eq!(status(&output), 7);
     assert!(text(&output.stderr).contains("no node has left an exit file"), "{}", text(&output.stderr));
+    // A real-time signal ends the program, and the wrapper's parent ignores SIGCHLD.
+    let mut ignoring = Command::new("env");
+    ignoring.args(["--ignore-signal=CHLD", env!("CARGO_BIN_EXE_gossipd"), "wrap", "--"]);
+    assert_eq!(status(&run(ignoring.args(["sh", "-c", "sleep 0.05; kill -40 $$"]))), 168);
     assert_eq!(status(&run(wrap().arg("/no/such/program"))), 127);
 }
 

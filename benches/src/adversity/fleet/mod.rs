@@ -57,6 +57,8 @@ pub(crate) struct Call {
     pub(crate) data: Option<(usize, PathBuf)>,
     /// Nodes with a wall clock of their own, which can be stepped.
     pub(crate) own_clocks: Vec<usize>,
+    /// Whether our nodes keep a file from which their exit can be reported.
+    pub(crate) exit_notices: bool,
 }
 
 /// The nodes through which a starting node joins.
@@ -80,6 +82,7 @@ impl Call {
             writes: false,
             data: None,
             own_clocks: Vec::new(),
+            exit_notices: false,
         }
     }
 }
@@ -96,6 +99,8 @@ pub(crate) struct Fleet {
     begun_wall: SystemTime,
     storage: Option<Storage>,
     disk: DiskWatch,
+    /// The program that reports exits.
+    gossipd: Option<PathBuf>,
     /// The nodes' data directories, removed when the fleet is dropped.
     data: TempDir,
 }
@@ -114,9 +119,10 @@ impl Fleet {
             }
         };
         let storage = call.writes.then(|| Storage::serve(data.path().join("storage"))).transpose()?;
+        let gossipd = call.exit_notices.then(find_gossipd).transpose()?;
         let (processes, begun_wall) = (::fleet::Fleet::new(call.nodes), SystemTime::now());
         let disk = DiskWatch::begin(data.path(), processes.begun());
-        Ok(Self { system, network, call, processes, clocks, begun_wall, storage, disk, data })
+        Ok(Self { system, network, call, processes, clocks, begun_wall, storage, disk, gossipd, data })
     }
 
     pub(crate) fn elapsed(&self) -> f64 {
@@ -175,6 +181,7 @@ impl Fleet {
         if let Some(storage) = &self.storage {
             words.extend(["--write-to".into(), storage.path().to_string_lossy().into_owned()]);
         }
+        words.extend(self.call.exit_notices.then(|| "--release-on-exit".to_owned()));
         self.processes.start(node, command(words))
     }
 
@@ -232,6 +239,16 @@ impl Fleet {
     /// Sends SIGKILL, which also ends a stopped process, and waits until the process has ended.
     pub(crate) fn kill(&mut self, node: usize) -> anyhow::Result<()> {
         self.processes.kill(node)
+    }
+
+    /// Reports the exit of a node that was killed, from its host.
+    pub(crate) fn notify_exit(&self, node: usize) -> anyhow::Result<()> {
+        let gossipd = self.gossipd.clone().context("the nodes keep no exit files")?;
+        let words = self.network.enter(node).into_iter().map(OsString::from);
+        let output = command(words.chain([gossipd.into(), "notify-exit".into(), self.data_of(node).into()]))
+            .output()?;
+        anyhow::ensure!(output.status.success(), "no exit notice was sent: {output:?}");
+        Ok(())
     }
 
     /// Waits until a node that was asked to leave has gone, or kills it.

@@ -9,6 +9,7 @@ mod contest;
 mod crash;
 mod delay;
 mod economy;
+mod exit;
 mod firewall;
 mod frontier;
 mod idle;
@@ -157,6 +158,7 @@ impl Scenario {
 pub(crate) fn all() -> Vec<Scenario> {
     [
         crash::scenarios(),
+        exit::scenarios(),
         pause::scenarios(),
         loss::scenarios(),
         partition::scenarios(),
@@ -199,6 +201,7 @@ mod tests {
             "kill",
             "kill-economy",
             "silent",
+            "kill-notice",
             "clock-step",
             "clock-second",
             "cpu-quota",

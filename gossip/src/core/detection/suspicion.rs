@@ -230,6 +230,9 @@ impl Detection {
     /// Drops all evidence but silence against a peer that has proved to be alive.
     pub(super) fn withdraw_reason(&mut self, cx: &mut Context, at: usize) {
         let peer = self.peers.at(at);
+        if peer.exited {
+            return;
+        }
         peer.refusals.refute(cx);
         peer.restore_skip();
         if peer.reason.take().is_some() {

@@ -1,5 +1,6 @@
 //! Proving from an exit file that its process has ended, and sending the notice.
 
+use std::cmp::Reverse;
 use std::fs::{self, File, TryLockError};
 use std::io::{self, Read as _};
 use std::net::{SocketAddr, UdpSocket};
@@ -79,7 +80,7 @@ pub enum NotifyError {
 
 shown_as_messages!(NotifyError);
 
-/// Lists the exit files in a directory: one for each node that has used it.
+/// Lists the exit files in a directory: one for each node that has used it, the most recently written first.
 ///
 /// # Errors
 ///
@@ -90,7 +91,7 @@ pub fn files(dir: impl AsRef<Path>) -> Result<Vec<PathBuf>, NotifyError> {
     let mut paths: Vec<PathBuf> =
         paths.map_err(|source| NotifyError::Read { path: dir.to_owned(), source })?;
     paths.retain(|path| path.extension().is_some_and(|extension| extension == EXTENSION));
-    paths.sort_unstable();
+    paths.sort_by_cached_key(|path| Reverse(fs::metadata(path).and_then(|file| file.modified()).ok()));
     Ok(paths)
 }
 

@@ -5,20 +5,22 @@ use std::io::{self, ErrorKind};
 use std::path::Path;
 use std::process::Command;
 
-use nix::sys::signal::{SigSet, Signal, kill, raise};
+use nix::sys::signal::SigSet;
 use nix::sys::signalfd::{SfdFlags, SignalFd};
-use nix::sys::wait::{WaitPidFlag, WaitStatus, waitpid};
-use nix::unistd::Pid;
+use rustix::process::{self, Pid, Signal, WaitOptions, getpid, getsid, kill_process};
+use tokio::signal::unix::{self, SignalKind};
 
 use crate::failure::Failure;
 
 /// Returns the status that a shell would report, as an error if the program cannot be started. This process must have no other threads.
 pub(super) fn run(command: &[OsString], (variable, dir): (&str, &Path)) -> Result<Result<u8, u8>, Failure> {
     let Some((program, args)) = command.split_first() else { return Ok(Err(1)) };
+    // If the parent has left SIGCHLD ignored, the kernel would reap the program and send no signal. A handler prevents that.
+    let _handler = unix::signal(SignalKind::child()).map_err(Failure::system("cannot listen for signals"))?;
     match Command::new(program).args(args).env(variable, dir).spawn() {
-        Ok(child) => wait(Pid::from_raw(child.id().cast_signed()))
-            .map(Ok)
-            .map_err(Failure::system("cannot wait for the program")),
+        Ok(child) => {
+            wait(Pid::from_child(&child)).map(Ok).map_err(Failure::system("cannot wait for the program"))
+        }
         Err(error) => {
             let status = if error.kind() == ErrorKind::NotFound { 127 } else { 126 };
             Failure::system(format!("cannot start {}", program.display()))(error).tell();
@@ -33,22 +35,39 @@ fn wait(child: Pid) -> io::Result<u8> {
     let signals = SignalFd::with_flags(&SigSet::all(), SfdFlags::SFD_CLOEXEC)?;
     loop {
         // As PID 1, this process also reaps orphans.
-        match waitpid(None, Some(WaitPidFlag::WNOHANG | WaitPidFlag::WUNTRACED))? {
-            WaitStatus::Exited(pid, status) if pid == child => return Ok(status as u8),
-            WaitStatus::Signaled(pid, signal, _) if pid == child => return Ok(128 + signal as u8),
-            // The shell must see that its job has stopped. A SIGSTOP to the program alone is not job control.
-            WaitStatus::Stopped(pid, signal) if pid == child && signal != Signal::SIGSTOP => {
-                raise(Signal::SIGSTOP)?
-            }
-            WaitStatus::StillAlive => {
-                // What the terminal sends has reached the whole process group.
-                let received = signals.read_signal()?.filter(|info| info.ssi_code != nix::libc::SI_KERNEL);
-                let signal = received.and_then(|info| Signal::try_from(info.ssi_signo.cast_signed()).ok());
-                if let Some(signal) = signal.filter(|signal| *signal != Signal::SIGCHLD) {
-                    _ = kill(child, signal);
+        match process::wait(WaitOptions::NOHANG | WaitOptions::UNTRACED)? {
+            Some((pid, status)) if pid == child => {
+                if let Some(code) =
+                    status.exit_status().or(status.terminating_signal().map(|signal| 128 + signal))
+                {
+                    return Ok(code as u8);
+                }
+                // The shell must see that its job has stopped. A SIGSTOP to the program alone is not job control.
+                if status.stopping_signal() != Some(Signal::STOP.as_raw()) {
+                    kill_process(getpid(), Signal::STOP)?;
                 }
             }
-            _ => {}
+            Some(_) => {}
+            None => {
+                let Some(info) = signals.read_signal()? else { continue };
+                let from_kernel = info.ssi_code == nix::libc::SI_KERNEL;
+                let signal = Signal::from_named_raw(info.ssi_signo.cast_signed());
+                if let Some(signal) = signal.filter(|signal| is_forwarded(*signal, from_kernel)) {
+                    _ = kill_process(child, signal);
+                }
+            }
         }
+    }
+}
+
+/// What a terminal sends has reached the whole process group, except for a hang-up, which goes to the leader of the session.
+fn is_forwarded(signal: Signal, from_kernel: bool) -> bool {
+    match signal {
+        Signal::CHILD => false,
+        Signal::HUP | Signal::CONT => !from_kernel || getsid(None) == Ok(getpid()),
+        Signal::INT | Signal::QUIT | Signal::TSTP | Signal::TTIN | Signal::TTOU | Signal::WINCH => {
+            !from_kernel
+        }
+        _ => true,
     }
 }
