@@ -32,6 +32,7 @@ pub(crate) struct Fact {
 }
 
 #[derive(Debug, Clone)]
+#[allow(clippy::large_enum_variant, reason = "nearly every value is a report")]
 pub(crate) enum What {
     Reported(Report),
     /// The process printed something on standard error, or a line that cannot be parsed.

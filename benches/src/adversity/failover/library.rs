@@ -82,7 +82,8 @@ fn observe(site: &mut Site, nodes: usize, victim: usize, killed: Duration) -> an
 
 /// Waits until these nodes have joined and have a view, and then until their neighbours have heard them.
 fn await_views(site: &mut Site, hosts: BTreeSet<usize>) -> anyhow::Result<()> {
-    let mut missing: BTreeSet<_> = hosts.iter().flat_map(|&host| [(host, "ready"), (host, "view")]).collect();
+    let mut missing: BTreeSet<_> =
+        hosts.into_iter().flat_map(|host| [(host, "ready"), (host, "view")]).collect();
     site.until("the nodes to join", |by, _, line| {
         let line = parse(line);
         missing.retain(|(host, event)| *host != by || line["event"] != *event);

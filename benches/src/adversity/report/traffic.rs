@@ -16,16 +16,17 @@ const RATE_MIN: f64 = 0.1;
 /// Draws the traffic of each system, given its label and whether it is the subject of the claims.
 pub(super) fn draw(scenario: &str, systems: &[(&str, bool, Traffic)]) -> Drawn<String> {
     let mut others = (0..).map(Style::nth);
-    let lines: Vec<(&str, Style, Vec<(f64, f64)>)> = systems
+    let lines: Vec<_> = systems
         .iter()
         .map(|(label, ours, traffic)| {
             let style = if *ours { Style::OWN } else { others.next().unwrap_or(Style::OWN) };
             let points = traffic.seconds().map(|(at, rate)| (at, (rate.bytes / 1e3).max(RATE_MIN)));
-            (*label, style, points.collect())
+            (*label, style, points.collect::<Vec<_>>())
         })
         .collect();
     let points = || lines.iter().flat_map(|(_, _, points)| points);
-    let (first, last) = points().fold((0.0, 0.0), |(first, last), (at, _)| (at.min(first), at.max(last)));
+    let (first, last) =
+        points().fold((0.0_f64, 0.0_f64), |(first, last), (at, _)| (first.min(*at), last.max(*at)));
     let mut svg = String::new();
     {
         let area =

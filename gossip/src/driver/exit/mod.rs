@@ -8,5 +8,6 @@ pub(crate) mod notify;
 pub(crate) mod options;
 pub(crate) mod writer;
 
-#[cfg(all(test, target_os = "linux"))]
+#[cfg(test)]
+#[cfg(target_os = "linux")]
 mod tests;

@@ -30,9 +30,9 @@ fn mutant(mutant: Mutant, scope: Scope) {
 
 #[test]
 fn register_one_epoch() {
-    let round = Scope { rounds: 1, ..Scope::default() };
-    check("register, two proposers, round 0 against round 1", round.clone());
-    check("register, two proposers, both in round 1", Scope { asked: vec![1, 2], ..round });
+    let round = || Scope { rounds: 1, ..Scope::default() };
+    check("register, two proposers, round 0 against round 1", round());
+    check("register, two proposers, both in round 1", Scope { asked: vec![1, 2], ..round() });
     mutant(Mutant::DropsForced, Scope::default());
     mutant(Mutant::TwoValues, Scope::default());
     mutant(Mutant::Alone, Scope::default());

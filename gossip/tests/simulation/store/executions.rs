@@ -262,9 +262,9 @@ fn a_vote_that_belongs_to_a_name_is_caught() {
         pods.access.insert(C, Access::Refused);
         pods.world.crash(A);
         if mutant {
-            pods.start_with_same_id(A)
+            pods.start_with_same_id(A);
         } else {
-            pods.start(A)
+            pods.start(A);
         }
         pods.world.hosts[2].id = pods.world.hosts[C].id.clone();
         pods.start(2);

@@ -30,9 +30,9 @@ fn a_deleted_or_restored_record_ends_all_leases_once_and_keeps_the_cluster() {
         pods.leave(0);
         pods.run_for(5 * SECOND);
         if restores {
-            pods.store.content = backup
+            pods.store.content = backup;
         } else {
-            pods.store.content.delete()
+            pods.store.content.delete();
         }
         pods.run_for(2 * SECOND);
         assert!(status(&pods, 1).takeover.is_some_and(|takeover| takeover.record_lost));

@@ -32,7 +32,7 @@ pub struct Pods {
     /// The pending requests of the hosts whose access is scripted.
     pub scripted: BTreeMap<usize, StoreRequest>,
     /// A mutant: changes every record that the given host reads.
-    pub tampers_reads: Option<(usize, fn(&mut Record))>,
+    pub tampers_reads: Option<(usize, ChangeRecord)>,
     pub lease: LeaseName,
     /// The hosts whose application does not want the lease.
     pub idle: Vec<usize>,
@@ -217,7 +217,7 @@ impl Pods {
             Transit::Reply(host, boot, reply) => match &self.world.hosts[host].node {
                 Some(node) if node.identity().boot != boot => {}
                 Some(_) if self.world.hosts[host].paused => {
-                    self.schedule(10 * MS, Transit::Reply(host, boot, reply))
+                    self.schedule(10 * MS, Transit::Reply(host, boot, reply));
                 }
                 _ => self.answer(host, reply),
             },
@@ -272,3 +272,6 @@ impl Drop for Pods {
         }
     }
 }
+
+/// A change that a mutant makes to a record.
+pub type ChangeRecord = fn(&mut Record);

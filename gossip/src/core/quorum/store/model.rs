@@ -206,7 +206,7 @@ impl State {
                 match self.processes[at].1.clone() {
                     Call::Sent(swap @ StoreRequest::Swap { .. }, _) => self.late = Call::Sent(swap, 0),
                     Call::Served(read @ StoreReply::Read(_), _) if mutant.is_some() => {
-                        self.late = Call::Served(read, 0)
+                        self.late = Call::Served(read, 0);
                     }
                     _ => {}
                 }
