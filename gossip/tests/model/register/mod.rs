@@ -49,7 +49,7 @@ fn register_crashes() {
         check("register, one proposer, two rounds, a crash, a disk lost", rounds);
     }
     // The first voter proposes in round 0, and the second one runs both phases.
-    let second = Scope { asked: vec![1], ..one.clone() };
+    let second = Scope { asked: vec![1], ..one };
     check("register, one proposer with both phases, a crash during a write, a disk lost", second.clone());
     mutant(Mutant::SameLife, second);
     mutant(Mutant::Unwritten, one);
