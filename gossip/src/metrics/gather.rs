@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use super::{Kind, Metric, Metrics};
+use super::collector::{Collector, flag};
+use super::{Kind, Metrics};
 use crate::core::Node;
 use crate::core::state::Status;
 use crate::wire::Reject;
@@ -63,26 +64,6 @@ const REASONS: [(&str, &[Reject]); 5] = [
         ],
     ),
 ];
-
-#[derive(Default)]
-pub(super) struct Collector(pub(super) Vec<Metric>);
-
-impl Collector {
-    pub(super) fn add(
-        &mut self,
-        kind: Kind,
-        (name, help): (&'static str, &'static str),
-        labels: &[(&'static str, &str)],
-        value: f64,
-    ) {
-        let labels = labels.iter().map(|(label, of)| (*label, (*of).to_owned())).collect();
-        self.0.push(Metric { name, help, kind, labels, value });
-    }
-
-    pub(super) fn gauge(&mut self, name: &'static str, help: &'static str, value: f64) {
-        self.add(Kind::Gauge, (name, help), &[], value);
-    }
-}
 
 impl Node {
     /// A snapshot of this node's metrics. The call scans all members once.
@@ -228,8 +209,4 @@ pub(super) fn collect_counters(all: &mut Collector, counters: &Counters) {
         let refused: u64 = reasons.iter().map(|&reason| counters.rejected(reason)).sum();
         all.add(Kind::Counter, REJECTED, &[("reason", label)], refused as f64);
     }
-}
-
-fn flag(is: bool) -> f64 {
-    f64::from(u8::from(is))
 }

@@ -46,6 +46,7 @@
 //!
 //! `docs/events.md` in the repository explains each metric.
 
+mod collector;
 mod gather;
 mod store;
 #[cfg(test)]

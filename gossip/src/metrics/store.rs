@@ -1,13 +1,12 @@
 //! The metrics of a node that has an external store.
 
 use super::Kind;
-use super::gather::Collector;
+use super::collector::{Collector, flag};
 use crate::store::StoreStatus;
 
 const REQUESTS: (&str, &str) = ("gossip_store_requests_total", "Requests to the store");
 
 pub(super) fn collect(all: &mut Collector, status: &StoreStatus) {
-    let flag = |is: bool| f64::from(u8::from(is));
     all.gauge(
         "gossip_store_up",
         "0 while this node's requests to the store fail",

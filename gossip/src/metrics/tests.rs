@@ -50,7 +50,7 @@ fn the_text_is_what_prometheus_reads() {
 #[test]
 fn every_counter_is_exported() {
     let counted = |counters: &Counters| {
-        let mut all = super::gather::Collector::default();
+        let mut all = super::collector::Collector::default();
         super::gather::collect_counters(&mut all, counters);
         Metrics(all.0)
     };

@@ -138,7 +138,8 @@ fn false_notices_are_caught() {
         run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
         // A false notice also makes observers suspect a healthy node, which another checker would report first.
         let mut run = Run::new(&scenario, false, mutation);
-        let mut checks = (gossip_sim::decided::NoTwoInQuorum::default(), gossip_sim::exits::CommandsAreAlone);
+        let mut checks =
+            (gossip_sim::decided::NoTwoInQuorum::default(), gossip_sim::commands::CommandsAreAlone);
         let what = std::iter::from_fn(|| {
             let touched = run.advance()?;
             Some(touched.iter().find_map(|(host, events)| {

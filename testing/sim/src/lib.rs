@@ -24,6 +24,7 @@ pub mod campaign;
 pub mod check;
 pub mod checks;
 pub mod clocks;
+pub mod commands;
 pub mod cpu;
 pub mod decided;
 pub mod exits;
@@ -50,6 +51,7 @@ pub mod tamper;
 pub mod told;
 pub mod traffic;
 pub mod world;
+pub mod writers;
 pub mod writes;
 
 /// Nanoseconds of true time, which no host can see.

@@ -1,58 +1,17 @@
-//! Writes to the nodes' key/value state during a run, and the checkers of its replication.
+//! The checkers of the replication of key/value state.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::hash::{DefaultHasher, Hash as _, Hasher as _};
-use std::time::Duration;
+use std::collections::BTreeMap;
 
-use gossip::state::{Batch, MemberState, Status};
+use gossip::state::{MemberState, Status};
 use gossip::wire::Minor;
 use gossip::{Event, NodeId};
 
-use super::Nanos;
 use super::check::Check;
 use super::fault::Scenario;
 use super::host::Host;
 use super::rng::Rng;
 use super::world::World;
-
-/// The application on each host, and all that it has written.
-#[derive(Debug, Clone)]
-pub struct Writers {
-    rng: Rng,
-    until: Nanos,
-    next: BTreeMap<usize, Nanos>,
-    /// The version that each host's own state had last, with the run of its node.
-    versions: BTreeMap<usize, (u64, u64)>,
-    /// Every state that a member has had: its version, and a hash of its contents.
-    history: BTreeSet<(NodeId, u64, u64)>,
-}
-
-fn contents(state: &MemberState) -> u64 {
-    let mut hasher = DefaultHasher::new();
-    state.iter().for_each(|entry| entry.hash(&mut hasher));
-    hasher.finish()
-}
-
-fn own(host: &Host) -> Option<&MemberState> {
-    host.node.as_ref()?.state()?.of(&host.id)
-}
-
-impl Writers {
-    /// Sets, removes and lets expire a few of forty keys. Some values need several datagrams.
-    fn batch(&mut self, interval: Nanos) -> Batch {
-        let rng = &mut self.rng;
-        (0..rng.between(1, 12)).fold(Batch::new(), |batch, _| {
-            let key = format!("key/{}", rng.index(40));
-            let words = if rng.chance(0.02) { 400 } else { 1 };
-            let value: Vec<u8> = (0..words).flat_map(|_| rng.word().to_le_bytes()).collect();
-            match rng.index(4) {
-                0 => batch.remove(key),
-                1 => batch.set_with_ttl(key, value, Duration::from_nanos(rng.between(0, 30 * interval))),
-                _ => batch.set(key, value),
-            }
-        })
-    }
-}
+use super::writers::{Writers, contents, own};
 
 impl World {
     /// Makes two hosts in three write to their state now and then, until the scenario's faults are over.
@@ -60,24 +19,6 @@ impl World {
         let (next, versions, history) = Default::default();
         self.writers =
             Some(Writers { rng: Rng::new(!scenario.seed), until: scenario.calm, next, versions, history });
-    }
-
-    /// Lets a host's application write if that is due, and records the host's own state.
-    pub(super) fn run_writer(&mut self, index: usize) {
-        let (now, interval) = (self.now, self.interval());
-        let (Some(writers), host) = (&mut self.writers, &mut self.hosts[index]) else { return };
-        if index % 3 != 2 && now < writers.until && writers.next.get(&index).is_none_or(|&at| at <= now) {
-            writers.next.insert(index, now + writers.rng.between(0, 80 * interval));
-            let (now, batch) = (host.now(now), writers.batch(interval));
-            // A node that is leaving refuses, as does one of an earlier release.
-            _ = host.node.as_mut().filter(|_| !host.paused).map(|node| node.write_state(now, &batch));
-        }
-        if let Some(state) = own(host)
-            && writers.versions.insert(index, (host.starts, state.version()))
-                != Some((host.starts, state.version()))
-        {
-            writers.history.insert((host.id.clone(), state.version(), contents(state)));
-        }
     }
 }
 

@@ -2,8 +2,11 @@
 
 mod disks;
 mod encryption;
+mod exits;
 pub mod refusals;
+mod run_queue;
 pub mod snapshot;
+mod writes;
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -23,9 +26,9 @@ use super::host::{Host, Packet, SOCKET_BUFFER};
 use super::network::Network;
 use super::recorder::Recorder;
 use super::rng::Rng;
-use super::state::Writers;
 use super::tamper::Tamper;
 use super::traffic::Traffic;
+use super::writers::Writers;
 use super::{MS, Nanos};
 
 /// A scheduled event.

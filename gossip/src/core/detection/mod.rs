@@ -18,6 +18,7 @@ mod probe_state;
 mod probing;
 pub(crate) mod reachability_check;
 mod recent_lateness;
+mod refusal_state;
 mod refusals;
 mod retired_peers;
 mod suspicion;

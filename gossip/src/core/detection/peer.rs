@@ -7,7 +7,7 @@ use super::detector::Detector;
 use super::heartbeat_rate::HeartbeatRate;
 use super::heartbeat_schedule::Turn;
 use super::probe_state::Probe;
-use super::refusals::Refusals;
+use super::refusal_state::Refusals;
 use crate::core::peer_clock::PeerClock;
 use crate::core::types::identity::{Incarnation, InstanceId, Key};
 use crate::core::types::opinion::{Doubt, Level, Opinion, SuspicionReason};

@@ -1,0 +1,27 @@
+//! Builds a list of metrics.
+
+use super::{Kind, Metric};
+
+#[derive(Default)]
+pub(super) struct Collector(pub(super) Vec<Metric>);
+
+impl Collector {
+    pub(super) fn add(
+        &mut self,
+        kind: Kind,
+        (name, help): (&'static str, &'static str),
+        labels: &[(&'static str, &str)],
+        value: f64,
+    ) {
+        let labels = labels.iter().map(|(label, of)| (*label, (*of).to_owned())).collect();
+        self.0.push(Metric { name, help, kind, labels, value });
+    }
+
+    pub(super) fn gauge(&mut self, name: &'static str, help: &'static str, value: f64) {
+        self.add(Kind::Gauge, (name, help), &[], value);
+    }
+}
+
+pub(super) fn flag(is: bool) -> f64 {
+    f64::from(u8::from(is))
+}
