@@ -26,5 +26,5 @@ pub(crate) fn is_state_message(plain: &[u8]) -> bool {
     const DELTA: u8 = 12;
     const MORE: u8 = 5;
     let kinds = super::state::Message::KINDS;
-    matches!(plain.get(usize::from(KIND_AT)..), Some(&[DELTA, MORE, kind, ..]) if kinds.contains(&kind.into()))
+    matches!(plain.get(usize::from(KIND_AT)..), Some(&[DELTA, MORE, kind, ..]) if kinds.contains(&u16::from(kind)))
 }
