@@ -8,7 +8,7 @@ use rand::SeedableRng as _;
 use rand::rngs::SmallRng;
 
 use super::claim::{Claim, Judgement};
-use super::fleet::{self, Call, Fleet, Peer, System};
+use super::fleet::{self, Fleet, Launch, Peer, System};
 use super::network::{Backend, Network};
 use super::observe::Log;
 use super::scenario::{Need, Scenario, Setting, Stage};
@@ -213,7 +213,7 @@ impl Run {
         repeat: usize,
         progress: &ProgressBar,
     ) -> anyhow::Result<Log> {
-        let mut call = Call::plain(nodes, SEEDS, VOTERS);
+        let mut call = Launch::plain(nodes, SEEDS, VOTERS);
         let leases = system.is_ours() && system.has_verdicts();
         call.writes = leases;
         (scenario.call)(&mut call);

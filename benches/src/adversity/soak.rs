@@ -48,7 +48,7 @@ pub(crate) fn scenario() -> Scenario {
 }
 
 fn play(stage: &mut Stage) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     stage.measure("soak from");
     let length = stage.setting.longest.saturating_sub(MARGIN).as_secs_f64();
     let begun = stage.now();
@@ -100,12 +100,12 @@ fn one_fault(stage: &mut Stage) -> anyhow::Result<()> {
             let cut = fine.both_ways(one, other, Impairment::Cut);
             stage.fault_excusing("bad link", cut, Default::default())?;
             stage.wait(seconds);
-            return stage.mend("bad link");
+            return stage.heal("bad link");
         }
     };
     stage.fault(&text, links)?;
     stage.wait(seconds);
-    stage.mend(&text)
+    stage.heal(&text)
 }
 
 /// The next random fault.

@@ -5,8 +5,8 @@ use crate::adversity::observe::{LeaseState, Line, Log, name};
 
 impl Claim {
     /// No node is suspended, declared dead or isolated.
-    pub(crate) fn nobody_condemned() -> Self {
-        Self::new("nobody is suspended, declared dead or isolated", nobody_condemned).about_verdicts()
+    pub(crate) fn no_node_suspended() -> Self {
+        Self::new("nobody is suspended, declared dead or isolated", no_node_suspended).about_verdicts()
     }
 
     /// Every holder keeps its lease until it releases it.
@@ -16,11 +16,11 @@ impl Claim {
 }
 
 /// Checks that no node is suspended, declared dead, or left without a majority that vouches for it.
-fn nobody_condemned(log: &Log) -> Judgement {
+fn no_node_suspended(log: &Log) -> Judgement {
     if !log.speaks_of_verdicts() {
         return Judgement::Open("nobody speaks of verdicts".into());
     }
-    let condemned = log.said().find_map(|(at, by, line)| match line {
+    let suspended = log.said().find_map(|(at, by, line)| match line {
         Line::Verdict { target, verdict, .. } if matches!(verdict.as_str(), "suspended" | "dead") => {
             Some(format!("{} reports that {} is {verdict} at {at:.1} s", name(by), name(*target)))
         }
@@ -29,7 +29,7 @@ fn nobody_condemned(log: &Log) -> Judgement {
         }
         _ => None,
     });
-    match condemned {
+    match suspended {
         Some(what) => Judgement::Broken(what),
         None => Judgement::Held("no suspension, no death, nobody isolated".into()),
     }
@@ -65,15 +65,15 @@ mod tests {
     #[test]
     fn a_suspension_and_a_node_that_steps_down_are_caught() {
         let mut log = healthy(3);
-        assert!(matches!(nobody_condemned(&log), Judgement::Open(_)));
+        assert!(matches!(no_node_suspended(&log), Judgement::Open(_)));
         log.verdict(1.0, 0, 1, "alive", 0);
         log.standing(1.0, 0, "in_quorum");
-        assert!(!nobody_condemned(&log).is_broken());
+        assert!(!no_node_suspended(&log).is_broken());
         log.standing(5.0, 0, "isolated");
-        assert!(nobody_condemned(&log).is_broken());
+        assert!(no_node_suspended(&log).is_broken());
         let mut log = healthy(3);
         log.verdict(5.0, 0, 1, "suspended", 3);
-        assert!(nobody_condemned(&log).is_broken());
+        assert!(no_node_suspended(&log).is_broken());
     }
 
     #[test]

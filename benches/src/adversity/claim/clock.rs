@@ -1,7 +1,7 @@
 //! Claims about wall clocks that are changed while nodes run.
 
 use super::{Claim, Judgement, counted};
-use crate::adversity::observe::{Deed, Line, Log, name};
+use crate::adversity::observe::{Action, Line, Log, name};
 
 impl Claim {
     /// Each step of a node's wall clock shows in what the node writes.
@@ -36,8 +36,8 @@ impl Claim {
 fn steps_reported(log: &Log) -> Judgement {
     let (mut steps, mut slowest) = (0, 0.0_f64);
     let witnesses = if log.full_mesh { log.nodes - 1 } else { WITNESSES };
-    for (at, deed) in log.deeds() {
-        let &Deed::ClockStepped { node, ahead_s: 1.. } = deed else { continue };
+    for (at, action) in log.actions() {
+        let &Action::ClockStepped { node, ahead_s: 1.. } = action else { continue };
         steps += 1;
         let said = log.said().filter(|(t, _, line)| *t >= at && **line == Line::ClockOff(node));
         let mut said: Vec<(f64, usize)> = said.map(|(t, by, _)| (t - at, by)).collect();
@@ -61,8 +61,8 @@ fn steps_reported(log: &Log) -> Judgement {
 fn right_clocks_trusted(log: &Log) -> Judgement {
     // Since when a node's clock has been right, if it is.
     let right = |node: usize, at: f64| {
-        let steps = log.deeds().filter_map(|(t, deed)| match deed {
-            Deed::ClockStepped { node: of, ahead_s } if *of == node && t <= at => Some((t, *ahead_s)),
+        let steps = log.actions().filter_map(|(t, action)| match action {
+            Action::ClockStepped { node: of, ahead_s } if *of == node && t <= at => Some((t, *ahead_s)),
             _ => None,
         });
         match steps.last() {
@@ -94,12 +94,12 @@ const IN_HAND_S: f64 = 0.5;
 /// peer's agent reports. If the process does not see the step, the scenario tests nothing.
 fn steps_show(log: &Log) -> Judgement {
     let (mut steps, mut shown, mut slowest) = (0, 0, 0.0_f64);
-    for (at, deed) in log.deeds() {
-        let &Deed::ClockStepped { node, ahead_s } = deed else { continue };
+    for (at, action) in log.actions() {
+        let &Action::ClockStepped { node, ahead_s } = action else { continue };
         steps += 1;
         let again =
-            |t: f64, d: &Deed| t > at && matches!(d, Deed::ClockStepped { node: n, .. } if *n == node);
-        let until = log.deeds().find(|(t, d)| again(*t, d)).map_or(f64::INFINITY, |(t, _)| t);
+            |t: f64, d: &Action| t > at && matches!(d, Action::ClockStepped { node: n, .. } if *n == node);
+        let until = log.actions().find(|(t, d)| again(*t, d)).map_or(f64::INFINITY, |(t, _)| t);
         let signs = log.said().filter_map(|(t, by, line)| match line {
             Line::Wrote { ahead_s, .. } | Line::Clock { ahead_s } if by == node && t >= at && t < until => {
                 Some((t, *ahead_s))
@@ -146,8 +146,8 @@ mod tests {
     fn a_step_that_does_not_show_is_caught() {
         let judged = |writes: &[(f64, usize, i64)]| {
             let mut log = healthy(3);
-            log.did(5.0, Deed::ClockStepped { node: 0, ahead_s: 3600 });
-            log.did(9.0, Deed::ClockStepped { node: 0, ahead_s: 0 });
+            log.did(5.0, Action::ClockStepped { node: 0, ahead_s: 3600 });
+            log.did(9.0, Action::ClockStepped { node: 0, ahead_s: 0 });
             for &(at, by, ahead_s) in writes {
                 log.says(at, by, Line::Wrote { name: "lock".into(), token: 1, admitted: true, ahead_s });
             }
@@ -165,8 +165,8 @@ mod tests {
     fn a_wrong_clock_has_to_be_reported_soon_and_a_right_one_must_not_be() {
         let judged = |said: &[(f64, usize)]| {
             let mut log = healthy(5);
-            log.did(5.0, Deed::ClockStepped { node: 0, ahead_s: 3600 });
-            log.did(9.0, Deed::ClockStepped { node: 0, ahead_s: 0 });
+            log.did(5.0, Action::ClockStepped { node: 0, ahead_s: 3600 });
+            log.did(9.0, Action::ClockStepped { node: 0, ahead_s: 0 });
             said.iter().for_each(|&(at, by)| log.says(at, by, Line::ClockOff(0)));
             (steps_reported(&log).is_broken(), right_clocks_trusted(&log).is_broken())
         };
@@ -185,7 +185,7 @@ mod tests {
     fn a_peer_says_what_its_clock_shows() {
         let judged = |said: &[(f64, i64)]| {
             let mut log = healthy(3);
-            log.did(5.0, Deed::ClockStepped { node: 0, ahead_s: 3600 });
+            log.did(5.0, Action::ClockStepped { node: 0, ahead_s: 3600 });
             for &(at, ahead_s) in said {
                 log.says(at, 0, Line::Clock { ahead_s });
             }

@@ -1,7 +1,7 @@
 //! Claims about what a node costs, and about its process: it neither ends nor complains unexpectedly.
 
 use super::{Claim, Judgement};
-use crate::adversity::observe::{BareLoops, Cost, Deed, Line, Log, costs, name};
+use crate::adversity::observe::{Action, BareLoops, Cost, Line, Log, costs, name};
 
 impl Claim {
     /// The mean CPU time of a node is at most this fraction of a bare loop's.
@@ -9,7 +9,7 @@ impl Claim {
         let text = format!(
             "a node takes at most {share} of the CPU time of a loop beside it that only exchanges heartbeats with 19 others"
         );
-        Self::new(text, move |log| of_bare_loop(log, share)).about_processor()
+        Self::new(text, move |log| of_bare_loop(log, share)).about_cpu()
     }
 
     /// Nodes with a quota of CPU time are held back in at least this share of all periods.
@@ -19,9 +19,9 @@ impl Claim {
     }
 
     /// The mean share of one CPU that a node takes.
-    pub(crate) fn processor_percent(percent: f64) -> Self {
+    pub(crate) fn cpu_percent_within(percent: f64) -> Self {
         let text = format!("a node takes at most {percent} % of a processor");
-        Self::new(text, move |log| processor(log, percent)).about_processor()
+        Self::new(text, move |log| processor(log, percent)).about_cpu()
     }
 
     /// The mean traffic that a node sends, with all headers, as the kernel counts it.
@@ -166,8 +166,8 @@ fn overflows(log: &Log, datagrams: u64) -> Judgement {
 }
 
 fn no_surprise(log: &Log) -> Judgement {
-    let ended = log.deeds().find_map(|(at, deed)| match *deed {
-        Deed::Ended(node) if !evicted(log, node, at) => {
+    let ended = log.actions().find_map(|(at, action)| match *action {
+        Action::Ended(node) if !evicted(log, node, at) => {
             Some(format!("{} ended by itself at {at:.1} s", name(node)))
         }
         _ => None,
@@ -191,7 +191,7 @@ fn no_surprise(log: &Log) -> Judgement {
     match ended.or(said) {
         Some(what) => Judgement::Broken(what),
         None => {
-            let starts = log.deeds().filter(|(_, deed)| matches!(deed, Deed::Started(_))).count();
+            let starts = log.actions().filter(|(_, action)| matches!(action, Action::Started(_))).count();
             Judgement::Held(format!("{starts} processes"))
         }
     }
@@ -199,29 +199,30 @@ fn no_surprise(log: &Log) -> Judgement {
 
 /// Whether the harness had done something to any node by then. Voters that were, are to be reported.
 fn somebody_was_harmed(log: &Log, at: f64) -> bool {
-    log.deeds().take_while(|(t, _)| *t <= at).any(|(_, deed)| {
+    log.actions().take_while(|(t, _)| *t <= at).any(|(_, action)| {
         matches!(
-            deed,
-            Deed::Killed(_)
-                | Deed::Wiped(_)
-                | Deed::Dismissed(_)
-                | Deed::Ended(_)
-                | Deed::Stopped(_)
-                | Deed::FaultBegins(_)
+            action,
+            Action::Killed(_)
+                | Action::Wiped(_)
+                | Action::Dismissed(_)
+                | Action::Ended(_)
+                | Action::Stopped(_)
+                | Action::FaultBegins(_)
         )
     })
 }
 
 /// Whether the harness has filled this node's disk.
 fn disk_is_full(log: &Log, node: usize, at: f64) -> bool {
-    log.deeds().take_while(|(t, _)| *t <= at).any(|(_, deed)| {
-        matches!(deed, Deed::FaultBegins(fault) if fault.text == super::FULL_DISK && fault.sick.contains(&node))
+    log.actions().take_while(|(t, _)| *t <= at).any(|(_, action)| {
+        matches!(action, Action::FaultBegins(fault) if fault.text == super::FULL_DISK && fault.sick.contains(&node))
     })
 }
 
 /// Whether the node had reported, in the incarnation that ended at this moment, that it is evicted. It must then step down.
 fn evicted(log: &Log, node: usize, at: f64) -> bool {
-    let started = log.deeds().filter(|(t, d)| *t < at && **d == Deed::Started(node)).map(|(t, _)| t).last();
+    let started =
+        log.actions().filter(|(t, d)| *t < at && **d == Action::Started(node)).map(|(t, _)| t).last();
     log.said().any(|(t, by, line)| {
         by == node
             && t >= started.unwrap_or(0.0)
@@ -315,19 +316,19 @@ mod tests {
     #[test]
     fn a_process_that_ends_or_complains_is_caught() {
         let mut log = healthy(3);
-        log.did(5.0, Deed::Killed(0));
+        log.did(5.0, Action::Killed(0));
         assert!(!no_surprise(&log).is_broken());
         log.says(5.9, 1, Line::Standing { standing: "evicted".into() });
-        log.did(6.0, Deed::Ended(1));
+        log.did(6.0, Action::Ended(1));
         assert!(!no_surprise(&log).is_broken(), "it had to");
-        log.did(7.0, Deed::Started(1));
-        log.did(8.0, Deed::Ended(1));
+        log.did(7.0, Action::Started(1));
+        log.did(8.0, Action::Ended(1));
         assert!(no_surprise(&log).is_broken(), "that was another incarnation");
         let full = |sick: usize| {
             let mut log = healthy(3);
             let text = super::super::FULL_DISK.to_owned();
             let fault = crate::adversity::observe::Fault { text, sick: [sick].into(), ..Default::default() };
-            log.did(5.0, Deed::FaultBegins(fault));
+            log.did(5.0, Action::FaultBegins(fault));
             log.says(6.0, 1, Line::Complaint("ERROR gossip.storage_failed: no space left".into()));
             no_surprise(&log).is_broken()
         };
@@ -337,7 +338,7 @@ mod tests {
         log.says(4.0, 1, silent());
         assert!(no_surprise(&log).is_broken(), "nothing had happened to n1");
         let mut log = healthy(3);
-        log.did(5.0, Deed::Killed(0));
+        log.did(5.0, Action::Killed(0));
         log.says(6.0, 1, silent());
         assert!(!no_surprise(&log).is_broken());
         for line in [Line::Complaint("panicked".into()), Line::Error("unknown command".into())] {

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use fencing_gate::{FencingGate, Token};
 
 use super::{Claim, Judgement};
-use crate::adversity::observe::{Deed, LeaseState, Line, Log, OVERSLEPT_S, Quorum, What, name};
+use crate::adversity::observe::{Action, LONG_PAUSE_S, LeaseState, Line, Log, Quorum, What, name};
 
 impl Claim {
     /// No two nodes hold the lease at once.
@@ -132,9 +132,9 @@ pub(super) fn holds(log: &Log) -> Vec<Hold> {
             // from the moment when it releases it.
             What::GivesBack { node, lease } => close(&mut open, (*node, lease.clone()), entry.at),
             What::Did(
-                Deed::Killed(node) | Deed::Dismissed(node) | Deed::Ended(node) | Deed::Stopped(node),
+                Action::Killed(node) | Action::Dismissed(node) | Action::Ended(node) | Action::Stopped(node),
             ) => {
-                let stopped = matches!(entry.what, What::Did(Deed::Stopped(_)));
+                let stopped = matches!(entry.what, What::Did(Action::Stopped(_)));
                 let keys: Vec<_> = open.keys().filter(|(by, _)| by == node).cloned().collect();
                 for key in keys {
                     if stopped {
@@ -146,7 +146,7 @@ pub(super) fn holds(log: &Log) -> Vec<Hold> {
                     asleep.retain(|(by, _), ()| by != node);
                 }
             }
-            What::Said { by, line: Line::Paused { seconds }, .. } if *seconds > OVERSLEPT_S => {
+            What::Said { by, line: Line::Paused { seconds }, .. } if *seconds > LONG_PAUSE_S => {
                 let held = open.iter().filter(|((node, _), _)| node == by);
                 let held: Vec<_> = held.map(|(key, (from, _))| (key.clone(), *from)).collect();
                 for (key, from) in held {
@@ -154,7 +154,7 @@ pub(super) fn holds(log: &Log) -> Vec<Hold> {
                     open.insert(key, (entry.at, None));
                 }
             }
-            What::Did(Deed::Continued(node)) => {
+            What::Did(Action::Continued(node)) => {
                 let keys: Vec<_> = asleep.keys().filter(|(by, _)| by == node).cloned().collect();
                 for key in keys {
                     asleep.remove(&key);
@@ -213,9 +213,10 @@ const IN_HAND_S: f64 = 0.1;
 /// lease checks, by one clock. The order is that in which the writes reached the storage, whose gate admitted or refused each.
 fn writes_in_turn(log: &Log) -> Judgement {
     let mut turns = Turns::new();
-    let stops: Vec<(f64, &Deed)> = log.deeds().filter(|(_, deed)| matches!(deed, Deed::Stopped(_))).collect();
+    let stops: Vec<(f64, &Action)> =
+        log.actions().filter(|(_, action)| matches!(action, Action::Stopped(_))).collect();
     let stopped =
-        |by, at| stops.iter().any(|(t, d)| **d == Deed::Stopped(by) && (at..at + IN_HAND_S).contains(t));
+        |by, at| stops.iter().any(|(t, d)| **d == Action::Stopped(by) && (at..at + IN_HAND_S).contains(t));
     let (mut writes, mut refused) = (0, 0);
     for (at, by, line) in log.said() {
         let Line::Wrote { name: lease, token, admitted, .. } = line else { continue };
@@ -319,8 +320,8 @@ fn used(log: &Log, tokens: usize) -> Judgement {
 }
 
 fn used_after_all(log: &Log) -> Judgement {
-    let deeds = log.deeds().filter(|(_, deed)| !matches!(deed, Deed::Mark(_)));
-    let over = deeds.map(|(at, _)| at).fold(0.0, f64::max);
+    let actions = log.actions().filter(|(_, action)| !matches!(action, Action::Mark(_)));
+    let over = actions.map(|(at, _)| at).fold(0.0, f64::max);
     let written: BTreeSet<u64> = log
         .said()
         .filter_map(|(_, _, line)| if let Line::Wrote { token, .. } = line { Some(*token) } else { None })
@@ -331,7 +332,7 @@ fn used_after_all(log: &Log) -> Judgement {
     });
     match granted {
         Some((at, by, _)) => {
-            Judgement::Held(format!("to {} {:.2} s after the last deed", name(by), at - over))
+            Judgement::Held(format!("to {} {:.2} s after the last action", name(by), at - over))
         }
         None => Judgement::Broken(format!("to nobody who wrote, from {over:.1} s on")),
     }
@@ -369,10 +370,10 @@ fn passes(log: &Log, seconds: f64) -> Judgement {
     let holds = holds(log);
     let mut longest: f64 = 0.0;
     let mut times = 0;
-    for (at, deed) in log.deeds() {
-        let gone = |by: usize| match deed {
-            Deed::Killed(node) | Deed::Stopped(node) => *node == by,
-            Deed::FaultBegins(fault) => fault.excused.iter().any(|(observer, _)| *observer == by),
+    for (at, action) in log.actions() {
+        let gone = |by: usize| match action {
+            Action::Killed(node) | Action::Stopped(node) => *node == by,
+            Action::FaultBegins(fault) => fault.excused.iter().any(|(observer, _)| *observer == by),
             _ => false,
         };
         let Some(lost) = holds.iter().find(|h| h.from < at && h.until >= at && gone(h.by)) else { continue };

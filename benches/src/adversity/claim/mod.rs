@@ -31,7 +31,7 @@ pub(crate) struct Claim {
     text: Cow<'static, str>,
     judge: Arc<dyn Fn(&Log) -> Judgement + Send + Sync>,
     about_verdicts: bool,
-    about_processor: bool,
+    about_cpu: bool,
 }
 
 /// The result of judging a claim.
@@ -50,7 +50,7 @@ impl Claim {
         text: impl Into<Cow<'static, str>>,
         judge: impl Fn(&Log) -> Judgement + Send + Sync + 'static,
     ) -> Self {
-        Self { text: text.into(), judge: Arc::new(judge), about_verdicts: false, about_processor: false }
+        Self { text: text.into(), judge: Arc::new(judge), about_verdicts: false, about_cpu: false }
     }
 
     /// The claim is about verdicts or leases, and makes no sense for systems without a quorum.
@@ -59,8 +59,8 @@ impl Claim {
     }
 
     /// The claim is about CPU time, of which a node needs more while other programs keep the machine busy.
-    fn about_processor(self) -> Self {
-        Self { about_processor: true, ..self }
+    fn about_cpu(self) -> Self {
+        Self { about_cpu: true, ..self }
     }
 
     /// The claims that must hold in every scenario.
@@ -93,7 +93,7 @@ impl Claim {
 
     /// Whether the claim is about CPU time, and so cannot be judged on a busy machine.
     pub(crate) fn needs_quiet_machine(&self) -> bool {
-        self.about_processor
+        self.about_cpu
     }
 
     /// Judges a finished log.

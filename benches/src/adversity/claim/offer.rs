@@ -50,20 +50,20 @@ fn running_on_offer(log: &Log, limit_s: f64) -> Judgement {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::adversity::observe::{Deed, Line, OFFERS_WATCHED};
+    use crate::adversity::observe::{Action, Line, OFFERS_WATCHED};
 
     /// n1 and n2 start and offer each other from 0.5 s on. At 10 s n2 is killed and n3 starts. The log ends at 30 s.
     fn churn(later: &[(f64, usize, Line)], offer: fn(usize) -> Line) -> Log {
         let mut log = Log::new(3, 32);
-        log.did(0.0, Deed::Mark(OFFERS_WATCHED));
+        log.did(0.0, Action::Mark(OFFERS_WATCHED));
         for node in 0..2 {
-            log.did(0.0, Deed::Started(node));
+            log.did(0.0, Action::Started(node));
             log.says(0.5, node, offer(1 - node));
         }
-        log.did(10.0, Deed::Killed(1));
-        log.did(10.0, Deed::Started(2));
+        log.did(10.0, Action::Killed(1));
+        log.did(10.0, Action::Started(2));
         later.iter().for_each(|(at, by, line)| log.says(*at, *by, line.clone()));
-        log.did(30.0, Deed::Mark("end"));
+        log.did(30.0, Action::Mark("end"));
         log.sort();
         log
     }

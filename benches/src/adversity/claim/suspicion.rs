@@ -2,7 +2,7 @@
 
 use super::{Claim, Judgement, counted, median};
 use crate::adversity::observe::{
-    self, Deed, Line, Log, Presence, detections, known_by_all, mistakes, name, notices, recoveries,
+    self, Action, Line, Log, Presence, detections, known_by_all, mistakes, name, notices, recoveries,
 };
 
 impl Claim {
@@ -157,10 +157,11 @@ fn no_mistake_lasts(log: &Log, longest: f64) -> Judgement {
 fn wakes_without_accusing(log: &Log) -> Judgement {
     let presence = Presence::of(log);
     let mut wakings = 0;
-    for (at, deed) in log.deeds() {
-        let &Deed::Continued(sleeper) = deed else { continue };
+    for (at, action) in log.actions() {
+        let &Action::Continued(sleeper) = action else { continue };
         wakings += 1;
-        let next_fault = log.deeds().find(|(t, deed)| *t > at && matches!(deed, Deed::FaultBegins(_)));
+        let next_fault =
+            log.actions().find(|(t, action)| *t > at && matches!(action, Action::FaultBegins(_)));
         let until = next_fault.map_or(f64::INFINITY, |(t, _)| t).min(at + AWAKE_S);
         let accused = log.said().find_map(|(t, by, line)| match *line {
             Line::Suspected(target)
@@ -183,9 +184,9 @@ fn wakes_without_accusing(log: &Log) -> Judgement {
 
 fn knows_of_its_pause(log: &Log) -> Judgement {
     let mut said = Vec::new();
-    for (at, deed) in log.deeds() {
-        let &Deed::Continued(sleeper) = deed else { continue };
-        let stopped = log.deeds().filter(|(t, d)| *t < at && **d == Deed::Stopped(sleeper)).last();
+    for (at, action) in log.actions() {
+        let &Action::Continued(sleeper) = action else { continue };
+        let stopped = log.actions().filter(|(t, d)| *t < at && **d == Action::Stopped(sleeper)).last();
         let length = at - stopped.map_or(at, |(t, _)| t);
         let heard = log.said().find_map(|(t, by, line)| match line {
             Line::Paused { seconds } if by == sleeper && (at..at + AWAKE_S).contains(&t) => Some(*seconds),
@@ -243,11 +244,13 @@ fn all_known(log: &Log, seconds: f64) -> Judgement {
 
 fn leaves_unsuspected(log: &Log) -> Judgement {
     let mut leavers = 0;
-    for (at, deed) in log.deeds() {
-        let &Deed::Dismissed(leaver) = deed else { continue };
+    for (at, action) in log.actions() {
+        let &Action::Dismissed(leaver) = action else { continue };
         leavers += 1;
-        let back =
-            log.deeds().find(|(t, d)| *t > at && **d == Deed::Started(leaver)).map_or(log.end(), |(t, _)| t);
+        let back = log
+            .actions()
+            .find(|(t, d)| *t > at && **d == Action::Started(leaver))
+            .map_or(log.end(), |(t, _)| t);
         let accused = log.said().find(|(t, _, line)| {
             (at..=back).contains(t) && matches!(line, Line::Suspected(target) if *target == leaver)
         });
@@ -274,7 +277,7 @@ mod tests {
     #[test]
     fn a_late_or_missing_detection_is_caught() {
         let mut log = healthy(4);
-        log.did(5.0, Deed::Killed(0));
+        log.did(5.0, Action::Killed(0));
         log.all_say(5.4, 0, Line::Suspected);
         assert!(matches!(detected(&log, 1.0, 0.6), Judgement::Held(_)));
         assert!(detected(&log, 0.3, 0.3).is_broken(), "too late for all");
@@ -283,10 +286,10 @@ mod tests {
         assert!(all_know(&log, 390.0, 500.0).is_broken() && all_know(&log, 500.0, 390.0).is_broken());
 
         let mut log = healthy(4);
-        log.did(5.0, Deed::Killed(0));
+        log.did(5.0, Action::Killed(0));
         log.says(5.4, 1, Line::Suspected(0));
         log.says(5.4, 2, Line::Suspected(0));
-        log.did(9.0, Deed::Started(0));
+        log.did(9.0, Action::Started(0));
         // A suspicion after the restart comes too late.
         log.says(9.1, 3, Line::Suspected(0));
         let Judgement::Broken(why) = detected(&log, 1.0, 0.6) else { panic!("n4 was blind") };
@@ -304,13 +307,13 @@ mod tests {
         assert!(!no_mistake_lasts(&log, 0.6).is_broken());
         // A suspicion that is never taken back lasts to the end of the log.
         log.says(6.0, 2, Line::Suspected(1));
-        log.did(20.0, Deed::Mark("end"));
+        log.did(20.0, Action::Mark("end"));
         assert!(no_mistake_lasts(&log, 10.0).is_broken());
 
         let mut log = healthy(3);
         log.fault(4.0, &[(0, 1)]);
         log.says(5.0, 0, Line::Suspected(1));
-        log.did(8.0, Deed::FaultEnds("trouble".into()));
+        log.did(8.0, Action::FaultEnds("trouble".into()));
         log.says(9.0, 0, Line::Trusted(1));
         assert!(!no_mistake_lasts(&log, 0.0).is_broken());
         // The fault did not affect the other direction, nor this one later.
@@ -324,7 +327,7 @@ mod tests {
         for (slow, by, of, broken) in [(true, 0, 1, false), (true, 1, 0, true), (false, 0, 1, true)] {
             let mut log = healthy(3);
             let fault = observe::Fault { text: "quota".into(), sick: [1].into(), slow, ..Default::default() };
-            log.did(4.0, Deed::FaultBegins(fault));
+            log.did(4.0, Action::FaultBegins(fault));
             log.says(5.0, by, Line::Suspected(of));
             log.says(6.0, by, Line::Trusted(of));
             assert_eq!(no_mistake_lasts(&log, 0.5).is_broken(), broken);
@@ -340,8 +343,8 @@ mod tests {
                 log.verdict(4.0 + n as f64, 0, 2, verdict, n as u64 + 1);
             }
             log.says(4.0, 1, Line::Suspected(2));
-            log.did(8.0, Deed::Killed(2));
-            log.did(20.0, Deed::Mark("end"));
+            log.did(8.0, Action::Killed(2));
+            log.did(20.0, Action::Mark("end"));
             assert_eq!(detected(&log, 1.0, 0.6).is_broken(), broken, "{verdicts:?}");
         }
     }
@@ -350,8 +353,8 @@ mod tests {
     fn a_fault_that_is_not_noticed_is_caught() {
         let mut log = healthy(3);
         log.fault(4.0, &[(0, 1)]);
-        log.did(8.0, Deed::FaultEnds("trouble".into()));
-        log.did(20.0, Deed::Mark("end"));
+        log.did(8.0, Action::FaultEnds("trouble".into()));
+        log.did(20.0, Action::Mark("end"));
         assert!(noticed(&log, 2.0).is_broken());
         // In a large cluster, a node may hear of the decision before it suspects the node itself.
         for full_mesh in [false, true] {
@@ -359,13 +362,13 @@ mod tests {
             told.full_mesh = full_mesh;
             told.fault(4.0, &[(0, 1)]);
             told.verdict(4.5, 0, 1, "dead", 1);
-            told.did(8.0, Deed::FaultEnds("trouble".into()));
+            told.did(8.0, Action::FaultEnds("trouble".into()));
             assert_eq!(noticed(&told, 2.0).is_broken(), full_mesh);
         }
         let mut log = healthy(3);
-        log.did(4.0, Deed::Stopped(1));
+        log.did(4.0, Action::Stopped(1));
         log.all_say(5.0, 1, Line::Suspected);
-        log.did(9.0, Deed::Continued(1));
+        log.did(9.0, Action::Continued(1));
         assert!(!noticed(&log, 2.0).is_broken() && noticed(&log, 0.5).is_broken());
         assert!(matches!(noticed(&healthy(3), 2.0), Judgement::Open(_)));
     }
@@ -374,10 +377,10 @@ mod tests {
     fn the_time_that_cutting_links_takes_is_not_held_against_nodes() {
         let mut log = healthy(3);
         log.fault(5.0, &[(0, 1)]);
-        log.did(5.0, Deed::Mark(LINKS_CHANGE));
-        log.did(6.5, Deed::Mark(LINKS_ARE_SET));
+        log.did(5.0, Action::Mark(LINKS_CHANGE));
+        log.did(6.5, Action::Mark(LINKS_ARE_SET));
         log.says(7.0, 0, Line::Suspected(1));
-        log.did(15.0, Deed::FaultEnds("trouble".into()));
+        log.did(15.0, Action::FaultEnds("trouble".into()));
         assert!(!noticed(&log, 0.6).is_broken());
         assert!(noticed(&log, 0.4).is_broken());
     }
@@ -385,9 +388,9 @@ mod tests {
     #[test]
     fn an_accusation_on_waking_is_caught() {
         let mut log = healthy(3);
-        log.did(5.0, Deed::Stopped(0));
+        log.did(5.0, Action::Stopped(0));
         log.all_say(5.5, 0, Line::Suspected);
-        log.did(10.0, Deed::Continued(0));
+        log.did(10.0, Action::Continued(0));
         log.all_say(10.2, 0, Line::Trusted);
         assert!(!wakes_without_accusing(&log).is_broken());
         assert!(knows_of_its_pause(&log).is_broken(), "it does not say so");
@@ -400,8 +403,8 @@ mod tests {
     #[test]
     fn who_has_woken_up_and_is_cut_off_then_may_accuse() {
         let mut log = healthy(3);
-        log.did(5.0, Deed::Stopped(0));
-        log.did(6.0, Deed::Continued(0));
+        log.did(5.0, Action::Stopped(0));
+        log.did(6.0, Action::Continued(0));
         log.fault(8.0, &[(0, 1)]);
         log.says(8.5, 0, Line::Suspected(1));
         assert!(!wakes_without_accusing(&log).is_broken());
@@ -410,8 +413,8 @@ mod tests {
     #[test]
     fn a_wrong_length_of_a_pause_is_caught() {
         let mut log = healthy(2);
-        log.did(5.0, Deed::Stopped(0));
-        log.did(10.0, Deed::Continued(0));
+        log.did(5.0, Action::Stopped(0));
+        log.did(10.0, Action::Continued(0));
         log.says(10.1, 0, Line::Paused { seconds: 1.0 });
         assert!(knows_of_its_pause(&log).is_broken());
     }
@@ -421,8 +424,8 @@ mod tests {
         let mut log = healthy(3);
         log.fault(4.0, &[(0, 1)]);
         log.says(5.0, 0, Line::Suspected(1));
-        log.did(8.0, Deed::FaultEnds("trouble".into()));
-        log.did(20.0, Deed::Mark("end"));
+        log.did(8.0, Action::FaultEnds("trouble".into()));
+        log.did(20.0, Action::Mark("end"));
         let Judgement::Broken(why) = recovers(&log, 30.0) else { panic!("it never came back") };
         assert_eq!(why, "not all trust each other within 12.0 s from 8.0 s on (n1 of n2)");
         log.says(21.0, 0, Line::Trusted(1));
@@ -435,8 +438,8 @@ mod tests {
         assert!(!all_known(&healthy(3), 0.6).is_broken());
         assert!(all_known(&healthy(3), 0.1).is_broken());
         let mut log = healthy(3);
-        log.did(5.0, Deed::Killed(2));
-        log.did(6.0, Deed::Started(2));
+        log.did(5.0, Action::Killed(2));
+        log.did(6.0, Action::Started(2));
         log.says(6.5, 2, Line::Joined { target: 0, incarnation: 1 });
         assert!(all_known(&log, 10.0).is_broken());
         log.says(6.6, 2, Line::Joined { target: 1, incarnation: 1 });
@@ -446,7 +449,7 @@ mod tests {
     #[test]
     fn a_suspicion_of_a_leaver_is_caught() {
         let mut log = healthy(3);
-        log.did(5.0, Deed::Dismissed(1));
+        log.did(5.0, Action::Dismissed(1));
         log.says(5.1, 0, Line::Left(1));
         assert!(!leaves_unsuspected(&log).is_broken());
         log.says(5.9, 2, Line::Suspected(1));
@@ -462,7 +465,7 @@ mod tests {
             for (_, target) in pairs {
                 log.says(5.4, 2, Line::Unsure(*target));
             }
-            log.did(15.0, Deed::FaultEnds("trouble".into()));
+            log.did(15.0, Action::FaultEnds("trouble".into()));
             assert_eq!(noticed(&log, 2.0).is_broken(), broken);
         }
     }

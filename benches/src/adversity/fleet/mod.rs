@@ -42,7 +42,7 @@ use wall_clock::WallClocks;
 
 /// How the nodes of a scenario are started.
 #[derive(Debug, Clone)]
-pub(crate) struct Call {
+pub(crate) struct Launch {
     pub(crate) nodes: usize,
     pub(crate) seeds: Seeds,
     /// Whether our nodes have a data directory.
@@ -70,7 +70,7 @@ pub(crate) enum Seeds {
     Newest(usize),
 }
 
-impl Call {
+impl Launch {
     /// The usual way to start nodes.
     pub(crate) fn plain(nodes: usize, seeds: usize, voters: usize) -> Self {
         Self {
@@ -92,7 +92,7 @@ impl Call {
 pub(crate) struct Fleet {
     system: System,
     network: Network,
-    call: Call,
+    call: Launch,
     processes: ::fleet::Fleet,
     clocks: Option<WallClocks>,
     /// When the processes' fleet was created, by the wall clock, which all processes can read.
@@ -106,7 +106,7 @@ pub(crate) struct Fleet {
 }
 
 impl Fleet {
-    pub(crate) fn new(system: System, network: Network, call: Call) -> anyhow::Result<Self> {
+    pub(crate) fn new(system: System, network: Network, call: Launch) -> anyhow::Result<Self> {
         let data = tempfile::Builder::new()
             .prefix("adversity-")
             .tempdir()
@@ -142,7 +142,7 @@ impl Fleet {
         self.call.voters.min(self.call.nodes)
     }
 
-    pub(crate) fn call_mut(&mut self) -> &mut Call {
+    pub(crate) fn launch_mut(&mut self) -> &mut Launch {
         &mut self.call
     }
 

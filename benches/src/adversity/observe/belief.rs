@@ -1,6 +1,6 @@
 //! What each node thought of every other over time, according to its own lines.
 
-use super::{Deed, Line, Log, What};
+use super::{Action, Line, Log, What};
 
 /// What one node thinks of another.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -38,7 +38,7 @@ pub(crate) struct Beliefs {
     /// By observer and target: the incarnation of the target that the observer has met and does not consider gone.
     met: Vec<Option<u64>>,
     /// For each node, its current incarnation as it reports itself. 0 for systems that do not number incarnations.
-    lives: Vec<u64>,
+    incarnations: Vec<u64>,
 }
 
 /// A period in which an observer suspected a target.
@@ -58,14 +58,17 @@ impl Beliefs {
             nodes: log.nodes,
             changes: vec![Vec::new(); pairs],
             met: vec![None; pairs],
-            lives: vec![0; log.nodes],
+            incarnations: vec![0; log.nodes],
         };
         for entry in &log.entries {
             match &entry.what {
                 What::Said { by, line, .. } => beliefs.hear(entry.at, *by, line),
                 // What a process thought is lost when it ends.
                 What::Did(
-                    Deed::Started(node) | Deed::Killed(node) | Deed::Dismissed(node) | Deed::Ended(node),
+                    Action::Started(node)
+                    | Action::Killed(node)
+                    | Action::Dismissed(node)
+                    | Action::Ended(node),
                 ) => {
                     beliefs.forget(entry.at, *node);
                 }
@@ -79,10 +82,10 @@ impl Beliefs {
     pub(crate) fn hear(&mut self, at: f64, by: usize, line: &Line) {
         let (target, held) = match *line {
             // The others only know its previous incarnation, until they report that they have met this one.
-            Line::Started { incarnation } => return self.live_anew(at, by, incarnation),
+            Line::Started { incarnation } => return self.start_incarnation(at, by, incarnation),
             Line::Suspected(target) => (target, Held::Suspect),
             Line::Trusted(target) => {
-                let life = self.lives[target];
+                let life = self.incarnations[target];
                 self.met(by, target).get_or_insert(life);
                 (target, Held::Trust)
             }
@@ -122,8 +125,8 @@ impl Beliefs {
         }
     }
 
-    fn live_anew(&mut self, at: f64, node: usize, incarnation: u64) {
-        self.lives[node] = incarnation;
+    fn start_incarnation(&mut self, at: f64, node: usize, incarnation: u64) {
+        self.incarnations[node] = incarnation;
         self.forget(at, node);
         for observer in 0..self.nodes {
             if matches!(self.now(observer, node), Held::Met | Held::Trust) {
@@ -141,7 +144,7 @@ impl Beliefs {
     /// What an observer thinks of a target about which it has no opinion.
     fn acquaintance(&self, observer: usize, target: usize) -> Held {
         let met = self.met[observer * self.nodes + target];
-        if met.is_some_and(|life| life >= self.lives[target]) { Held::Met } else { Held::Nothing }
+        if met.is_some_and(|life| life >= self.incarnations[target]) { Held::Met } else { Held::Nothing }
     }
 
     fn set(&mut self, at: f64, observer: usize, target: usize, held: Held) {
@@ -248,8 +251,8 @@ mod tests {
             log.says(0.4, by, Line::Joined { target, incarnation: 0 });
             log.says(0.4, by, Line::Trusted(target));
         }
-        log.did(5.0, Deed::Killed(1));
-        log.did(5.1, Deed::Started(1));
+        log.did(5.0, Action::Killed(1));
+        log.did(5.1, Action::Started(1));
         log.says(5.2, 1, Line::Started { incarnation: 0 });
         let beliefs = Beliefs::of(&log);
         assert_eq!((beliefs.now(0, 1), beliefs.now(1, 0)), (Held::Trust, Held::Nothing));

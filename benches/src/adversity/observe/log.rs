@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::Line;
 
 /// From here on a pause can cost a node its lease, or its incarnation. Vouchers last twice as long.
-pub(crate) const OVERSLEPT_S: f64 = 0.5;
+pub(crate) const LONG_PAUSE_S: f64 = 0.5;
 
 /// Everything that happened, oldest first. Times are seconds since the beginning of the scenario.
 #[derive(Debug, Default)]
@@ -30,7 +30,7 @@ pub(crate) enum What {
         line: Line,
         raw: String,
     },
-    Did(Deed),
+    Did(Action),
     /// The usage of a process, read from `/proc`.
     Sampled {
         node: usize,
@@ -80,7 +80,7 @@ pub(crate) struct BareLoops {
 
 /// Something done to the processes or to their network.
 #[derive(Debug, Clone, PartialEq)]
-pub(crate) enum Deed {
+pub(crate) enum Action {
     Started(usize),
     /// The node got SIGKILL.
     Killed(usize),
@@ -109,7 +109,7 @@ pub(crate) enum Deed {
 pub(crate) const LINKS_CHANGE: &str = "links change";
 pub(crate) const LINKS_ARE_SET: &str = "links are set";
 
-impl Deed {
+impl Action {
     /// A short text for people.
     pub(crate) fn text(&self) -> String {
         match self {
@@ -179,9 +179,9 @@ impl Log {
         })
     }
 
-    pub(crate) fn deeds(&self) -> impl Iterator<Item = (f64, &Deed)> {
+    pub(crate) fn actions(&self) -> impl Iterator<Item = (f64, &Action)> {
         self.entries.iter().filter_map(|entry| match &entry.what {
-            What::Did(deed) => Some((entry.at, deed)),
+            What::Did(action) => Some((entry.at, action)),
             _ => None,
         })
     }
@@ -231,9 +231,9 @@ impl Log {
     }
 
     /// Whether a node, as it says itself, was not run at this moment or until so many seconds before, though nobody had stopped it.
-    pub(crate) fn overslept(&self, node: usize, at: f64, before_s: f64) -> bool {
+    pub(crate) fn was_paused(&self, node: usize, at: f64, before_s: f64) -> bool {
         self.said().any(|(awake, by, line)| match line {
-            Line::Paused { seconds } if by == node && *seconds > OVERSLEPT_S => {
+            Line::Paused { seconds } if by == node && *seconds > LONG_PAUSE_S => {
                 (awake - seconds..awake + before_s).contains(&at)
             }
             _ => false,
@@ -250,13 +250,13 @@ impl Log {
 
     /// Whether any process was kept from writing its lines in time.
     pub(crate) fn lines_come_late(&self) -> bool {
-        self.deeds().any(|(_, deed)| matches!(deed, Deed::FaultBegins(fault) if fault.slow))
+        self.actions().any(|(_, action)| matches!(action, Action::FaultBegins(fault) if fault.slow))
     }
 
     /// Whether this node was kept from writing its lines in time.
     pub(crate) fn is_slow(&self, node: usize) -> bool {
         let slows = |fault: &Fault| fault.slow && fault.sick.contains(&node);
-        self.deeds().any(|(_, deed)| matches!(deed, Deed::FaultBegins(fault) if slows(fault)))
+        self.actions().any(|(_, action)| matches!(action, Action::FaultBegins(fault) if slows(fault)))
     }
 
     /// Whether the log contains verdicts, so that claims about them can be judged.

@@ -2,7 +2,7 @@
 
 use super::belief::Suspicion;
 use super::log::Sample;
-use super::{Beliefs, Deed, Held, LINKS_ARE_SET, LINKS_CHANGE, Line, Log, Presence};
+use super::{Action, Beliefs, Held, LINKS_ARE_SET, LINKS_CHANGE, Line, Log, Presence};
 
 /// A suspicion this soon after a node continued, or after a fault ended, does not count against the observer: it may have been
 /// right when its cause arose. [`recoveries`](super::recoveries) checks that it ends.
@@ -24,11 +24,11 @@ pub(crate) struct Detection {
 pub(crate) fn detections(log: &Log) -> Vec<Detection> {
     let (presence, beliefs) = (Presence::of(log), Beliefs::of(log));
     let mut detections = Vec::new();
-    for (at, deed) in log.deeds() {
-        let &Deed::Killed(target) = deed else { continue };
+    for (at, action) in log.actions() {
+        let &Action::Killed(target) = action else { continue };
         let until = log
-            .deeds()
-            .find(|(t, deed)| *t > at && **deed == Deed::Started(target))
+            .actions()
+            .find(|(t, action)| *t > at && **action == Action::Started(target))
             .map_or(log.end(), |(t, _)| t);
         let after = (0..log.nodes)
             .filter(|&o| o != target && presence.runs_throughout(o, at, until))
@@ -88,7 +88,7 @@ fn first_told(log: &Log, observer: usize, target: usize, from: f64, until: f64) 
 
 /// How the survivors learnt that the quorum had declared a killed node dead.
 #[derive(Debug)]
-pub(crate) struct Burial {
+pub(crate) struct DeathReports {
     pub(crate) target: usize,
     pub(crate) at: f64,
     /// The seconds until the last survivor suspected the node. `None` if one never did while it was down.
@@ -98,12 +98,12 @@ pub(crate) struct Burial {
 }
 
 /// All kills of nodes that stayed away for at least `away_s`.
-pub(crate) fn burials(log: &Log, away_s: f64) -> Vec<Burial> {
+pub(crate) fn death_reports(log: &Log, away_s: f64) -> Vec<DeathReports> {
     let presence = Presence::of(log);
-    let mut burials = Vec::new();
+    let mut death_reports = Vec::new();
     for detection in detections(log) {
         let (target, at) = (detection.target, detection.at);
-        let back = log.deeds().find(|(t, deed)| *t > at && **deed == Deed::Started(target));
+        let back = log.actions().find(|(t, action)| *t > at && **action == Action::Started(target));
         let until = back.map_or(log.end(), |(t, _)| t);
         if until - at < away_s {
             continue;
@@ -125,9 +125,9 @@ pub(crate) fn burials(log: &Log, away_s: f64) -> Vec<Burial> {
             .iter()
             .map(|(_, after)| *after)
             .try_fold(0.0, |last: f64, after| after.map(|after| last.max(after)));
-        burials.push(Burial { target, at, detected, after });
+        death_reports.push(DeathReports { target, at, detected, after });
     }
-    burials
+    death_reports
 }
 
 /// How an observer noticed that it could not hear a node any more, because of a fault or because the node was stopped.
@@ -149,18 +149,18 @@ pub(crate) struct Notice {
 pub(crate) fn notices(log: &Log) -> Vec<Notice> {
     let (presence, beliefs) = (Presence::of(log), Beliefs::of(log));
     let mut notices = Vec::new();
-    for (at, deed) in log.deeds() {
-        let (pairs, end): (Vec<(usize, usize)>, Deed) = match deed {
-            Deed::FaultBegins(fault) => {
-                (fault.excused.iter().copied().collect(), Deed::FaultEnds(fault.text.clone()))
+    for (at, action) in log.actions() {
+        let (pairs, end): (Vec<(usize, usize)>, Action) = match action {
+            Action::FaultBegins(fault) => {
+                (fault.excused.iter().copied().collect(), Action::FaultEnds(fault.text.clone()))
             }
-            Deed::Stopped(node) => {
-                ((0..log.nodes).filter(|o| o != node).map(|o| (o, *node)).collect(), Deed::Continued(*node))
+            Action::Stopped(node) => {
+                ((0..log.nodes).filter(|o| o != node).map(|o| (o, *node)).collect(), Action::Continued(*node))
             }
             _ => continue,
         };
-        let until = log.deeds().find(|(t, d)| *t > at && **d == end).map_or(log.end(), |(t, _)| t);
-        let sure_from = links_set(log, at, deed);
+        let until = log.actions().find(|(t, d)| *t > at && **d == end).map_or(log.end(), |(t, _)| t);
+        let sure_from = links_set(log, at, action);
         let hears_nobody =
             |o: usize| pairs.iter().filter(|(observer, _)| *observer == o).count() + 1 == log.nodes;
         for &(observer, target) in &pairs {
@@ -184,10 +184,10 @@ pub(crate) fn notices(log: &Log) -> Vec<Notice> {
 }
 
 /// When the links of a fault that began at `at` were set, or `at` if it changed none.
-fn links_set(log: &Log, at: f64, fault: &Deed) -> f64 {
-    let mut next = log.deeds().skip_while(|(t, deed)| *t < at || *deed != fault).skip(1);
-    let changes = next.next().is_some_and(|(_, deed)| *deed == Deed::Mark(LINKS_CHANGE));
-    next.find(|(_, deed)| changes && **deed == Deed::Mark(LINKS_ARE_SET)).map_or(at, |(t, _)| t)
+fn links_set(log: &Log, at: f64, fault: &Action) -> f64 {
+    let mut next = log.actions().skip_while(|(t, action)| *t < at || *action != fault).skip(1);
+    let changes = next.next().is_some_and(|(_, action)| *action == Action::Mark(LINKS_CHANGE));
+    next.find(|(_, action)| changes && **action == Action::Mark(LINKS_ARE_SET)).map_or(at, |(t, _)| t)
 }
 
 /// A suspicion of a node that ran and could be reached.
@@ -237,10 +237,10 @@ struct Excuses {
 impl Excuses {
     fn of(log: &Log) -> Self {
         let mut faults: Vec<(f64, f64, super::Fault)> = Vec::new();
-        for (at, deed) in log.deeds() {
-            match deed {
-                Deed::FaultBegins(fault) => faults.push((at, f64::INFINITY, fault.clone())),
-                Deed::FaultEnds(text) => {
+        for (at, action) in log.actions() {
+            match action {
+                Action::FaultBegins(fault) => faults.push((at, f64::INFINITY, fault.clone())),
+                Action::FaultEnds(text) => {
                     for (_, until, _) in faults.iter_mut().filter(|(_, _, f)| f.text == *text) {
                         *until = until.min(at);
                     }
@@ -288,16 +288,17 @@ pub(crate) fn costs(log: &Log) -> Vec<Cost> {
 /// The costs of the node's process that was measured for the longest time. Earlier and later processes of the same node are not
 /// mixed in.
 fn cost(log: &Log, node: usize) -> Option<Cost> {
-    let starts = log.deeds().filter(|(_, deed)| **deed == Deed::Started(node)).map(|(at, _)| at);
+    let starts = log.actions().filter(|(_, action)| **action == Action::Started(node)).map(|(at, _)| at);
     let starts: Vec<f64> = starts.collect();
-    let lives = (0..starts.len()).map(|i| (starts[i], starts.get(i + 1).copied().unwrap_or(f64::INFINITY)));
+    let incarnations =
+        (0..starts.len()).map(|i| (starts[i], starts.get(i + 1).copied().unwrap_or(f64::INFINITY)));
     let looked_at = |(from, until): (f64, f64)| {
         let of_it = log.samples().filter(|(at, n, _)| *n == node && (from..until).contains(at));
         let samples: Vec<(f64, &Sample)> = of_it.map(|(at, _, sample)| (at, sample)).collect();
         Some((*samples.first()?, *samples.last()?))
     };
     let length = |(first, last): &((f64, &Sample), (f64, &Sample))| last.0 - first.0;
-    let longest = lives.filter_map(looked_at).max_by(|a, b| length(a).total_cmp(&length(b)));
+    let longest = incarnations.filter_map(looked_at).max_by(|a, b| length(a).total_cmp(&length(b)));
     let ((from, first), (to, last)) = longest?;
     let span = to - from;
     if span <= 0.0 {
@@ -341,8 +342,8 @@ mod tests {
         let sample = |resident_kb, cpu_s| Sample { resident_kb, cpu_s, ..Sample::default() };
         log.sample(1.0, 0, sample(5_000, 0.0));
         log.sample(21.0, 0, sample(7_000, 2.0));
-        log.did(22.0, Deed::Killed(0));
-        log.did(23.0, Deed::Started(0));
+        log.did(22.0, Action::Killed(0));
+        log.did(23.0, Action::Started(0));
         log.sample(24.0, 0, sample(5_000, 0.0));
         log.sample(30.0, 0, sample(5_100, 3.0));
         let cost = &costs(&log)[0];

@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use super::{Deed, Line, Log, What};
+use super::{Action, Line, Log, What};
 
 /// The offers of a log in which no name is started twice.
 #[derive(Debug, Default)]
@@ -50,12 +50,12 @@ impl Offers {
         let watched = log
             .entries
             .iter()
-            .skip_while(|entry| !matches!(entry.what, What::Did(Deed::Mark(OFFERS_WATCHED))));
+            .skip_while(|entry| !matches!(entry.what, What::Did(Action::Mark(OFFERS_WATCHED))));
         for entry in watched {
             let at = entry.at;
             match &entry.what {
-                What::Did(Deed::Started(node)) => _ = offers.ran.insert(*node, at..f64::INFINITY),
-                What::Did(Deed::Killed(node) | Deed::Ended(node)) => {
+                What::Did(Action::Started(node)) => _ = offers.ran.insert(*node, at..f64::INFINITY),
+                What::Did(Action::Killed(node) | Action::Ended(node)) => {
                     (0..log.nodes).for_each(|target| offers.set(at, *node, target, false));
                     offers.ran.entry(*node).and_modify(|ran| ran.end = ran.end.min(at));
                 }

@@ -1,6 +1,6 @@
 //! Tells which process ran when, according to what the harness did to it.
 
-use super::{Deed, Log};
+use super::{Action, Log};
 
 /// The state that the harness has put a process into.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -19,11 +19,11 @@ pub(crate) struct Presence {
 impl Presence {
     pub(crate) fn of(log: &Log) -> Self {
         let mut changes = vec![Vec::new(); log.nodes];
-        for (at, deed) in log.deeds() {
-            let (node, state) = match *deed {
-                Deed::Started(node) | Deed::Continued(node) => (node, State::Running),
-                Deed::Killed(node) | Deed::Dismissed(node) | Deed::Ended(node) => (node, State::Down),
-                Deed::Stopped(node) => (node, State::Stopped),
+        for (at, action) in log.actions() {
+            let (node, state) = match *action {
+                Action::Started(node) | Action::Continued(node) => (node, State::Running),
+                Action::Killed(node) | Action::Dismissed(node) | Action::Ended(node) => (node, State::Down),
+                Action::Stopped(node) => (node, State::Stopped),
                 _ => continue,
             };
             changes[node].push((at, state));

@@ -1,8 +1,8 @@
-//! Tells what the quorum decided and who was able to decide, as far as lines and deeds show.
+//! Tells what the quorum decided and who was able to decide, as far as lines and actions show.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Deed, LINKS_ARE_SET, LINKS_CHANGE, Line, Log, Presence, View, What};
+use super::{Action, LINKS_ARE_SET, LINKS_CHANGE, Line, Log, Presence, View, What};
 
 /// A decision that a node is dead.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -40,7 +40,7 @@ impl Death {
         let mut life = None;
         for entry in log.entries.iter().take_while(|entry| entry.at < self.at) {
             match &entry.what {
-                What::Did(Deed::Started(node)) if *node == self.target => life = None,
+                What::Did(Action::Started(node)) if *node == self.target => life = None,
                 What::Said { by, line: Line::Started { incarnation }, .. } if *by == self.target => {
                     life = Some(*incarnation);
                 }
@@ -71,9 +71,9 @@ impl<'a> Quorum<'a> {
             }
         }
         let mut wiped: Vec<(usize, f64, f64)> = log
-            .deeds()
-            .filter_map(|(at, deed)| match *deed {
-                Deed::Wiped(node) => Some((node, at, f64::INFINITY)),
+            .actions()
+            .filter_map(|(at, action)| match *action {
+                Action::Wiped(node) => Some((node, at, f64::INFINITY)),
                 _ => None,
             })
             .collect();
@@ -114,8 +114,8 @@ impl<'a> Quorum<'a> {
     /// some moment within `within` seconds before `at`. `None` if those voters are not known.
     pub(crate) fn could_decide(&self, epoch: u64, by: usize, at: f64, within: f64) -> Option<bool> {
         let voters = self.voters_before(epoch)?;
-        let deeds = self.log.deeds().map(|(t, _)| t).filter(|t| (at - within..=at).contains(t));
-        let mut moments = deeds.chain([at - within, at]);
+        let actions = self.log.actions().map(|(t, _)| t).filter(|t| (at - within..=at).contains(t));
+        let mut moments = actions.chain([at - within, at]);
         Some(moments.any(|moment| {
             let able = voters.iter().filter(|voter| self.is_able(**voter, by, moment)).count();
             able > voters.len() / 2
@@ -126,8 +126,8 @@ impl<'a> Quorum<'a> {
     /// before `at`. Also true if those voters are not known: then nothing excuses a verdict.
     pub(crate) fn hears(&self, epoch: u64, node: usize, at: f64, within: f64) -> bool {
         let Some(voters) = self.voters_before(epoch) else { return true };
-        let deeds = self.log.deeds().map(|(t, _)| t).filter(|t| (at - within..=at).contains(t));
-        let mut moments = deeds.chain([at - within, at]);
+        let actions = self.log.actions().map(|(t, _)| t).filter(|t| (at - within..=at).contains(t));
+        let mut moments = actions.chain([at - within, at]);
         moments.all(|moment| {
             let reached = voters.iter().filter(|voter| !apart(self.log, **voter, node, moment)).count();
             reached > voters.len() / 2
@@ -146,12 +146,12 @@ impl<'a> Quorum<'a> {
 fn apart(log: &Log, a: usize, b: usize, at: f64) -> bool {
     let mut faults: Vec<&super::Fault> = Vec::new();
     let mut changing = false;
-    for (_, deed) in log.deeds().take_while(|(t, _)| *t <= at) {
-        match deed {
-            Deed::FaultBegins(fault) => faults.push(fault),
-            Deed::FaultEnds(text) => faults.retain(|fault| fault.text != *text),
-            Deed::Mark(LINKS_CHANGE) => changing = true,
-            Deed::Mark(LINKS_ARE_SET) => changing = false,
+    for (_, action) in log.actions().take_while(|(t, _)| *t <= at) {
+        match action {
+            Action::FaultBegins(fault) => faults.push(fault),
+            Action::FaultEnds(text) => faults.retain(|fault| fault.text != *text),
+            Action::Mark(LINKS_CHANGE) => changing = true,
+            Action::Mark(LINKS_ARE_SET) => changing = false,
             _ => {}
         }
     }

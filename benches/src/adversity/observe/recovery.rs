@@ -1,8 +1,8 @@
 //! Measures how soon all nodes trust each other again after a fault or a restart, and how soon all have met.
 
-use super::{Beliefs, Deed, Line, Log, Presence, What};
+use super::{Action, Beliefs, Line, Log, Presence, What};
 
-/// Deeds closer together than this count as one, for example when all nodes are started.
+/// Actions closer together than this count as one, for example when all nodes are started.
 const TOGETHER_S: f64 = 1.0;
 /// How long all nodes must keep trusting each other to count as recovered. A node that wakes up may trust all others at first,
 /// and suspect them after that.
@@ -24,17 +24,17 @@ pub(crate) struct Recovery {
 pub(crate) fn recoveries(log: &Log) -> Vec<Recovery> {
     let (presence, beliefs) = (Presence::of(log), Beliefs::of(log));
     let mut started = vec![false; log.nodes];
-    let mut ends = |deed: &Deed| match *deed {
-        Deed::Started(node) => std::mem::replace(&mut started[node], true),
-        Deed::Continued(_) | Deed::FaultEnds(_) => true,
+    let mut ends = |action: &Action| match *action {
+        Action::Started(node) => std::mem::replace(&mut started[node], true),
+        Action::Continued(_) | Action::FaultEnds(_) => true,
         _ => false,
     };
-    let deeds: Vec<(f64, bool)> =
-        log.deeds().filter(|(_, d)| !matches!(d, Deed::Mark(_))).map(|(at, d)| (at, ends(d))).collect();
+    let actions: Vec<(f64, bool)> =
+        log.actions().filter(|(_, d)| !matches!(d, Action::Mark(_))).map(|(at, d)| (at, ends(d))).collect();
     let mut recoveries = Vec::new();
-    for (i, &(from, end)) in deeds.iter().enumerate() {
-        let next = deeds.get(i + 1);
-        // If another deed follows at once, there is no time to recover.
+    for (i, &(from, end)) in actions.iter().enumerate() {
+        let next = actions.get(i + 1);
+        // If another action follows at once, there is no time to recover.
         if !end || next.is_some_and(|(at, _)| at - from < TOGETHER_S) {
             continue;
         }
@@ -74,13 +74,13 @@ fn all_well_from(beliefs: &Beliefs, nodes: &[usize], full_mesh: bool, from: f64,
 
 /// The seconds from the last start of a node until every running node had met every other. `None` if that never happened.
 pub(crate) fn known_by_all(log: &Log) -> Option<f64> {
-    let started = log.deeds().filter(|(_, d)| matches!(d, Deed::Started(_))).map(|(at, _)| at).last()?;
+    let started = log.actions().filter(|(_, d)| matches!(d, Action::Started(_))).map(|(at, _)| at).last()?;
     let nodes = Presence::of(log).running(started);
     let mut known = vec![false; log.nodes * log.nodes];
     let mut missing = nodes.len() * nodes.len().saturating_sub(1);
     for entry in &log.entries {
         match &entry.what {
-            What::Did(Deed::Started(node)) => {
+            What::Did(Action::Started(node)) => {
                 let row = &mut known[node * log.nodes..(node + 1) * log.nodes];
                 missing += row.iter().filter(|k| **k).count();
                 row.fill(false);
@@ -114,8 +114,8 @@ mod tests {
     fn the_first_start_is_nothing_to_recover_from_and_a_later_one_is() {
         let mut log = healthy(3);
         assert_eq!(seconds(&log), []);
-        log.did(5.0, Deed::Killed(2));
-        log.did(6.0, Deed::Started(2));
+        log.did(5.0, Action::Killed(2));
+        log.did(6.0, Action::Started(2));
         log.says(6.1, 2, Line::Started { incarnation: 2 });
         for (by, target) in [(0, 2), (1, 2), (2, 0), (2, 1)] {
             log.says(7.0, by, Line::Joined { target, incarnation: 2 });
@@ -132,11 +132,11 @@ mod tests {
     #[test]
     fn who_goes_on_and_then_accuses_all_has_not_recovered_before_it_takes_that_back() {
         let mut log = healthy(3);
-        log.did(5.0, Deed::Stopped(2));
-        log.did(7.0, Deed::Continued(2));
+        log.did(5.0, Action::Stopped(2));
+        log.did(7.0, Action::Continued(2));
         log.says(7.2, 2, Line::Suspected(0));
         log.says(7.9, 2, Line::Trusted(0));
-        log.did(20.0, Deed::Mark("end"));
+        log.did(20.0, Action::Mark("end"));
         let [Some(after)] = seconds(&log)[..] else { panic!("it has recovered") };
         assert!((after - 0.9).abs() < 1e-9, "{after}");
         // Recovery does not have to last for ever: a later suspicion is another matter.
@@ -153,12 +153,12 @@ mod tests {
         for by in [0, 1] {
             log.verdict(7.0, by, 2, "dead", 1);
         }
-        log.did(10.0, Deed::FaultEnds("trouble".into()));
+        log.did(10.0, Action::FaultEnds("trouble".into()));
         log.says(10.5, 2, Line::Started { incarnation: 2 });
         for (by, target, incarnation) in [(2, 0, 1), (2, 1, 1), (0, 2, 2)] {
             log.says(11.0, by, Line::Joined { target, incarnation });
         }
-        log.did(20.0, Deed::Mark("end"));
+        log.did(20.0, Action::Mark("end"));
         assert_eq!(seconds(&log), [None], "n2 has not met n3 again");
         log.says(12.0, 1, Line::Joined { target: 2, incarnation: 2 });
         assert_eq!(seconds(&log), [Some(2.0)]);

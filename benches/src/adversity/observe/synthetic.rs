@@ -1,13 +1,13 @@
 //! Hand-written logs for tests of claims and figures.
 
 use super::log::Sample;
-use super::{Deed, Fault, LeaseState, Line, Log, View, What};
+use super::{Action, Fault, LeaseState, Line, Log, View, What};
 
 /// A log in which all nodes observe each other, and have trusted each other since 0.5 s.
 pub(crate) fn healthy(nodes: usize) -> Log {
     let mut log = Log::new(nodes, 32);
     for node in 0..nodes {
-        log.did(0.0, Deed::Started(node));
+        log.did(0.0, Action::Started(node));
         log.says(0.1, node, Line::Started { incarnation: 1 });
     }
     for (observer, target) in (0..nodes).flat_map(|o| (0..nodes).map(move |t| (o, t))).filter(|(o, t)| o != t)
@@ -19,8 +19,8 @@ pub(crate) fn healthy(nodes: usize) -> Log {
 }
 
 impl Log {
-    pub(crate) fn did(&mut self, at: f64, deed: Deed) {
-        self.push(at, What::Did(deed));
+    pub(crate) fn did(&mut self, at: f64, action: Action) {
+        self.push(at, What::Did(action));
     }
 
     pub(crate) fn says(&mut self, at: f64, by: usize, line: Line) {
@@ -71,6 +71,6 @@ impl Log {
     pub(crate) fn fault(&mut self, at: f64, excused: &[(usize, usize)]) {
         let fault =
             Fault { text: "trouble".into(), excused: excused.iter().copied().collect(), ..Fault::default() };
-        self.did(at, Deed::FaultBegins(fault));
+        self.did(at, Action::FaultBegins(fault));
     }
 }

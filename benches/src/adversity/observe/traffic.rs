@@ -1,6 +1,6 @@
 //! The traffic of the survivors of a failure, over time.
 
-use super::log::{Deed, Log, Sent, What};
+use super::log::{Action, Log, Sent, What};
 
 /// Readings of [`Sent`], each with its time in seconds after the first kill. There is one before and one after it.
 #[derive(Debug, Clone, PartialEq)]
@@ -9,7 +9,7 @@ pub(crate) struct Traffic(Vec<(f64, Sent)>);
 impl Traffic {
     /// `None` unless traffic was watched for a second or more before a kill, and as long afterwards.
     pub(crate) fn of(log: &Log) -> Option<Self> {
-        let (killed, _) = log.deeds().find(|(_, deed)| matches!(deed, Deed::Killed(_)))?;
+        let (killed, _) = log.actions().find(|(_, action)| matches!(action, Action::Killed(_)))?;
         let readings = log.entries.iter().filter_map(|entry| match entry.what {
             What::Traffic(sent) => Some((entry.at - killed, sent)),
             _ => None,
@@ -74,7 +74,7 @@ mod tests {
             log.push(f64::from(half) / 2.0, What::Traffic(Sent { bytes: 100.0 * datagrams, datagrams }));
         }
         assert_eq!(Traffic::of(&log), None, "no node was killed");
-        log.did(10.0, Deed::Killed(1));
+        log.did(10.0, Action::Killed(1));
         log.sort();
         let traffic = Traffic::of(&log).unwrap();
         assert_eq!(traffic.idle(), Sent { bytes: 1_000.0, datagrams: 10.0 });

@@ -1,7 +1,7 @@
 //! CSV tables for other programs.
 
 use super::figures;
-use crate::adversity::observe::{burials, name};
+use crate::adversity::observe::{death_reports, name};
 use crate::adversity::run::{End, Outcome};
 use crate::table::table;
 
@@ -64,8 +64,8 @@ pub(super) fn verdicts(outcomes: &[Outcome]) -> Vec<u8> {
             continue;
         }
         let cell = |seconds: Option<f64>| seconds.map(|s| format!("{s:.4}")).unwrap_or_default();
-        for burial in burials(log, 0.0) {
-            for (survivor, after) in &burial.after {
+        for reports in death_reports(log, 0.0) {
+            for (survivor, after) in &reports.after {
                 let [scenario, system, repeat, nodes] = head(outcome);
                 rows.push([
                     scenario,
@@ -73,10 +73,10 @@ pub(super) fn verdicts(outcomes: &[Outcome]) -> Vec<u8> {
                     repeat,
                     nodes,
                     outcome.load.clone(),
-                    format!("{:.3}", burial.at),
-                    name(burial.target),
+                    format!("{:.3}", reports.at),
+                    name(reports.target),
                     name(*survivor),
-                    cell(burial.detected),
+                    cell(reports.detected),
                     cell(*after),
                 ]);
             }

@@ -2,8 +2,8 @@
 
 use crate::adversity::claim::{median, quantile};
 use crate::adversity::observe::{
-    Cost, Detection, Log, Offers, Traffic, accusations, burials, costs, detections, known_by_all, mistakes,
-    notices, recoveries,
+    Cost, Detection, Log, Offers, Traffic, accusations, costs, death_reports, detections, known_by_all,
+    mistakes, notices, recoveries,
 };
 
 /// One figure.
@@ -37,9 +37,9 @@ pub(super) fn of(log: &Log) -> Vec<Figure> {
     push("not detected", (!detections.is_empty()).then_some(blind as f64), "observers");
 
     if log.speaks_of_verdicts() {
-        let burials = burials(log, 0.0);
+        let death_reports = death_reports(log, 0.0);
         let mut after: Vec<f64> =
-            burials.iter().flat_map(|b| b.after.iter().filter_map(|(_, after)| *after)).collect();
+            death_reports.iter().flat_map(|b| b.after.iter().filter_map(|(_, after)| *after)).collect();
         push("dead median", median(&mut after), "s");
         push("dead p99", (!after.is_empty()).then(|| quantile(&after, 0.99)), "s");
         push("dead last", after.last().copied(), "s");

@@ -8,7 +8,7 @@ use serde_json::json;
 
 use crate::adversity::observe::{BareLoops, Log, What, name};
 
-/// Writes one line for each entry: `at` in seconds, then `by` and the original `line`, or the `deed`, or the `sample` of a node.
+/// Writes one line for each entry: `at` in seconds, then `by` and the original `line`, or the `action`, or the `sample` of a node.
 pub(super) fn packed(log: &Log) -> anyhow::Result<Vec<u8>> {
     let mut out = GzEncoder::new(Vec::new(), Compression::best());
     for entry in &log.entries {
@@ -37,7 +37,7 @@ pub(super) fn packed(log: &Log) -> anyhow::Result<Vec<u8>> {
             What::Traffic(sent) => {
                 json!({ "at": at, "sent": { "bytes": sent.bytes, "datagrams": sent.datagrams } })
             }
-            What::Did(deed) => json!({ "at": at, "deed": deed.text() }),
+            What::Did(action) => json!({ "at": at, "deed": action.text() }),
             What::Sampled { node, sample } => json!({
                 "at": at,
                 "node": name(*node),

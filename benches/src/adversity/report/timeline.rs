@@ -5,7 +5,7 @@
 use plotters::coord::Shift;
 use plotters::prelude::*;
 
-use crate::adversity::observe::{Beliefs, Deed, Held, Log, Presence, name};
+use crate::adversity::observe::{Action, Beliefs, Held, Log, Presence, name};
 
 type Area<'a> = DrawingArea<SVGBackend<'a>, Shift>;
 type Drawn<T = ()> = Result<T, DrawingAreaErrorKind<std::io::Error>>;
@@ -14,7 +14,7 @@ const FONT: &str = "sans-serif";
 const WIDTH: i32 = 1400;
 const LEFT: i32 = 110;
 const RIGHT: i32 = 20;
-/// The height above the rows, for title, explanation, legend and deeds.
+/// The height above the rows, for title, explanation, legend and actions.
 const TOP: i32 = 150;
 const BOTTOM: i32 = 34;
 const ROW: i32 = 15;
@@ -84,7 +84,7 @@ pub(super) fn draw(log: &Log, title: &str, about: &str, pairs: bool) -> Drawn<St
                 moments(&area, &beliefs, row, top, scale)?;
             }
         }
-        deeds(&area, log, y, scale)?;
+        actions(&area, log, y, scale)?;
         axis(&area, y, scale)?;
         area.present()?;
     }
@@ -224,11 +224,11 @@ fn absences(area: &Area<'_>, presence: &Presence, row: &Row, y: i32, scale: Scal
     Ok(())
 }
 
-/// Writes along the top what was done. Deeds at the same place share one text.
-fn deeds(area: &Area<'_>, log: &Log, bottom: i32, scale: Scale) -> Drawn {
+/// Writes along the top what was done. Actions at the same place share one text.
+fn actions(area: &Area<'_>, log: &Log, bottom: i32, scale: Scale) -> Drawn {
     let mut last: Option<i32> = None;
     let mut lane = 0;
-    for (at, deed) in log.deeds().filter(|(_, deed)| !matches!(deed, Deed::Mark(_))) {
+    for (at, action) in log.actions().filter(|(_, action)| !matches!(action, Action::Mark(_))) {
         let x = scale.x(at);
         area.draw(&PathElement::new(vec![(x, TOP - 4), (x, bottom)], BLACK.mix(0.35).stroke_width(1)))?;
         if last.is_some_and(|last| x - last < 3) {
@@ -237,7 +237,7 @@ fn deeds(area: &Area<'_>, log: &Log, bottom: i32, scale: Scale) -> Drawn {
         lane = if last.is_some_and(|last| x - last < 90) { (lane + 1) % 4 } else { 0 };
         last = Some(x);
         let at = ((x + 2).min(WIDTH - 90), TOP - 50 + lane * 11);
-        area.draw(&Text::new(deed.text(), at, (FONT, 10)))?;
+        area.draw(&Text::new(action.text(), at, (FONT, 10)))?;
     }
     Ok(())
 }
@@ -265,11 +265,11 @@ mod tests {
     #[test]
     fn every_state_has_its_colour() {
         let mut log = healthy(3);
-        log.did(5.0, Deed::Killed(1));
+        log.did(5.0, Action::Killed(1));
         log.says(6.0, 0, Line::Suspected(1));
         log.says(7.0, 2, Line::Unsure(1));
-        log.did(8.0, Deed::Stopped(2));
-        log.did(9.0, Deed::Continued(2));
+        log.did(8.0, Action::Stopped(2));
+        log.did(9.0, Action::Continued(2));
         for pairs in [true, false] {
             let svg = draw(&log, "title", "about", pairs).unwrap();
             assert!(svg.contains("title") && svg.contains("kill n2") && !svg.contains("NaN"));
@@ -287,7 +287,7 @@ mod tests {
             doubts(&Beliefs::of(log), &Presence::of(log)).into_iter().map(|row| row.label).collect()
         };
         let mut log = healthy(10);
-        log.did(5.0, Deed::Killed(1));
+        log.did(5.0, Action::Killed(1));
         log.all_say(5.5, 1, Line::Suspected);
         assert!(
             labels(&log).is_empty() && !draw(&log, "title", "about", false).unwrap().contains("n1 of n3")
@@ -317,7 +317,7 @@ mod tests {
         let mut log = healthy(2);
         log.says(50.0, 0, Line::Suspected(1));
         log.says(50.000_1, 0, Line::Trusted(1));
-        log.did(100.0, Deed::Mark("end"));
+        log.did(100.0, Action::Mark("end"));
         let svg = draw(&log, "title", "about", true).unwrap();
         assert_eq!(svg.matches("#D55E00").count(), 1, "only the legend has it");
     }

@@ -1,7 +1,7 @@
 //! A cluster without voters or disks whose nodes are replaced under new names, as pods are.
 
 use super::{Claim, Scenario, Stage};
-use crate::adversity::fleet::{Call, Seeds, State};
+use crate::adversity::fleet::{Launch, Seeds, State};
 use crate::adversity::observe::Offers;
 
 /// How many nodes run at a time.
@@ -28,7 +28,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         )
         .nodes(RUNNING * (ROUNDS + 1))
         .uncontested()
-        .called(|call| *call = Call { seeds: Seeds::Newest(3), disks: false, ..Call::plain(call.nodes, 0, 0) }),
+        .called(|call| *call = Launch { seeds: Seeds::Newest(3), disks: false, ..Launch::plain(call.nodes, 0, 0) }),
     ]
 }
 

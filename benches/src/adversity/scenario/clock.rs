@@ -24,7 +24,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
                 Claim::steps_show(),
                 Claim::steps_reported(),
                 Claim::mistakes_end_within_s(0.0),
-                Claim::nobody_condemned(),
+                Claim::no_node_suspended(),
                 Claim::leases_kept(),
                 Claim::lease_used(2),
             ],
@@ -36,7 +36,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         Scenario::new(
             "clock-second",
             "the wall clock of one host after the other is set forward by a second, and back after 5 s",
-            vec![Claim::steps_reported(), Claim::mistakes_end_within_s(0.0), Claim::nobody_condemned()],
+            vec![Claim::steps_reported(), Claim::mistakes_end_within_s(0.0), Claim::no_node_suspended()],
             clock_second,
         )
         .needs(Need::Faketime)
@@ -48,7 +48,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
 }
 
 fn clock_second(stage: &mut Stage) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     for node in [VOTER, stage.nodes() - 1] {
         stage.wait(1.0);
         stage.step_clock(node, 1)?;
@@ -61,7 +61,7 @@ fn clock_second(stage: &mut Stage) -> anyhow::Result<()> {
 }
 
 fn clock_step(stage: &mut Stage) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     let client = stage.nodes() - 1;
     hand_to(stage, client)?;
     stage.wait(1.0);

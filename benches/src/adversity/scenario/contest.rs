@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::adversity::observe::Deed;
+use crate::adversity::observe::Action;
 
 /// How long a holder keeps the lease before it is told to release it.
 const HOLD_S: f64 = 1.0;
@@ -75,12 +75,12 @@ impl Contest {
         self.holder.is_some_and(|(holder, _)| self.keeper == Some(holder))
     }
 
-    pub(super) fn see(&mut self, at: f64, deed: &Deed) {
-        match deed {
-            Deed::Mark(_) => return,
-            Deed::FaultBegins(fault) => _ = self.faults.insert(fault.text.clone()),
-            Deed::FaultEnds(text) => _ = self.faults.remove(text),
-            Deed::Started(node) => self.over(*node),
+    pub(super) fn see(&mut self, at: f64, action: &Action) {
+        match action {
+            Action::Mark(_) => return,
+            Action::FaultBegins(fault) => _ = self.faults.insert(fault.text.clone()),
+            Action::FaultEnds(text) => _ = self.faults.remove(text),
+            Action::Started(node) => self.over(*node),
             _ => {}
         }
         self.touched = at;
@@ -90,7 +90,7 @@ impl Contest {
     pub(super) fn granted(&mut self, at: f64, to: usize) {
         self.holder = Some((to, at));
         self.grants += 1;
-        // The grant may be older than the last deed, and only be heard of later.
+        // The grant may be older than the last action, and only be heard of later.
         self.grants_since += usize::from(at > self.touched);
         self.kept |= self.keeper == Some(to);
         self.resting = self.resting.filter(|(by, _)| *by == to);
@@ -179,15 +179,15 @@ mod tests {
         assert_eq!(one.due(15.0, &all), None, "that is another's business");
 
         let mut one = contest();
-        one.see(14.0, &Deed::Killed(4));
+        one.see(14.0, &Action::Killed(4));
         assert_eq!((one.due(15.0, &all), one.due(16.5, &all)), (None, Some(2)));
         let mut one = contest();
-        one.see(11.0, &Deed::FaultBegins(Fault { text: "loss".into(), ..Fault::default() }));
+        one.see(11.0, &Action::FaultBegins(Fault { text: "loss".into(), ..Fault::default() }));
         assert_eq!(one.due(20.0, &all), None);
-        one.see(21.0, &Deed::FaultEnds("loss".into()));
+        one.see(21.0, &Action::FaultEnds("loss".into()));
         assert_eq!(one.due(23.5, &all), Some(2));
         let mut one = contest();
-        one.see(11.0, &Deed::Started(2));
+        one.see(11.0, &Action::Started(2));
         assert_eq!(one.due(20.0, &all), None, "that was another incarnation");
     }
 
@@ -198,8 +198,8 @@ mod tests {
         contest.let_keep(4);
         contest.granted(10.0, 4);
         assert!(contest.has_moved_since());
-        contest.see(11.0, &Deed::FaultEnds("loss".into()));
-        contest.see(11.5, &Deed::Mark("end"));
+        contest.see(11.0, &Action::FaultEnds("loss".into()));
+        contest.see(11.5, &Action::Mark("end"));
         assert!(!contest.has_moved_since() && contest.due(20.0, &[4]).is_none());
         contest.granted(10.9, 4);
         assert!(!contest.has_moved_since(), "it is heard of late");

@@ -92,7 +92,7 @@ pub(super) fn timed_kills(
         }
         Err(_) => TIMED_KILLS,
     };
-    stage.gather()?;
+    stage.form_cluster()?;
     let first = stage.any()?;
     for count in 0..kills {
         let victim = (first + count) % stage.nodes();
@@ -110,7 +110,7 @@ pub(super) fn timed_kills(
 }
 
 fn crash(stage: &mut Stage) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     kills(stage, if stage.setting.quick { 3 } else { 10 })
 }
 
@@ -129,7 +129,7 @@ pub(super) fn kills(stage: &mut Stage, count: usize) -> anyhow::Result<()> {
 }
 
 fn dark(stage: &mut Stage) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     for _ in 0..3 {
         let victim = stage.any()?;
         let nodes = stage.nodes();
@@ -138,7 +138,7 @@ fn dark(stage: &mut Stage) -> anyhow::Result<()> {
         stage.kill(victim)?;
         stage.wait_until(NOTICED_MAX_S, |stage| stage.all_suspect(victim));
         stage.wait(AWAY_S);
-        stage.mend("host dark")?;
+        stage.heal("host dark")?;
         stage.start(victim)?;
         stage.settle()?;
         stage.wait(stage.young_s());

@@ -38,10 +38,10 @@ pub(super) fn scenarios() -> Vec<Scenario> {
 }
 
 fn one(stage: &mut Stage, text: &str, impairment: Impairment, seconds: f64) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     stage.fault(text, Links::fine(stage.nodes()).everywhere(impairment))?;
     stage.wait(seconds);
-    stage.mend(text)?;
+    stage.heal(text)?;
     stage.settle()?;
     Ok(())
 }

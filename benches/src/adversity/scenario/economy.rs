@@ -12,7 +12,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
              60 s",
             vec![
                 Claim::wire_bytes_s(1_000.0),
-                Claim::processor_percent(0.1),
+                Claim::cpu_percent_within(0.1),
                 // In this profile, only neighbours observe a node. The others are told.
                 Claim::detected_within_s(3.0, 2.5),
                 // This is the time of fifteen heartbeats.

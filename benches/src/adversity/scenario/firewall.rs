@@ -55,14 +55,14 @@ fn holder_in(stage: &Stage, round: usize) -> usize {
 
 fn brief(stage: &mut Stage) -> anyhow::Result<()> {
     stage.fleet().network().install_firewalls()?;
-    stage.gather()?;
+    stage.form_cluster()?;
     for (round, direction) in DIRECTIONS.repeat(2).into_iter().enumerate() {
         let node = holder_in(stage, round);
         await_holder(stage, node)?;
         stage.wait(1.0);
         reject(stage, node, direction)?;
         stage.wait(BRIEF_S);
-        stage.mend(FAULT)?;
+        stage.heal(FAULT)?;
         stage.settle()?;
         stage.give_back_lease(node);
     }
@@ -71,13 +71,13 @@ fn brief(stage: &mut Stage) -> anyhow::Result<()> {
 
 fn lasting(stage: &mut Stage) -> anyhow::Result<()> {
     stage.fleet().network().install_firewalls()?;
-    stage.gather()?;
+    stage.form_cluster()?;
     await_holder(stage, holder_in(stage, 0))?;
     for (round, direction) in DIRECTIONS.into_iter().enumerate() {
         stage.wait(1.0);
         reject(stage, holder_in(stage, round), direction)?;
         await_holder(stage, holder_in(stage, round + 1))?;
-        stage.mend(FAULT)?;
+        stage.heal(FAULT)?;
         stage.settle()?;
     }
     Ok(())

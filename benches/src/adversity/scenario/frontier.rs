@@ -28,7 +28,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
 fn frontier(stage: &mut Stage) -> anyhow::Result<()> {
     let (rounds, kills) = if stage.setting.quick { (1, 2) } else { (ROUNDS, KILLS) };
     stage.fleet().network().silence_dead_hosts()?;
-    stage.gather()?;
+    stage.form_cluster()?;
     stage.wait(stage.young_s());
     stage.measure("idle from");
     stage.wait(20.0);

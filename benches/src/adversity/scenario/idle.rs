@@ -32,7 +32,7 @@ fn idle_and_bare(stage: &mut Stage) -> anyhow::Result<()> {
 
 /// Measures what nodes cost while nothing is done to them.
 pub(super) fn idle(stage: &mut Stage) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     stage.wait(25.0);
     stage.measure("idle from");
     stage.wait(30.0);

@@ -61,7 +61,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
 }
 
 fn all_lossy(stage: &mut Stage, impairment: Impairment) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     everywhere(stage, impairment)
 }
 
@@ -69,18 +69,18 @@ fn all_lossy(stage: &mut Stage, impairment: Impairment) -> anyhow::Result<()> {
 pub(super) fn everywhere(stage: &mut Stage, impairment: Impairment) -> anyhow::Result<()> {
     stage.fault("loss", Links::fine(stage.nodes()).everywhere(impairment))?;
     stage.wait(stage.length(60.0, 20.0));
-    stage.mend("loss")?;
+    stage.heal("loss")?;
     stage.settle()?;
     Ok(())
 }
 
 fn one_way(stage: &mut Stage) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     let deaf = stage.any()?;
     let links = Links::fine(stage.nodes()).towards(deaf, Impairment::Loss(0.8));
     stage.fault_of("one-way loss", links, deaf)?;
     stage.wait(stage.length(60.0, 20.0));
-    stage.mend("one-way loss")?;
+    stage.heal("one-way loss")?;
     stage.settle()?;
     Ok(())
 }
@@ -92,7 +92,7 @@ fn pair(stage: &mut Stage) -> anyhow::Result<(usize, usize)> {
 }
 
 fn flip(stage: &mut Stage) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     let ((mut from, mut to), nodes) = (pair(stage)?, stage.nodes());
     let links = |from, to| Links::fine(nodes).one_way(from, to, Impairment::Cut);
     // No suspicion is excused: all other nodes hear both, and say so when asked.
@@ -103,18 +103,18 @@ fn flip(stage: &mut Stage) -> anyhow::Result<()> {
         stage.set_links(links(from, to))?;
     }
     stage.wait(FLIP_EVERY_S);
-    stage.mend("one way cut")?;
+    stage.heal("one way cut")?;
     stage.settle()?;
     Ok(())
 }
 
 fn bad_link(stage: &mut Stage) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     let (a, b) = pair(stage)?;
     let links = Links::fine(stage.nodes()).both_ways(a, b, Impairment::Cut);
     stage.fault_excusing("bad link", links, Default::default())?;
     stage.wait(30.0);
-    stage.mend("bad link")?;
+    stage.heal("bad link")?;
     stage.settle()?;
     Ok(())
 }

@@ -1,7 +1,7 @@
 //! The scenarios: what is done to the processes, one file for each family of faults.
 //!
 //! A [`Scenario`] names its claims before it runs. Its script only does things and waits; it never judges. Scripts use a
-//! [`Stage`], which records every deed in the log.
+//! [`Stage`], which records every action in the log.
 
 mod churn;
 mod clock;
@@ -30,7 +30,7 @@ use super::claim::Claim;
 use super::network::Impairment;
 
 /// How long a node may use its lease after it has lost the majority. Vouchers last ten intervals of 100 ms, and the log records a
-/// deed a little before it is done.
+/// action a little before it is done.
 fn writes_in_touch() -> Claim {
     Claim::writes_in_touch(1.1)
 }
@@ -64,7 +64,7 @@ pub(crate) struct Scenario {
     /// Whether three nodes compete for a lease all the time, if the system has leases.
     pub(crate) contested: bool,
     /// Changes how nodes are started, if this scenario needs it.
-    pub(crate) call: fn(&mut super::fleet::Call),
+    pub(crate) call: fn(&mut super::fleet::Launch),
     pub(crate) play: fn(&mut Stage) -> anyhow::Result<()>,
 }
 
@@ -141,7 +141,7 @@ impl Scenario {
         self
     }
 
-    fn called(self, call: fn(&mut super::fleet::Call)) -> Self {
+    fn called(self, call: fn(&mut super::fleet::Launch)) -> Self {
         Self { call, ..self }
     }
 

@@ -63,7 +63,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
 /// Splits the cluster by fifths. The last node, on the smallest side, holds the lease, and competing nodes on other sides want
 /// it.
 fn split(stage: &mut Stage, fifths: &[usize], seconds: f64) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     let nodes = stage.nodes();
     if stage.setting.contested {
         stage.let_keep_lease(nodes - 1);
@@ -71,18 +71,18 @@ fn split(stage: &mut Stage, fifths: &[usize], seconds: f64) -> anyhow::Result<()
     }
     stage.fault("partition", Links::fine(nodes).apart(|node| side(node, fifths)))?;
     stage.wait(seconds);
-    stage.mend("partition")?;
+    stage.heal("partition")?;
     stage.settle()?;
     Ok(())
 }
 
 fn split_again(stage: &mut Stage) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     let parts = Links::fine(stage.nodes()).apart(|node| side(node, &[2, 2, 1]));
     for _ in 0..8 {
         stage.fault("partition", parts.clone())?;
         stage.wait(7.0);
-        stage.mend("partition")?;
+        stage.heal("partition")?;
         stage.wait(6.0);
     }
     stage.settle()?;

@@ -33,7 +33,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
 }
 
 fn pauses(stage: &mut Stage, times: usize, seconds: f64) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     for _ in 0..times {
         let sleeper = stage.any()?;
         stage.stop(sleeper)?;

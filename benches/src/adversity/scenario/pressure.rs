@@ -53,7 +53,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
 }
 
 fn starvation(stage: &mut Stage) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     // No node is marked as sick, as it is the same for all.
     stage.starve("busy machine", &[]);
     let busy = (0..BUSY_PROCESSES)
@@ -67,7 +67,7 @@ fn starvation(stage: &mut Stage) -> anyhow::Result<()> {
 }
 
 fn flood(stage: &mut Stage) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     let (victim, by) = (stage.any()?, stage.any()?);
     stage.measure("before the flood");
     stage.trouble("flood", true);
@@ -83,7 +83,7 @@ fn flood(stage: &mut Stage) -> anyhow::Result<()> {
 }
 
 fn overflow(stage: &mut Stage) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     let (victim, by) = (stage.any()?, stage.any()?);
     stage.measure("before the bursts");
     let before = stage.fleet().dropped(victim);

@@ -112,16 +112,16 @@ pub(super) fn scenarios() -> Vec<Scenario> {
 }
 
 fn verdict(stage: &mut Stage) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     for _ in 0..30 {
         let victim = stage.any()?;
         let killed = stage.now();
         stage.kill(victim)?;
         stage.wait(AWAY_S);
-        stage.wait_until(10.0, |stage| stage.all_bury(victim, killed));
+        stage.wait_until(10.0, |stage| stage.all_report_dead(victim, killed));
         let started = stage.now();
         stage.start(victim)?;
-        stage.wait_until(10.0, |stage| stage.all_revive(victim, started));
+        stage.wait_until(10.0, |stage| stage.all_report_alive(victim, started));
         stage.settle()?;
         stage.wait(2.0);
         if interrupt::happened() {
@@ -132,7 +132,7 @@ fn verdict(stage: &mut Stage) -> anyhow::Result<()> {
 }
 
 fn lease(stage: &mut Stage) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     for round in 0..6 {
         all_want(stage);
         stage.wait_until(PASSES_WITHIN_S, |stage| holder(stage.log()).is_some());
@@ -152,7 +152,7 @@ fn lease(stage: &mut Stage) -> anyhow::Result<()> {
                 let alone = Links::fine(stage.nodes()).apart(|node| usize::from(node == held_by));
                 stage.fault("holder cut off", alone)?;
                 stage.wait(PASSES_WITHIN_S);
-                stage.mend("holder cut off")?;
+                stage.heal("holder cut off")?;
             }
         }
         stage.settle()?;
@@ -161,7 +161,7 @@ fn lease(stage: &mut Stage) -> anyhow::Result<()> {
 }
 
 fn lease_cut(stage: &mut Stage) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     let client = stage.nodes() - 1;
     stage.want_lease(client);
     let granted = stage.wait_until(PASSES_WITHIN_S, |stage| holder(stage.log()) == Some(client));
@@ -171,7 +171,7 @@ fn lease_cut(stage: &mut Stage) -> anyhow::Result<()> {
         stage
             .fault("holder cut off", Links::fine(stage.nodes()).apart(|node| usize::from(node == client)))?;
         stage.wait(CUT_S);
-        stage.mend("holder cut off")?;
+        stage.heal("holder cut off")?;
     }
     stage.settle()
 }
@@ -183,7 +183,7 @@ fn all_want(stage: &mut Stage) {
 }
 
 fn lease_kills(stage: &mut Stage) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     let length = stage.length(180.0, 25.0);
     let begun = stage.now();
     let clients = stage.nodes() - 3..stage.nodes();
@@ -231,11 +231,11 @@ fn lease_kills(stage: &mut Stage) -> anyhow::Result<()> {
 }
 
 fn wiped_voter(stage: &mut Stage) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     let wiped = VOTERS - 1;
     let killed = stage.now();
     stage.kill(wiped)?;
-    stage.wait_until(10.0, |stage| stage.all_bury(wiped, killed));
+    stage.wait_until(10.0, |stage| stage.all_report_dead(wiped, killed));
     stage.wipe(wiped)?;
     stage.start(wiped)?;
     stage.settle()?;
@@ -279,7 +279,7 @@ fn voters_changed(log: &Log) -> bool {
 }
 
 fn majority_lost(stage: &mut Stage) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     let (lost, last) = (0..MANY_VOTERS / 2 + 1, MANY_VOTERS - 1);
     stage.want_lease(last);
     stage.wait_until(PASSES_WITHIN_S, |stage| holder(stage.log()).is_some());
@@ -304,8 +304,8 @@ fn disk_full(stage: &mut Stage) -> anyhow::Result<()> {
     let disk = tempfile::Builder::new().prefix("adversity-disk-").tempdir()?;
     let mount = Mount::small(disk.path())?;
     let small = 0;
-    stage.fleet().call_mut().data = Some((small, disk.path().join("n1")));
-    stage.gather()?;
+    stage.fleet().launch_mut().data = Some((small, disk.path().join("n1")));
+    stage.form_cluster()?;
     stage.trouble_of(FULL_DISK, small);
     mount.fill()?;
     let victim = stage.nodes() - 1;

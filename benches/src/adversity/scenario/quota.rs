@@ -38,7 +38,7 @@ fn starved(nodes: usize) -> Vec<usize> {
 }
 
 fn cpu_quota(stage: &mut Stage) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     let starved = starved(stage.nodes());
     if stage.has_verdicts() {
         stage.want_lease(starved[0]);

@@ -28,7 +28,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
 }
 
 fn all_at_once(stage: &mut Stage) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     for node in 0..stage.nodes() {
         stage.kill(node)?;
     }
@@ -41,7 +41,7 @@ fn all_at_once(stage: &mut Stage) -> anyhow::Result<()> {
 }
 
 fn rolling(stage: &mut Stage) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     for node in 0..stage.nodes() {
         stage.dismiss(node)?;
         stage.wait(0.5);

@@ -12,7 +12,7 @@ use super::contest::Contest;
 use crate::adversity::fleet::{Fleet, Heard, Printed, State, Throttling, Trouble, interrupt};
 use crate::adversity::network::{Backend, Links};
 use crate::adversity::observe::{
-    BareLoops, Beliefs, Deed, Fault, LINKS_ARE_SET, LINKS_CHANGE, LeaseState, Line, Log, OFFERS_WATCHED,
+    Action, BareLoops, Beliefs, Fault, LINKS_ARE_SET, LINKS_CHANGE, LeaseState, Line, Log, OFFERS_WATCHED,
     Sent, What, parse, parse_of_peer,
 };
 
@@ -41,7 +41,7 @@ const REVIVALS_MAX: usize = 3;
 /// How long bare loops need until they run steadily.
 const BARE_LOOPS_SETTLE_S: f64 = 3.0;
 /// How often a waiting script checks its condition.
-const GLANCE: Duration = Duration::from_millis(20);
+const POLL_PERIOD: Duration = Duration::from_millis(20);
 /// How often our nodes are asked for their workers, while offers are watched.
 const ASK_WORKERS_S: f64 = 0.05;
 
@@ -114,7 +114,7 @@ impl Stage {
         );
         self.ask_for_counters();
         // Mark the end: the current state has lasted until now.
-        self.did(Deed::Mark("end"));
+        self.did(Action::Mark("end"));
         self.log.sort();
         for (by, line, at, raw) in self.fleet.written()? {
             self.log.push(at, What::Said { by, line, raw });
@@ -162,7 +162,7 @@ impl Stage {
     }
 
     /// Starts all nodes, waits until they trust each other, and lets them run for a while.
-    pub(crate) fn gather(&mut self) -> anyhow::Result<()> {
+    pub(crate) fn form_cluster(&mut self) -> anyhow::Result<()> {
         self.progress.set_message("gathering");
         for node in 0..self.nodes() {
             self.start(node)?;
@@ -194,7 +194,7 @@ impl Stage {
 
     /// From now on the log has the members that each node offers for work. Peers report them unasked.
     pub(crate) fn watch_offers(&mut self) {
-        self.did(Deed::Mark(OFFERS_WATCHED));
+        self.did(Action::Mark(OFFERS_WATCHED));
         if self.fleet.system().is_ours() {
             self.ask_workers_at = self.now();
         }
@@ -216,7 +216,7 @@ impl Stage {
 
     pub(crate) fn start(&mut self, node: usize) -> anyhow::Result<()> {
         // Noted first: the process may speak before this thread runs again, and what it said before its start would be forgotten.
-        self.did(Deed::Started(node));
+        self.did(Action::Started(node));
         self.fleet.start(node)?;
         self.wanting.remove(&node);
         self.speaking.remove(&node);
@@ -233,7 +233,7 @@ impl Stage {
     pub(crate) fn kill(&mut self, node: usize) -> anyhow::Result<()> {
         self.listen(Duration::ZERO);
         // From here on, the node's output does not count, although it may live for a moment longer.
-        self.did(Deed::Killed(node));
+        self.did(Action::Killed(node));
         self.fleet.kill(node)?;
         self.beliefs.forget(self.fleet.elapsed(), node);
         self.note(&format!("n{} killed", node + 1));
@@ -261,7 +261,7 @@ impl Stage {
     /// Deletes the data directory of a node that is down.
     pub(crate) fn wipe(&mut self, node: usize) -> anyhow::Result<()> {
         self.fleet.wipe(node)?;
-        self.did(Deed::Wiped(node));
+        self.did(Action::Wiped(node));
         self.note(&format!("n{} wiped", node + 1));
         Ok(())
     }
@@ -269,7 +269,7 @@ impl Stage {
     /// Asks a node to leave, and waits until it has ended.
     pub(crate) fn dismiss(&mut self, node: usize) -> anyhow::Result<()> {
         self.fleet.tell(node, "leave");
-        self.did(Deed::Dismissed(node));
+        self.did(Action::Dismissed(node));
         self.fleet.await_end(node, Duration::from_secs(10))?;
         self.beliefs.forget(self.fleet.elapsed(), node);
         Ok(())
@@ -277,21 +277,21 @@ impl Stage {
 
     pub(crate) fn stop(&mut self, node: usize) -> anyhow::Result<()> {
         self.fleet.stop(node)?;
-        self.did(Deed::Stopped(node));
+        self.did(Action::Stopped(node));
         self.note(&format!("n{} stopped", node + 1));
         Ok(())
     }
 
     pub(crate) fn go_on(&mut self, node: usize) -> anyhow::Result<()> {
-        // Record the deed first, so that the node's lines on waking come after it.
-        self.did(Deed::Continued(node));
+        // Record the action first, so that the node's lines on waking come after it.
+        self.did(Action::Continued(node));
         self.fleet.go_on(node)
     }
 
     /// Sets the wall clock of a node that has its own to this many seconds ahead of the true time.
     pub(crate) fn step_clock(&mut self, node: usize, ahead_s: i64) -> anyhow::Result<()> {
-        // Record the deed first, so that everything that shows the new time comes after it.
-        self.did(Deed::ClockStepped { node, ahead_s });
+        // Record the action first, so that everything that shows the new time comes after it.
+        self.did(Action::ClockStepped { node, ahead_s });
         self.fleet.step_clock(node, ahead_s)?;
         self.note(&format!("clock of n{} {ahead_s:+} s", node + 1));
         Ok(())
@@ -307,7 +307,7 @@ impl Stage {
     pub(crate) fn fault_of(&mut self, text: &str, links: Links, sick: usize) -> anyhow::Result<()> {
         self.note(text);
         let fault = Fault { text: text.to_owned(), sick: [sick].into(), ..Fault::default() };
-        self.did(Deed::FaultBegins(fault));
+        self.did(Action::FaultBegins(fault));
         self.set_links(links)
     }
 
@@ -319,14 +319,14 @@ impl Stage {
         excused: BTreeSet<(usize, usize)>,
     ) -> anyhow::Result<()> {
         self.note(text);
-        self.did(Deed::FaultBegins(Fault { text: text.to_owned(), excused, ..Fault::default() }));
+        self.did(Action::FaultBegins(Fault { text: text.to_owned(), excused, ..Fault::default() }));
         self.set_links(links)
     }
 
     /// Restores all links.
-    pub(crate) fn mend(&mut self, text: &str) -> anyhow::Result<()> {
+    pub(crate) fn heal(&mut self, text: &str) -> anyhow::Result<()> {
         self.set_links(Links::fine(self.nodes()))?;
-        self.did(Deed::FaultEnds(text.to_owned()));
+        self.did(Action::FaultEnds(text.to_owned()));
         self.note("mended");
         Ok(())
     }
@@ -335,8 +335,8 @@ impl Stage {
     pub(crate) fn trouble(&mut self, text: &str, begins: bool) {
         self.note(text);
         self.did(match begins {
-            true => Deed::FaultBegins(Fault { text: text.to_owned(), ..Fault::default() }),
-            false => Deed::FaultEnds(text.to_owned()),
+            true => Action::FaultBegins(Fault { text: text.to_owned(), ..Fault::default() }),
+            false => Action::FaultEnds(text.to_owned()),
         });
     }
 
@@ -344,14 +344,14 @@ impl Stage {
     pub(crate) fn trouble_of(&mut self, text: &str, sick: usize) {
         self.note(text);
         let fault = Fault { text: text.to_owned(), sick: [sick].into(), ..Fault::default() };
-        self.did(Deed::FaultBegins(fault));
+        self.did(Action::FaultBegins(fault));
     }
 
     /// Records that these nodes get too little CPU time, until the fault with this text ends.
     pub(crate) fn starve(&mut self, text: &str, nodes: &[usize]) {
         self.note(text);
         let sick = nodes.iter().copied().collect();
-        self.did(Deed::FaultBegins(Fault { text: text.to_owned(), sick, slow: true, ..Fault::default() }));
+        self.did(Action::FaultBegins(Fault { text: text.to_owned(), sick, slow: true, ..Fault::default() }));
     }
 
     /// Records how often a node was held back, and what limited it.
@@ -408,14 +408,14 @@ impl Stage {
     /// Changes the links during a fault that has already begun.
     pub(crate) fn set_links(&mut self, links: Links) -> anyhow::Result<()> {
         self.links = links;
-        self.did(Deed::Mark(LINKS_CHANGE));
+        self.did(Action::Mark(LINKS_CHANGE));
         let commands = self.fleet.network().apply_all(&self.links, self.nodes())?;
         for (node, commands) in commands.iter().enumerate() {
             for command in commands {
                 self.fleet.tell(node, command);
             }
         }
-        self.did(Deed::Mark(LINKS_ARE_SET));
+        self.did(Action::Mark(LINKS_ARE_SET));
         Ok(())
     }
 
@@ -425,7 +425,7 @@ impl Stage {
 
     /// Records what all running nodes have cost so far.
     pub(crate) fn measure(&mut self, mark: &'static str) {
-        self.did(Deed::Mark(mark));
+        self.did(Action::Mark(mark));
         for node in self.fleet.in_state(State::Running) {
             if let Some(sample) = self.fleet.sample(node) {
                 self.log.push(self.fleet.elapsed(), What::Sampled { node, sample });
@@ -510,7 +510,7 @@ impl Stage {
             }
             self.contend();
             self.ask_for_workers();
-            self.listen(left.min(GLANCE));
+            self.listen(left.min(POLL_PERIOD));
         }
     }
 
@@ -533,14 +533,14 @@ impl Stage {
     }
 
     /// Whether all other running nodes have reported since this moment that a node is dead.
-    pub(crate) fn all_bury(&self, target: usize, since: f64) -> bool {
+    pub(crate) fn all_report_dead(&self, target: usize, since: f64) -> bool {
         self.all_say_since(since, target, |line| {
             matches!(line, Line::Verdict { target: t, verdict, .. } if *t == target && verdict == "dead")
         })
     }
 
     /// Whether all other running nodes have reported since this moment that they consider a node alive.
-    pub(crate) fn all_revive(&self, target: usize, since: f64) -> bool {
+    pub(crate) fn all_report_alive(&self, target: usize, since: f64) -> bool {
         self.all_say_since(since, target, |line| {
             matches!(line, Line::Verdict { target: t, verdict, .. } if *t == target && verdict == "alive")
         })
@@ -557,10 +557,10 @@ impl Stage {
         })
     }
 
-    fn did(&mut self, deed: Deed) {
+    fn did(&mut self, action: Action) {
         let at = self.fleet.elapsed();
-        self.contest.see(at, &deed);
-        self.log.push(at, What::Did(deed));
+        self.contest.see(at, &action);
+        self.log.push(at, What::Did(action));
     }
 
     fn note(&mut self, text: &str) {
@@ -595,7 +595,7 @@ impl Stage {
             Printed::End => {
                 self.beliefs.forget(at, by);
                 self.ended.insert(by);
-                self.did(Deed::Ended(by));
+                self.did(Action::Ended(by));
                 return;
             }
         };

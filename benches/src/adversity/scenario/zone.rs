@@ -44,7 +44,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
 }
 
 fn zone(stage: &mut Stage) -> anyhow::Result<()> {
-    stage.gather()?;
+    stage.form_cluster()?;
     let (lost, survivors): (Vec<usize>, Vec<usize>) = (0..stage.nodes()).partition(|node| node % ZONES == 2);
     if stage.has_verdicts() {
         stage.want_lease(survivors[survivors.len() - 1]);
@@ -64,7 +64,7 @@ fn regions(stage: &mut Stage) -> anyhow::Result<()> {
         let delay = Duration::from_millis(DELAYS_MS[from % ZONES][to % ZONES]);
         links.one_way(from, to, Impairment::Delay(delay))
     }))?;
-    stage.gather()?;
+    stage.form_cluster()?;
     // These nodes do not vote. Each takes the lease over from the one before.
     let candidate = |region: usize| ZONES + region % ZONES;
     stage.want_lease(candidate(0));

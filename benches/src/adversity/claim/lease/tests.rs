@@ -13,7 +13,7 @@ fn two_holders_are_caught() {
     assert!(!one_holder(&log).is_broken());
     log.lease(9.1, 2, 3, Granted);
     log.lease(10.0, 0, 4, Granted);
-    log.did(12.0, Deed::Mark("end"));
+    log.did(12.0, Action::Mark("end"));
     let Judgement::Broken(why) = one_holder(&log) else { panic!("n1 and n3") };
     assert!(why.starts_with("n3 and n1") || why.starts_with("n1 and n3"), "{why}");
 }
@@ -29,7 +29,7 @@ fn who_has_given_it_back_holds_nothing_however_late_it_says_so() {
         }
         log.lease(6.1, 1, 3, Granted);
         log.lease(7.5, 0, 1, Released);
-        log.did(9.0, Deed::Mark("end"));
+        log.did(9.0, Action::Mark("end"));
         for judgement in [one_holder(&log), gate_refuses_nobody(&log)] {
             assert_eq!(judgement.is_broken(), !told, "{judgement:?}");
         }
@@ -41,11 +41,11 @@ fn a_sleeper_holds_nothing_but_must_let_go_when_it_wakes() {
     for (expired_at, broken) in [(15.1, false), (17.0, true)] {
         let mut log = healthy(3);
         log.lease(5.0, 0, 1, Granted);
-        log.did(6.0, Deed::Stopped(0));
+        log.did(6.0, Action::Stopped(0));
         log.lease(9.0, 1, 2, Granted);
-        log.did(15.0, Deed::Continued(0));
+        log.did(15.0, Action::Continued(0));
         log.lease(expired_at, 0, 1, Expired);
-        log.did(20.0, Deed::Mark("end"));
+        log.did(20.0, Action::Mark("end"));
         assert_eq!(one_holder(&log).is_broken(), broken);
     }
 }
@@ -58,7 +58,7 @@ fn who_was_not_run_held_nothing_meanwhile_and_must_let_go_when_it_wakes() {
         log.says(8.0, 0, Line::Paused { seconds: slept });
         log.lease(expired_at, 0, 1, Expired);
         log.lease(7.1, 1, 2, Granted);
-        log.did(10.0, Deed::Mark("end"));
+        log.did(10.0, Action::Mark("end"));
         log.sort();
         assert_eq!(one_holder(&log).is_broken(), broken, "{slept} s, until {expired_at} s");
         assert_eq!(gate_refuses_nobody(&log).is_broken(), slept < 1.0, "it had no token of its own by then");
@@ -69,9 +69,9 @@ fn who_was_not_run_held_nothing_meanwhile_and_must_let_go_when_it_wakes() {
 fn a_holder_that_was_killed_holds_nothing() {
     let mut log = healthy(3);
     log.lease(5.0, 0, 1, Granted);
-    log.did(6.0, Deed::Killed(0));
+    log.did(6.0, Action::Killed(0));
     log.lease(9.0, 1, 2, Granted);
-    log.did(20.0, Deed::Mark("end"));
+    log.did(20.0, Action::Mark("end"));
     assert!(!one_holder(&log).is_broken());
 }
 
@@ -98,7 +98,7 @@ fn a_holder_that_a_gate_refuses_is_caught() {
         if broken {
             log.lease(expired_at, 0, 1, Expired);
         }
-        log.did(9.0, Deed::Mark("end"));
+        log.did(9.0, Action::Mark("end"));
         assert_eq!(gate_refuses_nobody(&log).is_broken(), broken);
     }
 }
@@ -129,7 +129,7 @@ fn writes_of_two_holders_at_once_are_caught() {
 fn a_write_that_a_stop_held_up_may_be_refused_and_no_other() {
     for (stopped, at, broken) in [(0, 6.05, false), (0, 6.5, true), (2, 6.05, true)] {
         let mut log = healthy(3);
-        log.did(at, Deed::Stopped(stopped));
+        log.did(at, Action::Stopped(stopped));
         for (at, by, token, admitted) in [(5.0, 0, 1, true), (8.0, 1, 2, true), (6.0, 0, 1, false)] {
             log.says(at, by, wrote(token, admitted));
         }
@@ -150,8 +150,8 @@ fn a_write_long_after_the_majority_is_lost_is_caught() {
             if cut {
                 log.partition(6.0, &[0]);
             } else {
-                log.did(5.9, Deed::Killed(1));
-                log.did(6.0, Deed::Killed(2));
+                log.did(5.9, Action::Killed(1));
+                log.did(6.0, Action::Killed(2));
             }
             log.says(7.5, 0, wrote(2, false));
             log.says(at, 0, wrote(2, true));
@@ -176,9 +176,9 @@ fn a_lease_that_nobody_uses_is_caught() {
 fn a_lease_that_is_not_granted_again_after_all_is_caught() {
     for (at, writes, broken) in [(5.0, true, true), (9.0, true, false), (9.0, false, true)] {
         let mut log = healthy(3);
-        log.did(8.0, Deed::FaultEnds("loss".into()));
+        log.did(8.0, Action::FaultEnds("loss".into()));
         log.lease(at, 0, 1, Granted);
-        log.did(12.0, Deed::Mark("end"));
+        log.did(12.0, Action::Mark("end"));
         if writes {
             log.says(12.0, 0, wrote(1, true));
         }
@@ -191,7 +191,7 @@ fn where_lines_come_late_only_writes_tell_who_held_when() {
     for slow in [false, true] {
         let mut log = healthy(3);
         let fault = Fault { text: "quota".into(), slow, ..Fault::default() };
-        log.did(4.0, Deed::FaultBegins(fault));
+        log.did(4.0, Action::FaultBegins(fault));
         log.lease(5.0, 0, 1, Granted);
         log.lease(8.0, 2, 3, Granted);
         // This line was written long before it arrived.
@@ -210,8 +210,8 @@ fn where_lines_come_late_only_writes_tell_who_held_when() {
 fn a_lease_that_does_not_pass_on_is_caught() {
     let mut log = healthy(3);
     log.lease(5.0, 0, 1, Granted);
-    log.did(6.0, Deed::Killed(0));
-    log.did(20.0, Deed::Mark("end"));
+    log.did(6.0, Action::Killed(0));
+    log.did(20.0, Action::Mark("end"));
     assert!(passes(&log, 30.0).is_broken());
     log.lease(21.0, 1, 2, Granted);
     assert!(!passes(&log, 16.0).is_broken() && passes(&log, 14.0).is_broken());

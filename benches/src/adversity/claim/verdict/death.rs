@@ -1,7 +1,7 @@
 //! Claims about how soon all nodes learn that a killed node is dead.
 
 use crate::adversity::claim::{Claim, Judgement, counted, median};
-use crate::adversity::observe::{Log, burials, name};
+use crate::adversity::observe::{Log, death_reports, name};
 
 impl Claim {
     /// Within this time, the quorum declares every killed node that stays away dead, and every survivor learns of it.
@@ -25,17 +25,17 @@ pub(super) fn declared_dead(log: &Log, seconds: f64) -> Judgement {
     if !log.speaks_of_verdicts() {
         return Judgement::Open("nobody speaks of verdicts".into());
     }
-    let burials = burials(log, seconds);
+    let death_reports = death_reports(log, seconds);
     let mut longest: f64 = 0.0;
-    for burial in &burials {
-        for (survivor, after) in &burial.after {
+    for reports in &death_reports {
+        for (survivor, after) in &reports.after {
             match after {
                 Some(after) => longest = longest.max(*after),
-                None => return Judgement::Broken(unheard(*survivor, burial.target, burial.at)),
+                None => return Judgement::Broken(unheard(*survivor, reports.target, reports.at)),
             }
         }
     }
-    match burials.len() {
+    match death_reports.len() {
         0 => Judgement::Open(format!("nobody stayed away for {seconds} s")),
         _ => Judgement::of(longest <= seconds, format!("all had heard after {longest:.2} s")),
     }
@@ -48,17 +48,17 @@ fn unheard(survivor: usize, target: usize, at: f64) -> String {
 
 /// Checks how long after both detection and the end of all vouchers a death is reported, and how late it is in 99 of 100 cases.
 fn dead_soon(log: &Log, promise_s: f64, slack_s: f64, p99_s: f64) -> Judgement {
-    let burials = burials(log, p99_s);
+    let death_reports = death_reports(log, p99_s);
     let mut all = Vec::new();
     let mut worst: f64 = f64::NEG_INFINITY;
-    for burial in &burials {
-        for (survivor, after) in &burial.after {
+    for reports in &death_reports {
+        for (survivor, after) in &reports.after {
             let Some(after) = after else {
-                return Judgement::Broken(unheard(*survivor, burial.target, burial.at));
+                return Judgement::Broken(unheard(*survivor, reports.target, reports.at));
             };
             all.push(*after);
             // If not all survivors suspected the node, there is no time of detection. Then only the promises count.
-            worst = worst.max(after - burial.detected.unwrap_or(0.0).max(promise_s));
+            worst = worst.max(after - reports.detected.unwrap_or(0.0).max(promise_s));
         }
     }
     let Some(middle) = median(&mut all) else {
@@ -71,7 +71,7 @@ fn dead_soon(log: &Log, promise_s: f64, slack_s: f64, p99_s: f64) -> Judgement {
         format!(
             "median {middle:.3}, p99 {p99:.3}, last {last:.3} s over {}; at worst {:+.0} ms from the later of detection and \
              {promise_s} s",
-            counted(burials.len(), "kill"),
+            counted(death_reports.len(), "kill"),
             worst * 1e3
         ),
     )
@@ -88,14 +88,14 @@ mod tests {
     use super::*;
     use crate::adversity::claim::verdict::dead;
     use crate::adversity::observe::synthetic::healthy;
-    use crate::adversity::observe::{Deed, Line};
+    use crate::adversity::observe::{Action, Line};
 
     #[test]
     fn a_death_that_is_not_declared_or_not_heard_of_is_caught() {
         let mut log = healthy(3);
-        log.did(4.0, Deed::Killed(1));
+        log.did(4.0, Action::Killed(1));
         log.says(7.0, 0, dead(1));
-        log.did(30.0, Deed::Mark("end"));
+        log.did(30.0, Action::Mark("end"));
         let Judgement::Broken(why) = declared_dead(&log, 10.0) else { panic!("n3 does not know") };
         assert!(why.contains("n3 has not heard"), "{why}");
         log.says(31.0, 2, dead(1));
@@ -106,19 +106,19 @@ mod tests {
     fn a_death_that_comes_late_or_not_at_all_is_caught() {
         let killed = |dead_at: f64| {
             let mut log = healthy(3);
-            log.did(4.0, Deed::Killed(1));
+            log.did(4.0, Action::Killed(1));
             log.all_say(4.3, 1, Line::Suspected);
             log.says(dead_at, 0, dead(1));
             log.says(dead_at + 0.01, 2, dead(1));
-            log.did(20.0, Deed::Mark("end"));
+            log.did(20.0, Action::Mark("end"));
             dead_soon(&log, 1.0, 0.3, 2.0)
         };
         assert!(matches!(killed(5.25), Judgement::Held(_)));
         assert!(killed(5.31).is_broken(), "later than promises and slack");
         let mut log = healthy(3);
-        log.did(4.0, Deed::Killed(1));
+        log.did(4.0, Action::Killed(1));
         log.says(5.1, 0, dead(1));
-        log.did(20.0, Deed::Mark("end"));
+        log.did(20.0, Action::Mark("end"));
         assert!(dead_soon(&log, 1.0, 0.3, 2.0).is_broken(), "n3 has not heard");
         assert!(matches!(dead_soon(&healthy(3), 1.0, 0.3, 2.0), Judgement::Open(_)));
         assert_eq!(quantile(&[1.0, 2.0, 3.0, 4.0], 0.5), 2.0);

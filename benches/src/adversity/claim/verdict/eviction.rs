@@ -2,7 +2,7 @@
 
 use super::GRACE_S;
 use crate::adversity::claim::{Claim, Judgement, counted, lease};
-use crate::adversity::observe::{Deed, Line, Log, Presence, deaths, name};
+use crate::adversity::observe::{Action, Line, Log, Presence, deaths, name};
 
 impl Claim {
     /// A node that is declared dead while it runs has reported before that it is isolated, and that its lease is over.
@@ -38,7 +38,7 @@ pub(super) fn steps_down_first(log: &Log) -> Judgement {
     for death in deaths(log) {
         // Skip nodes that could not have reported it: stopped, only just continued, or down.
         if presence.running_for(death.target, death.at).is_none_or(|running| running < GRACE_S)
-            || log.overslept(death.target, death.at, GRACE_S)
+            || log.was_paused(death.target, death.at, GRACE_S)
             || !death.of_a_running_incarnation(log)
         {
             continue;
@@ -101,15 +101,15 @@ fn evicted_return(log: &Log, seconds: f64) -> Judgement {
             continue;
         }
         // The node can learn of its death only once it hears the others again.
-        let mended = log.deeds().find_map(|(t, deed)| {
+        let healed = log.actions().find_map(|(t, action)| {
             let began = |text: &str| {
-                log.deeds().any(|(from, deed)| {
-                    from <= death.at && matches!(deed, Deed::FaultBegins(fault) if fault.text == *text)
+                log.actions().any(|(from, action)| {
+                    from <= death.at && matches!(action, Action::FaultBegins(fault) if fault.text == *text)
                 })
             };
-            matches!(deed, Deed::FaultEnds(text) if t >= death.at && began(text)).then_some(t)
+            matches!(action, Action::FaultEnds(text) if t >= death.at && began(text)).then_some(t)
         });
-        let from = mended.unwrap_or(death.at);
+        let from = healed.unwrap_or(death.at);
         if !presence.runs_throughout(death.target, death.at, from + seconds) {
             continue;
         }
@@ -144,9 +144,9 @@ fn few_evictions(log: &Log, evictions: usize, suspensions: usize) -> Judgement {
         return Judgement::Open("nobody speaks of verdicts".into());
     }
     let mut measured = Vec::new();
-    for (from, deed) in log.deeds() {
-        let Deed::FaultBegins(fault) = deed else { continue };
-        let ended = log.deeds().find(|(t, d)| *t > from && **d == Deed::FaultEnds(fault.text.clone()));
+    for (from, action) in log.actions() {
+        let Action::FaultBegins(fault) = action else { continue };
+        let ended = log.actions().find(|(t, d)| *t > from && **d == Action::FaultEnds(fault.text.clone()));
         let until = ended.map_or(log.end(), |(t, _)| t);
         let minutes = ((until - from) / 60.0).ceil().max(1.0) as usize;
         for &sick in &fault.sick {
@@ -210,7 +210,7 @@ mod tests {
         for slow in [false, true] {
             let mut log = healthy(5);
             let fault = crate::adversity::observe::Fault { slow, ..Default::default() };
-            log.did(0.9, Deed::FaultBegins(fault));
+            log.did(0.9, Action::FaultBegins(fault));
             log.standing(1.0, 4, "in_quorum");
             log.lease(4.0, 4, 1, LeaseState::Granted);
             log.standing(6.0, 4, "isolated");
@@ -226,7 +226,7 @@ mod tests {
             let mut log = healthy(5);
             log.standing(1.0, 4, "in_quorum");
             let fault = crate::adversity::observe::Fault { slow, sick: [sick].into(), ..Default::default() };
-            log.did(5.0, Deed::FaultBegins(fault));
+            log.did(5.0, Action::FaultBegins(fault));
             log.verdict(8.0, 0, 4, "dead", 2);
             log.standing(8.1, 4, "isolated");
             assert_eq!(steps_down_first(&log).is_broken(), broken, "n{} {slow}", sick + 1);
@@ -239,9 +239,9 @@ mod tests {
             let mut log = healthy(5);
             log.partition(5.0, &[4]);
             log.verdict(6.1, 0, 4, "dead", 2);
-            log.did(8.0, Deed::FaultEnds("trouble".into()));
+            log.did(8.0, Action::FaultEnds("trouble".into()));
             log.says(8.3, 4, Line::Started { incarnation });
-            log.did(20.0, Deed::Mark("end"));
+            log.did(20.0, Action::Mark("end"));
             assert_eq!(evicted_return(&log, 2.0).is_broken(), broken);
         }
     }
@@ -251,14 +251,14 @@ mod tests {
         let sick = |dead: u64, suspended: u64| {
             let mut log = healthy(5);
             let fault = crate::adversity::observe::Fault { sick: [1].into(), ..Default::default() };
-            log.did(5.0, Deed::FaultBegins(fault));
+            log.did(5.0, Action::FaultBegins(fault));
             for epoch in 0..dead {
                 log.verdict(6.0, 0, 1, "dead", 100 + epoch);
             }
             for epoch in 0..suspended {
                 log.verdict(7.0, 0, 1, "suspended", 1 + epoch);
             }
-            log.did(60.0, Deed::FaultEnds(String::new()));
+            log.did(60.0, Action::FaultEnds(String::new()));
             (few_evictions(&log, 1, 2), no_healthy_dead(&log))
         };
         assert!(!sick(1, 2).0.is_broken() && !sick(1, 2).1.is_broken(), "a majority may evict it");

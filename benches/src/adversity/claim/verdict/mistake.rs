@@ -2,7 +2,7 @@
 
 use super::GRACE_S;
 use crate::adversity::claim::{Claim, Judgement};
-use crate::adversity::observe::{Deed, Line, Log, Presence, Quorum, deaths, name};
+use crate::adversity::observe::{Action, Line, Log, Presence, Quorum, deaths, name};
 
 impl Claim {
     /// The quorum declares no running node dead.
@@ -26,7 +26,7 @@ pub(super) fn no_healthy_dead(log: &Log) -> Judgement {
         let runs = presence.running_for(death.target, death.at).is_some_and(|running| running > GRACE_S);
         let well = || {
             !sick(log, death.target, death.at)
-                && !log.overslept(death.target, death.at, GRACE_S)
+                && !log.was_paused(death.target, death.at, GRACE_S)
                 && quorum.hears(death.epoch, death.target, death.at, GRACE_S)
         };
         if runs && death.of_a_running_incarnation(log) && well() {
@@ -62,10 +62,10 @@ fn nobody_dies(log: &Log) -> Judgement {
 /// Whether a node itself was the cause of a fault at this moment, or until shortly before. Then a majority may rightly evict it.
 fn sick(log: &Log, node: usize, at: f64) -> bool {
     let mut troubles: Vec<&str> = Vec::new();
-    for (t, deed) in log.deeds() {
-        match deed {
-            Deed::FaultBegins(fault) if t <= at && fault.sick.contains(&node) => troubles.push(&fault.text),
-            Deed::FaultEnds(text) if t + GRACE_S < at => troubles.retain(|trouble| trouble != text),
+    for (t, action) in log.actions() {
+        match action {
+            Action::FaultBegins(fault) if t <= at && fault.sick.contains(&node) => troubles.push(&fault.text),
+            Action::FaultEnds(text) if t + GRACE_S < at => troubles.retain(|trouble| trouble != text),
             _ => {}
         }
     }
@@ -88,9 +88,9 @@ mod tests {
         assert!(no_healthy_dead(&log).is_broken());
 
         let mut log = healthy(3);
-        log.did(4.0, Deed::Killed(1));
+        log.did(4.0, Action::Killed(1));
         log.says(5.0, 0, dead(1));
-        log.did(6.0, Deed::Started(1));
+        log.did(6.0, Action::Started(1));
         // This line reports a death that was decided earlier.
         log.says(9.0, 2, dead(1));
         assert!(!no_healthy_dead(&log).is_broken());
@@ -116,7 +116,7 @@ mod tests {
         assert!(matches!(nobody_dies(&log), Judgement::Open(_)));
         log.verdict(2.0, 0, 1, "suspended", 2);
         assert!(matches!(nobody_dies(&log), Judgement::Held(_)));
-        log.did(3.0, Deed::Killed(1));
+        log.did(3.0, Action::Killed(1));
         log.verdict(5.0, 0, 1, "dead", 3);
         assert!(nobody_dies(&log).is_broken());
     }
@@ -140,7 +140,7 @@ mod tests {
         let mut log = healthy(3);
         log.view(1.0, 0, 1);
         log.fault(3.0, &[(0, 1), (1, 0), (1, 2), (2, 1), (0, 2), (2, 0)]);
-        log.did(5.0, Deed::FaultEnds("trouble".into()));
+        log.did(5.0, Action::FaultEnds("trouble".into()));
         log.verdict(5.5, 0, 1, "dead", 2);
         assert!(!no_healthy_dead(&log).is_broken());
         log.verdict(6.5, 0, 2, "dead", 3);
@@ -156,7 +156,7 @@ mod tests {
                 if sick { ([].into(), [1].into()) } else { ([(0, 1), (1, 0)].into(), [].into()) };
             let fault =
                 crate::adversity::observe::Fault { text: "trouble".into(), excused, sick, slow: false };
-            log.did(3.0, Deed::FaultBegins(fault));
+            log.did(3.0, Action::FaultBegins(fault));
             log.verdict(5.0, 0, 1, "dead", 2);
             assert_eq!(no_healthy_dead(&log).is_broken(), broken);
         }
@@ -166,8 +166,8 @@ mod tests {
     fn the_death_of_an_earlier_incarnation_is_no_mistake_and_that_of_a_later_one_is() {
         for (incarnation, broken) in [(2, false), (1, true)] {
             let mut log = healthy(3);
-            log.did(4.0, Deed::Killed(1));
-            log.did(5.0, Deed::Started(1));
+            log.did(4.0, Action::Killed(1));
+            log.did(5.0, Action::Started(1));
             log.says(5.1, 1, Line::Started { incarnation });
             log.says(7.0, 0, dead(1));
             assert_eq!(no_healthy_dead(&log).is_broken(), broken);

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::adversity::claim::{Claim, Judgement};
-use crate::adversity::observe::{Deed, Line, Log, name};
+use crate::adversity::observe::{Action, Line, Log, name};
 
 impl Claim {
     /// All nodes report the same verdicts in the same order.
@@ -23,7 +23,7 @@ fn same_order(log: &Log) -> Judgement {
     for entry in &log.entries {
         let (by, line) = match &entry.what {
             What::Said { by, line, .. } => (*by, line),
-            What::Did(Deed::Started(node)) => {
+            What::Did(Action::Started(node)) => {
                 newest[*node] = (0, Vec::new());
                 continue;
             }

@@ -1,7 +1,7 @@
 //! Claims that a cluster continues to work: it grants leases again, and a node with a full disk continues to observe others.
 
 use crate::adversity::claim::{Claim, FULL_DISK, Judgement};
-use crate::adversity::observe::{Deed, LeaseState, Line, Log, name};
+use crate::adversity::observe::{Action, LeaseState, Line, Log, name};
 
 impl Claim {
     /// A lease is granted within this time after the last start.
@@ -19,7 +19,8 @@ impl Claim {
 
 /// Checks that a lease is granted after the last start.
 fn grants_again(log: &Log, seconds: f64) -> Judgement {
-    let Some((from, _)) = log.deeds().filter(|(_, deed)| matches!(deed, Deed::Started(_))).last() else {
+    let Some((from, _)) = log.actions().filter(|(_, action)| matches!(action, Action::Started(_))).last()
+    else {
         return Judgement::Open("nobody was started".into());
     };
     let granted = log
@@ -36,8 +37,8 @@ fn grants_again(log: &Log, seconds: f64) -> Judgement {
 /// Checks that a node whose disk has failed reports it, and continues to report what it observes.
 fn tells_of_full_disk(log: &Log) -> Judgement {
     let mut told = 0;
-    for (from, deed) in log.deeds() {
-        let Deed::FaultBegins(fault) = deed else { continue };
+    for (from, action) in log.actions() {
+        let Action::FaultBegins(fault) = action else { continue };
         if fault.text != FULL_DISK {
             continue;
         }
@@ -72,8 +73,8 @@ mod tests {
     fn a_cluster_that_grants_nothing_any_more_is_caught() {
         let mut log = healthy(3);
         log.lease(1.0, 0, 1, LeaseState::Granted);
-        log.did(5.0, Deed::Started(1));
-        log.did(20.0, Deed::Mark("end"));
+        log.did(5.0, Action::Started(1));
+        log.did(20.0, Action::Mark("end"));
         assert!(grants_again(&log, 10.0).is_broken());
         log.lease(21.0, 0, 2, LeaseState::Granted);
         assert!(grants_again(&log, 10.0).is_broken() && !grants_again(&log, 17.0).is_broken());
@@ -88,7 +89,7 @@ mod tests {
                 sick: [0].into(),
                 ..Default::default()
             };
-            log.did(5.0, Deed::FaultBegins(fault));
+            log.did(5.0, Action::FaultBegins(fault));
             for (i, line) in lines.iter().enumerate() {
                 log.says(6.0 + i as f64, 0, line.clone());
             }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::adversity::claim::{Claim, Judgement, counted};
-use crate::adversity::observe::{Deed, Line, Log, Presence, Quorum, View, name};
+use crate::adversity::observe::{Action, Line, Log, Presence, Quorum, View, name};
 
 impl Claim {
     /// No node reports a decision that no majority of voters with their disks can have made.
@@ -66,8 +66,8 @@ fn views_never_go_back(log: &Log) -> Judgement {
     for entry in &log.entries {
         use crate::adversity::observe::What;
         match &entry.what {
-            What::Did(Deed::Wiped(node)) => newest[*node] = 0,
-            What::Did(Deed::Started(node)) => failed[*node] = false,
+            What::Did(Action::Wiped(node)) => newest[*node] = 0,
+            What::Did(Action::Started(node)) => failed[*node] = false,
             What::Said { by, line: Line::StorageFailed, .. } => {
                 failed[*by] = true;
                 // The newest view was being written when the disk failed.
@@ -104,7 +104,7 @@ fn views_never_go_back(log: &Log) -> Judgement {
 fn agrees_on_one_view(log: &Log, seconds: f64) -> Judgement {
     let presence = Presence::of(log);
     let mut longest: Option<f64> = None;
-    for (end, _) in log.deeds().filter(|(_, deed)| matches!(deed, Deed::FaultEnds(_))) {
+    for (end, _) in log.actions().filter(|(_, action)| matches!(action, Action::FaultEnds(_))) {
         let running = presence.running(end);
         let mut newest = vec![None; log.nodes];
         let mut agreed = None;
@@ -188,7 +188,7 @@ mod tests {
         for (at, broken) in [(5.3, false), (6.0, true)] {
             let mut log = begun();
             for node in 0..3 {
-                log.did(5.0, Deed::Killed(node));
+                log.did(5.0, Action::Killed(node));
             }
             log.view(at, 3, 1);
             assert_eq!(majorities_decide(&log).is_broken(), broken, "{at}");
@@ -201,8 +201,8 @@ mod tests {
             let mut log = healthy(5);
             log.view(1.0, 0, 0);
             log.partition(5.0, &[3, 4]);
-            log.did(8.0, Deed::Mark(LINKS_CHANGE));
-            log.did(9.0, Deed::Mark(LINKS_ARE_SET));
+            log.did(8.0, Action::Mark(LINKS_CHANGE));
+            log.did(9.0, Action::Mark(LINKS_ARE_SET));
             log.view(at, 4, 1);
             assert_eq!(majorities_decide(&log).is_broken(), broken, "{at}");
         }
@@ -213,9 +213,9 @@ mod tests {
         for readmitted in [false, true] {
             let mut log = healthy(5);
             log.view(1.0, 0, 0);
-            log.did(2.0, Deed::Killed(4));
-            log.did(3.0, Deed::Wiped(4));
-            log.did(3.0, Deed::Started(4));
+            log.did(2.0, Action::Killed(4));
+            log.did(3.0, Action::Wiped(4));
+            log.did(3.0, Action::Started(4));
             if readmitted {
                 let all: Vec<usize> = (0..5).collect();
                 let seal = View { epoch: 1, voters: all.clone(), next: all.clone(), content: String::new() };
@@ -223,8 +223,8 @@ mod tests {
                 log.says(4.0, 0, Line::View(seal));
                 log.says(5.0, 0, Line::View(change));
             }
-            log.did(6.0, Deed::Killed(2));
-            log.did(6.0, Deed::Killed(3));
+            log.did(6.0, Action::Killed(2));
+            log.did(6.0, Action::Killed(3));
             log.view(8.0, 0, 3);
             assert_eq!(majorities_decide(&log).is_broken(), !readmitted);
         }
@@ -239,16 +239,16 @@ mod tests {
                 // The node may forget views that it reported without a working disk, but not those that it had reported before.
                 log.says(5.1, 1, Line::StorageFailed);
                 log.view(5.2, 1, 7);
-                log.did(5.3, Deed::Killed(1));
-                log.did(5.4, Deed::Started(1));
+                log.did(5.3, Action::Killed(1));
+                log.did(5.4, Action::Started(1));
                 log.view(5.5, 1, 6);
                 assert!(!views_never_go_back(&log).is_broken());
             }
-            log.did(6.0, Deed::Killed(1));
+            log.did(6.0, Action::Killed(1));
             if wiped {
-                log.did(6.5, Deed::Wiped(1));
+                log.did(6.5, Action::Wiped(1));
             }
-            log.did(7.0, Deed::Started(1));
+            log.did(7.0, Action::Started(1));
             log.view(7.1, 1, 4);
             assert_eq!(views_never_go_back(&log).is_broken(), !wiped);
         }
@@ -262,8 +262,8 @@ mod tests {
             log.view(5.1, 1, 6);
             log.view(5.2, 1, 7);
             log.says(failed_at, 1, Line::StorageFailed);
-            log.did(6.0, Deed::Killed(1));
-            log.did(7.0, Deed::Started(1));
+            log.did(6.0, Action::Killed(1));
+            log.did(7.0, Action::Started(1));
             log.view(7.1, 1, back_at);
             assert_eq!(views_never_go_back(&log).is_broken(), broken, "{back_at}, {failed_at}");
         }
@@ -276,8 +276,8 @@ mod tests {
         log.view(1.0, 1, 0);
         log.partition(2.0, &[1]);
         log.view(3.0, 0, 1);
-        log.did(5.0, Deed::FaultEnds("trouble".into()));
-        log.did(9.0, Deed::Mark("end"));
+        log.did(5.0, Action::FaultEnds("trouble".into()));
+        log.did(9.0, Action::Mark("end"));
         assert!(agrees_on_one_view(&log, 2.0).is_broken(), "never");
         log.view(8.0, 1, 1);
         assert!(agrees_on_one_view(&log, 2.0).is_broken(), "late");
