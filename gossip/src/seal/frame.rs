@@ -3,10 +3,11 @@
 use super::entry::Entry;
 use super::key::{HEADER_LEN, Key, TAG_LEN};
 use crate::DATAGRAM_MAX;
+use crate::codec::limits::SEAL_LEN;
 use crate::config::Cluster;
 use crate::core::types::identity::InstanceId;
 use crate::wire::frame::{NAMES, SEALED, TRAILER_LEN, checksum};
-use crate::wire::{Minor, Reject, SEAL_LEN, Tag};
+use crate::wire::{Minor, Reject, Tag};
 
 const ADVERT_LEN: usize = 4;
 /// The length of a plaintext datagram up to the receiver's tag.

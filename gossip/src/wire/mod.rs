@@ -42,7 +42,6 @@ pub use message::{Bucket, Head, Item, Stamp, Sums};
 pub use state::{StateMessage, StateSummary};
 
 pub use crate::codec::limits::DATAGRAM_MAX;
-pub(crate) use crate::codec::limits::SEAL_LEN;
 pub use crate::core::paxos::{Ballot, RegisterMessage, Round};
 pub use crate::core::quorum::{Envelope, Message, Standing};
 pub use crate::core::types::exit_notice::ExitNotice;

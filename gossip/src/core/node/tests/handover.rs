@@ -197,9 +197,11 @@ fn a_late_successor_holds_nothing_and_the_rival_waits_for_the_vouchers_to_run_ou
 fn a_successor_uses_no_ballot_again_even_if_its_storage_has_none() {
     let mut cluster = Cluster::new(0, 1);
     let propose = |cluster: &mut Cluster| {
-        let (now, other) = (cluster.now, LeaseName::new("other").expect("a name"));
+        let now = cluster.now;
         cluster.ballots.clear();
-        cluster.nodes[0].as_mut().expect("it runs").acquire(now.into(), &other).expect("it may");
+        // This request takes both phases. A ballot of round 0 is always on the storage before it is sent (P6).
+        let node = cluster.nodes[0].as_mut().expect("it runs");
+        node.change_lease_length(now.into(), LEASE + Duration::from_millis(100)).expect("it may");
         while cluster.ballots.is_empty() {
             assert!(cluster.now < now + LEASE, "nothing is proposed");
             cluster.run(STEP);
