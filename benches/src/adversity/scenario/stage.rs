@@ -240,6 +240,20 @@ impl Stage {
         Ok(())
     }
 
+    /// Kills many nodes. All are stopped first, because ending them one by one takes a while.
+    pub(crate) fn kill_at_once(&mut self, nodes: &[usize]) -> anyhow::Result<()> {
+        self.listen(Duration::ZERO);
+        for &node in nodes {
+            self.did(Action::Killed(node));
+            self.fleet.stop(node)?;
+        }
+        for &node in nodes {
+            self.fleet.kill(node)?;
+            self.beliefs.forget(self.fleet.elapsed(), node);
+        }
+        Ok(())
+    }
+
     /// Records the mean traffic of these nodes, four times a second. Each needs its own network namespace.
     pub(crate) fn watch_traffic(&mut self, nodes: &[usize], seconds: f64) {
         for _ in 0..(4.0 * seconds) as usize {

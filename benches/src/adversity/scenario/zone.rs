@@ -51,7 +51,7 @@ fn zone(stage: &mut Stage) -> anyhow::Result<()> {
         stage.wait_until(GRANT_MAX_S, |stage| holder(stage.log()).is_some());
     }
     stage.watch_traffic(&survivors, BEFORE_S);
-    lost.iter().try_for_each(|node| stage.kill(*node))?;
+    stage.kill_at_once(&lost)?;
     stage.watch_traffic(&survivors, AFTER_S);
     Ok(())
 }
