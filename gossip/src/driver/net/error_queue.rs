@@ -30,11 +30,10 @@ impl PortUnreachable {
 mod system {
     use std::io::{self, IoSliceMut};
     use std::net::UdpSocket;
-    use std::os::fd::AsRawFd as _;
-    use std::pin::Pin;
-    use std::sync::Arc;
-    use std::task::{Context, Poll, ready};
+    use std::os::fd::{AsRawFd as _, OwnedFd};
+    use std::task::{Context, Poll};
 
+    use nix::sys::epoll::{Epoll, EpollCreateFlags, EpollEvent, EpollFlags};
     use nix::sys::socket::{ControlMessageOwned, MsgFlags, SockaddrStorage, recvmsg, setsockopt, sockopt};
     use nix::{cmsg_space, libc};
     use tokio::io::Interest;
@@ -47,13 +46,11 @@ mod system {
     const PORT_UNREACHABLE: [(u8, u8, u8); 2] =
         [(libc::SO_EE_ORIGIN_ICMP, 3, 3), (libc::SO_EE_ORIGIN_ICMP6, 1, 4)];
 
-    type Wait = Pin<Box<dyn Future<Output = io::Result<()>> + Send + Sync>>;
-
     /// A socket's error queue. It wakes the task even while the socket's datagrams do not.
     pub(crate) struct ErrorQueue {
-        socket: Arc<AsyncFd<UdpSocket>>,
-        /// tokio offers readiness for errors only as a future.
-        wait: Option<Wait>,
+        socket: UdpSocket,
+        /// An epoll instance that is readable while the socket has an error.
+        errors: AsyncFd<OwnedFd>,
         control: Vec<u8>,
     }
 
@@ -66,25 +63,21 @@ mod system {
     impl ErrorQueue {
         /// Makes the kernel queue the socket's errors. They take up its receive buffer until they are read.
         pub(crate) fn of(socket: &UdpSocket) -> io::Result<Self> {
-            // epoll always reports errors. Interest in urgent data, which UDP never has, keeps datagrams from waking the task.
-            let watched = readable::watch_for(socket.try_clone()?, Interest::PRIORITY)?;
+            // epoll always reports errors. tokio would add another interest, and with any, each datagram wakes the thread.
+            let (socket, errors) = (socket.try_clone()?, Epoll::new(EpollCreateFlags::EPOLL_CLOEXEC)?);
+            errors.add(&socket, EpollEvent::new(EpollFlags::empty(), 0))?;
+            let errors = readable::watch(errors.0)?;
             match socket.local_addr()?.is_ipv4() {
-                true => setsockopt(socket, sockopt::Ipv4RecvErr, &true)?,
-                false => setsockopt(socket, sockopt::Ipv6RecvErr, &true)?,
+                true => setsockopt(&socket, sockopt::Ipv4RecvErr, &true)?,
+                false => setsockopt(&socket, sockopt::Ipv6RecvErr, &true)?,
             }
             let control = cmsg_space!(libc::timespec, (libc::sock_extended_err, libc::sockaddr_in6));
-            Ok(Self { socket: Arc::new(watched), wait: None, control })
+            Ok(Self { socket, errors, control })
         }
 
         /// Ready if there may be an error to read. Otherwise the task is woken when there is.
         pub(crate) fn poll_ready(&mut self, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
-            let wait = self.wait.get_or_insert_with(|| {
-                let socket = self.socket.clone();
-                Box::pin(async move { socket.ready(Interest::ERROR).await.map(drop) })
-            });
-            let outcome = ready!(wait.as_mut().poll(cx));
-            self.wait = None;
-            Poll::Ready(outcome)
+            self.errors.poll_read_ready(cx).map_ok(drop)
         }
 
         /// Reads one error: `Some(None)` for one of another kind, and `None` if the queue is empty. That costs no system call unless the
@@ -92,13 +85,10 @@ mod system {
         #[expect(clippy::option_option, reason = "documented above")]
         pub(crate) fn read(&mut self) -> Option<Option<PortUnreachable>> {
             // Any failure ends the readiness, so that the task cannot spin. The next error restores it.
-            let read = |socket: &UdpSocket| {
-                read(socket, &mut self.control).map_err(|_| io::ErrorKind::WouldBlock.into())
+            let read = |_: &OwnedFd| {
+                read(&self.socket, &mut self.control).map_err(|_| io::ErrorKind::WouldBlock.into())
             };
-            let error = self.socket.try_io(Interest::ERROR, read).ok()?;
-            // This error has completed the future, which would wake the task once more.
-            self.wait = None;
-            Some(error)
+            self.errors.try_io(Interest::READABLE, read).ok()
         }
     }
 

@@ -7,15 +7,12 @@ use tokio::io::Interest;
 use tokio::io::unix::AsyncFd;
 
 /// Registers a descriptor for reading.
-pub(crate) fn watch<T: AsRawFd>(descriptor: T) -> io::Result<AsyncFd<T>> {
-    watch_for(descriptor, Interest::READABLE)
-}
-
+///
 /// Call this inside a runtime. The descriptor must stay open as long as the value lives, as those of the standard library do.
 #[allow(
     deprecated,
     reason = "its successor is unsafe for types that may close early, which none given here does"
 )]
-pub(crate) fn watch_for<T: AsRawFd>(descriptor: T, interest: Interest) -> io::Result<AsyncFd<T>> {
-    AsyncFd::with_interest(descriptor, interest)
+pub(crate) fn watch<T: AsRawFd>(descriptor: T) -> io::Result<AsyncFd<T>> {
+    AsyncFd::with_interest(descriptor, Interest::READABLE)
 }
