@@ -10,7 +10,7 @@ use gossip::core::register::Ballots;
 use gossip::{Epoch, Event, Incarnation, LeaseName, LeaseState, NodeId, View};
 
 use crate::{Case, all_caught, loses_vouchers, newest_view, silenced};
-use gossip_sim::check::{Check as _, OwnerWrites, converged};
+use gossip_sim::check::{Check as _, OwnerWrites, converged, suspicions_are_withdrawn};
 use gossip_sim::decided::{NoTwoInQuorum, OneViewChain};
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::mutant_quorum as broken;
@@ -207,6 +207,16 @@ fn what_is_not_well_in_the_end_is_caught() {
         change(&mut world);
         assert_eq!(converged(&world), Err(expected.to_owned()));
     }
+}
+
+#[test]
+fn a_suspicion_that_is_never_withdrawn_is_caught() {
+    let mut world = run(&Scenario::calm(1, 5, 100), false, &|_| {}).unwrap_or_else(|f| panic!("{}", f.what));
+    let (own, target) = (world.hosts[0].id.clone(), world.hosts[1].id.clone());
+    let (incarnation, opinion) = (Incarnation::FIRST, gossip::Opinion::Suspect);
+    let event = Event::Opinion { observer: own.clone(), target, incarnation, opinion, phi: 9.0 };
+    world.hosts[0].suspicions.apply(&own, &event);
+    assert!(suspicions_are_withdrawn(&world).is_err_and(|what| what.starts_with("L6: n0")));
 }
 
 /// A follower dies, and another one is there to learn of it.

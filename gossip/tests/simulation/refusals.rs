@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use gossip::{ConfigBuilder, Event, LeaseName, LeaseState, Opinion, SuspicionReason, Verdict};
+use gossip_sim::check::suspicions_are_withdrawn;
 use gossip_sim::network::Rule;
 use gossip_sim::run::env;
 use gossip_sim::world::{Step, World, config};
@@ -195,6 +196,46 @@ fn a_rejecting_firewall_costs_a_holder_nothing_that_a_dropping_one_would_not() {
         suspected && outcomes.contains(&[false, false]) && outcomes.contains(&[true, true]),
         "{outcomes:?}"
     );
+}
+
+/// Puts a lease holder behind a firewall that rejects all its traffic, and removes the firewall after each of these lengths. Returns
+/// the world two seconds later, and the holder's events since the removal.
+fn rejected_holder(lengths_ms: impl Iterator<Item = Nanos>) -> Vec<(Nanos, World, Vec<Event>)> {
+    let (holder, others) = (vec![19], Vec::from_iter(0..19));
+    let mut world = cluster(config(100).full_mesh_max(16), 20, 1);
+    let (lease, now) = (LeaseName::new("lock").expect("a name"), world.hosts[19].now(world.now));
+    world.hosts[19].node.as_mut().expect("runs").acquire(now, &lease).expect("runs");
+    world.drain(19);
+    world.run_for(Duration::from_secs(1));
+    let rules = [Rule::Reject(holder.clone(), others.clone()), Rule::Reject(others, holder)];
+    world.network.rules.extend(rules.map(|rule| (0, rule)));
+    let began = world.now;
+    let healed = |length_ms| {
+        world.run_for(Duration::from_nanos(began + length_ms * MS - world.now));
+        let mut world = world.clone();
+        world.network.rules.clear();
+        let seen = events(&mut world, 2 * SECOND).into_iter().filter(|(_, host, _)| *host == 19);
+        (length_ms, world, seen.map(|(.., event)| event).collect())
+    };
+    lengths_ms.map(healed).collect()
+}
+
+/// The holder's reachability checks end at about the time when the firewall is removed.
+#[test]
+fn probes_that_were_lost_while_a_node_was_cut_off_do_not_count_once_it_is_back() {
+    let mut marked = false;
+    for (length_ms, world, seen) in rejected_holder((700..1_300).step_by(20)) {
+        let is_contact = |event: &Event| match event {
+            Event::Opinion { observer, opinion: Opinion::Trust, .. } => observer.as_str() == "n19",
+            event => matches!(event, Event::Reachable { .. }),
+        };
+        let mut later = seen.iter().skip_while(|event| !is_contact(event));
+        let wrong = later.find(|event| matches!(event, Event::Unreachable { .. }));
+        assert!(wrong.is_none(), "after {length_ms} ms: {wrong:?}");
+        assert_eq!(suspicions_are_withdrawn(&world), Ok(()), "after {length_ms} ms");
+        marked |= seen.iter().any(|event| matches!(event, Event::Reachable { .. }));
+    }
+    assert!(marked, "no outage was long enough for a check to fail");
 }
 
 #[test]

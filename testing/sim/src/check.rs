@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use gossip::core::Node;
+use gossip::wire::Minor;
 use gossip::{Event, Identity, Incarnation, NodeId, Opinion, Record, Suspicion, Version};
 
 use super::host::Host;
@@ -224,6 +225,27 @@ fn knows_no_other(world: &World, host: usize, node: &Node) -> Result<(), String>
         }
         if other.node.is_none() && member.opinion == Some(Opinion::Trust) {
             return Err(format!("n{host} still trusts {id}, which is dead"));
+        }
+    }
+    Ok(())
+}
+
+/// L6: every suspicion that an event announced is withdrawn by an event, unless the node still holds it or has removed the member.
+/// Nodes of earlier releases are exempt, because the simulator gets only some of their events.
+pub fn suspicions_are_withdrawn(world: &World) -> Result<(), String> {
+    for host in world.hosts.iter().filter(|host| host.is_up()) {
+        let Some(node) = &host.node else { continue };
+        if Minor::announced(node.identity().boot) < Minor::REACHABILITY {
+            continue;
+        }
+        for (id, incarnation) in host.suspicions.iter() {
+            let member = node.member(id).filter(|member| member.record.identity.incarnation == *incarnation);
+            if member.is_some_and(|member| member.opinion.is_none_or(|opinion| opinion == Opinion::Trust)) {
+                return Err(format!(
+                    "L6: {} has announced a suspicion of {id}, and never withdrawn it",
+                    host.id
+                ));
+            }
         }
     }
     Ok(())

@@ -11,6 +11,7 @@ use gossip::wire::{Life, Minor, Tag};
 use gossip::{Config, Identity, Incarnation, Metadata, NodeId, Now, Record, StorageId, View};
 
 use super::rng::Rng;
+use super::suspicions::AnnouncedSuspicions;
 use super::{MS, Nanos};
 
 /// A datagram in flight, or waiting in a socket buffer.
@@ -157,6 +158,7 @@ pub struct Host {
     pub metadata: Metadata,
     /// Whether its node decides views in an external store, and so has no seeds.
     pub has_store: bool,
+    pub suspicions: AnnouncedSuspicions,
 }
 
 /// How many datagrams a socket holds for a process that does not read.
@@ -207,6 +209,7 @@ impl Host {
             waits_in: None,
             metadata: Metadata::default(),
             has_store: false,
+            suspicions: AnnouncedSuspicions::default(),
         }
     }
 

@@ -47,6 +47,7 @@ pub mod run;
 pub mod scale;
 pub mod sealed;
 pub mod state;
+pub mod suspicions;
 pub mod tamper;
 pub mod told;
 pub mod traffic;

@@ -5,7 +5,7 @@ use std::time::Duration;
 use gossip::{ConfigBuilder, Event};
 
 use super::Nanos;
-use super::check::{Check as _, converged};
+use super::check::{Check as _, converged, suspicions_are_withdrawn};
 use super::checks::Checks;
 use super::decided::settled;
 use super::fault::Scenario;
@@ -174,7 +174,8 @@ impl<'a> Run<'a> {
         }
         converged(&self.world)?;
         state_has_converged(&self.world)?;
-        pools_are_exact(&self.world)
+        pools_are_exact(&self.world)?;
+        suspicions_are_withdrawn(&self.world)
     }
 
     /// A failure at the present moment.

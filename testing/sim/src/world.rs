@@ -441,6 +441,8 @@ impl World {
             if let Some(fingerprint) = &mut self.fingerprint {
                 fingerprint.reported(self.now, index, &event);
             }
+            let host = &mut self.hosts[index];
+            host.suspicions.apply(&host.id, &event);
             events.push(event);
         }
         if let Some(node) = &self.hosts[index].node {

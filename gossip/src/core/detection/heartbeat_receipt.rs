@@ -93,6 +93,10 @@ impl Detection {
         let wanted = 1 << peer.recent_suspicions(now, interval).saturating_sub(1).min(5);
         let trusted = peer.recovery_beats >= wanted;
         if trusted {
+            let (key, was_doubted) = (peer.key, peer.is_doubted());
+            if was_doubted {
+                self.note_return(key);
+            }
             self.form_opinion(cx, at, Opinion::Trust);
         }
         trusted

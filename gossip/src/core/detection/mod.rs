@@ -91,7 +91,11 @@ pub(crate) enum OpinionChange {
 
 impl Detection {
     pub(crate) fn poll(&mut self) -> Option<OpinionChange> {
-        self.changes.pop_front()
+        let change = self.changes.pop_front()?;
+        if let OpinionChange::Opinion { key, .. } | OpinionChange::Unobserved { key } = change {
+            self.retired.stale_opinions.remove(&key);
+        }
+        Some(change)
     }
 
     pub(crate) fn has_changes(&self) -> bool {

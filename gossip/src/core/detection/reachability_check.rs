@@ -163,6 +163,14 @@ impl Detection {
         }
     }
 
+    /// Notes that a member is back. If this node trusts no other, it was probably cut off itself. The probes that it has sent so far
+    /// then say nothing about their targets, so the open checks start over.
+    pub(crate) fn note_return(&mut self, key: Key) {
+        if self.trusted().all(|peer| peer.key == key) {
+            self.checks.open.values_mut().for_each(|check| check.rounds = 0);
+        }
+    }
+
     /// Drops the check and the cooldown of a member whose state has changed.
     pub(crate) fn cancel_check(&mut self, key: Key) {
         self.checks.open.remove(&key);

@@ -127,6 +127,7 @@ pub enum Event {
     },
     /// This node no longer observes another, so its last opinion of that node is obsolete. The cluster has grown beyond
     /// [`full_mesh_max`](crate::ConfigBuilder::full_mesh_max), or new members lie between the two on the rings.
+    /// This also follows [`Reachable`](Self::Reachable) if the member was a neighbour before, and is none now.
     Unobserved {
         /// The node that is no longer observed.
         id: NodeId,

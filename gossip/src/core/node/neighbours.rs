@@ -37,6 +37,10 @@ impl Node {
                 self.detection.add_peer(&self.cx, record, true);
             }
         }
+        let members = &self.membership.members;
+        self.detection.withdraw_stale_opinions(|key, instance| {
+            members.by_instance(instance).map(|_| members.of(key).is_some())
+        });
         let renews = self.membership.is_full_mesh() || self.is_voter();
         self.quorum.set_renewing(renews);
         self.assign_rates();

@@ -308,6 +308,7 @@ impl Node {
     pub(super) fn mark_reachable(&mut self, key: Key, addr: SocketAddr) {
         if self.membership.mark_reachable(&mut self.cx, key) {
             self.detection.pass_check(&self.cx, key);
+            self.detection.note_return(key);
             self.detection
                 .withdraw_doubts(|instance, _| self.membership.members.by_instance(instance) != Some(key));
             self.verdicts.reset_estimate(key);

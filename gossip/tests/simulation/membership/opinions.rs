@@ -169,6 +169,25 @@ fn opinions_that_no_longer_count_are_withdrawn() {
     }
 }
 
+/// Nodes take the place of unreachable ones on the rings, and then become unreachable themselves. They return last, and are then no
+/// longer neighbours of the nodes that suspected them.
+#[test]
+fn a_suspicion_is_withdrawn_if_the_member_is_no_neighbour_when_it_returns() {
+    let mut world = World::new(config(100).full_mesh_max(8).rings(2).build().expect("valid"), 20, 4);
+    world.start_all();
+    world.run_for(Duration::from_secs(5));
+    for hosts in [12..16, 16..20] {
+        hosts.for_each(|host| world.pause(host));
+        world.run_for(Duration::from_secs(3));
+    }
+    for hosts in [12..16, 16..20] {
+        hosts.for_each(|host| _ = world.unpause(host));
+        world.run_for(Duration::from_secs(3));
+    }
+    assert_well(&world);
+    assert_eq!(gossip_sim::check::suspicions_are_withdrawn(&world), Ok(()));
+}
+
 /// This also holds beyond a full mesh while a crashed node is suspected: one observer's opinions
 /// are a row of the matrix, and a member has as many `accusers` as its column shows.
 #[test]
