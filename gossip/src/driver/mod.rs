@@ -30,5 +30,6 @@ mod wrong_clock;
 
 pub(crate) use command::{Command, ask};
 pub use task::OnEviction;
-pub(crate) use task::{Handles, Launch, Status, start};
+pub(crate) use task::start::{Launch, start};
+pub(crate) use task::{Handles, Status};
 pub use wrong_clock::OnWrongClock;

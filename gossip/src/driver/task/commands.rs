@@ -1,0 +1,58 @@
+//! Runs the commands that handles and background work send.
+
+use std::sync::Arc;
+
+use super::{Task, Wake};
+use crate::driver::command::Command;
+use crate::driver::encryption;
+use crate::driver::error::StopReason;
+
+/// The most commands run per iteration.
+const COMMANDS_MAX: usize = 64;
+
+impl Task {
+    /// Runs the command that ended the wait, and those that are queued behind it.
+    pub(super) fn run_commands(&mut self, wake: Wake) -> Option<StopReason> {
+        let mut next = match wake {
+            Wake::Error(error) => return Some(StopReason::Socket(Arc::new(error))),
+            Wake::NoHandles => return Some(StopReason::Shutdown),
+            Wake::Command(command) => Some(command),
+            Wake::Alarm | Wake::Datagrams | Wake::Written(_) | Wake::Store(_) => None,
+        };
+        for _ in 0..COMMANDS_MAX {
+            let Some(command) = next.take().or_else(|| self.handles.commands.try_recv().ok()) else { break };
+            match command {
+                Command::Call(call) => call(&mut self.core, self.clocks.now()),
+                Command::Acquire(lease, answer) => self.leases.acquire(&mut self.core, lease, answer),
+                Command::Release(lease, answer) => {
+                    // The caller may have stopped waiting.
+                    _ = answer.send(self.leases.release(&mut self.core, &lease));
+                }
+                Command::Seeds(addrs) => {
+                    self.resolved.clone_from(&addrs);
+                    self.core.set_seeds(self.clocks.now(), addrs);
+                }
+                Command::Reconcile(done) => {
+                    self.leases.reconcile(&mut self.core);
+                    _ = done.map(|done| done.send(()));
+                }
+                Command::Keys(ask) => match &mut self.encryption {
+                    Some(encryption) => encryption.handle(&self.core, ask),
+                    None => encryption::reply_without_keys(ask),
+                },
+                Command::Feeds(request) => self.feeds.handle(&self.core, self.clocks.boot(), request),
+                Command::HandOver(pause, answer) => {
+                    if let Some(reason) = self.hand_over(pause, answer) {
+                        return Some(reason);
+                    }
+                }
+                Command::Inherited(answer) => {
+                    let inherited = std::mem::take(&mut self.leases.inherited);
+                    self.leases.inherited = answer.send(inherited).err().unwrap_or_default();
+                }
+                Command::Shutdown => return Some(StopReason::Shutdown),
+            }
+        }
+        None
+    }
+}

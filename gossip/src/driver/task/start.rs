@@ -1,0 +1,168 @@
+//! Builds the task from what the builder has opened, and spawns it.
+
+use std::net::SocketAddr;
+use std::sync::Arc;
+
+use tokio::sync::{broadcast, watch};
+use tokio::task::JoinHandle;
+use tracing::Instrument;
+
+use super::{Handles, LOOKUP_INTERVAL, OnEviction, Status, Task};
+use crate::core::{Comebacks, Node as Core, Setup};
+use crate::driver::blocked_runtime::BlockDetector;
+use crate::driver::encryption::Encryption;
+use crate::driver::error::StartError;
+use crate::driver::exit::writer::{ExitFiles, ExitUpdates};
+use crate::driver::feeds::Feeds;
+use crate::driver::handover::Handover;
+use crate::driver::key_file::{KeyFile, Reader};
+use crate::driver::leases::Leases;
+use crate::driver::net::batch::Batch;
+use crate::driver::net::link::Link;
+use crate::driver::net::socket::Capacity;
+use crate::driver::net::udp::Udp;
+use crate::driver::no_voters::NoVotersWarning;
+use crate::driver::seeds::Seeds;
+use crate::driver::shared_status::SharedStatus;
+use crate::driver::storage_writer::{Opened, StorageWriter};
+use crate::driver::store_thread::StoreThread;
+use crate::driver::timer::Alarm;
+use crate::driver::wakeups::Wakeups;
+use crate::driver::wrong_clock::{OnWrongClock, WrongClock};
+use crate::seal::Keys;
+use crate::{Config, DATAGRAM_MAX, Event, Identity, Metadata};
+
+/// The most datagrams received per iteration, whatever the buffer size. This bounds how long a flood delays timers.
+const RECEIVE_MAX: usize = 1 << 16;
+
+/// Everything that a task starts with.
+#[derive(Debug)]
+pub(crate) struct Launch {
+    pub(crate) config: Config,
+    pub(crate) identity: Identity,
+    /// The advertised address.
+    pub(crate) addr: SocketAddr,
+    pub(crate) seeds: Seeds,
+    /// The addresses of the seeds at the start.
+    pub(crate) resolved: Vec<SocketAddr>,
+    pub(crate) metadata: Metadata,
+    pub(crate) socket: Udp,
+    /// The socket for heartbeats, if the kernel separates them.
+    pub(crate) heartbeats: Option<Udp>,
+    /// The capacity of a socket's receive buffer.
+    pub(crate) capacity: Capacity,
+    /// The cluster's keys, and the file that they come from.
+    pub(crate) keys: Option<(Keys, KeyFile)>,
+    pub(crate) storage: Option<Opened>,
+    pub(crate) store: Option<StoreThread>,
+    /// The state of the previous process, already validated against the fields above.
+    pub(crate) handover: Option<Handover>,
+    pub(crate) exit_files: Option<Arc<ExitFiles>>,
+    /// The notices about this node's previous process.
+    pub(crate) exits: Vec<crate::wire::ExitNotice>,
+    pub(crate) on_eviction: OnEviction,
+    pub(crate) on_wrong_clock: OnWrongClock,
+    /// Whether the runtime runs nothing but this node.
+    pub(crate) own_thread: bool,
+    pub(crate) shared_status: Arc<SharedStatus>,
+    #[cfg(feature = "faults")]
+    pub(crate) faults: Option<crate::driver::net::faults::LinkFaults>,
+}
+
+/// Spawns the task.
+pub(crate) fn start(
+    launch: Launch,
+    handles: Handles,
+    events: broadcast::Sender<Event>,
+    status: watch::Sender<Status>,
+) -> Result<JoinHandle<()>, StartError> {
+    let clocks = launch.shared_status.clocks();
+    let addr = launch.addr;
+    let alarm = Alarm::new();
+    let alarm = alarm.map_err(|source| StartError::Socket { action: "set a timer for the", addr, source })?;
+    let rng_seed = getrandom::u64().map_err(|e| StartError::Random(e.into()))?;
+    let mut link = Link::new(launch.socket, launch.heartbeats, launch.config.watch_interval);
+    if launch.config.icmp {
+        link.collect_refusals();
+    }
+    #[cfg(feature = "faults")]
+    link.set_emulator(launch.faults.map(crate::driver::net::faults::Emulator::new));
+    let mut encryption = match launch.keys {
+        None => None,
+        Some((keys, file)) => {
+            let fail = |source| StartError::Thread { purpose: "read the key file", source };
+            let reader = Reader::start(file, &keys, handles.sender.clone()).map_err(fail)?;
+            Some(Encryption::new(&launch.config, keys, &launch.identity, reader))
+        }
+    };
+    let writer = StorageWriter::new(launch.storage);
+    let wakeups = Wakeups::new(launch.config.interval(), launch.capacity.min);
+    let blocked = (!launch.own_thread).then(|| BlockDetector::new(launch.config.interval()));
+    let setup = Setup {
+        config: launch.config.clone(),
+        identity: launch.identity,
+        addr: launch.addr,
+        seeds: launch.resolved.clone(),
+        metadata: launch.metadata,
+        durable: writer.durable(),
+        rng_seed,
+    };
+    let inherited_counts =
+        launch.handover.as_ref().map(|Handover(parts)| parts.counts.clone()).unwrap_or_default();
+    let mut core = match launch.handover {
+        Some(Handover(parts)) => {
+            encryption.iter_mut().for_each(|encryption| encryption.continue_after(parts.counts.clone()));
+            #[expect(clippy::expect_used, reason = "invariant: `Launch::handover` has been checked")]
+            Core::take_over(clocks.now(), setup, parts.core).expect("the handover fits")
+        }
+        None if launch.store.is_some() => Core::with_store(clocks.now(), setup, None),
+        None => Core::new(clocks.now(), setup),
+    };
+    core.set_receive_capacity(launch.capacity.min);
+    let shared_status = launch.shared_status.clone();
+    launch.exits.iter().for_each(|notice| core.handle_exit(clocks.now(), notice));
+    let leases = Leases::new(launch.shared_status, handles.sender.clone()).inherit(&core);
+    status.send_modify(|s| s.incarnation = Some(core.identity().incarnation));
+    let seed_changes = launch.seeds.can_change().then(|| {
+        let forward = launch.seeds.clone().forward_changes(launch.resolved.clone(), handles.sender.clone());
+        tokio::spawn(forward)
+    });
+    let task = Task {
+        clocks,
+        link,
+        encryption,
+        inherited_counts,
+        exit_files: launch.exit_files.map(ExitUpdates::new),
+        core,
+        config: launch.config,
+        seeds: launch.seeds,
+        resolved: launch.resolved,
+        writer,
+        store: launch.store,
+        on_eviction: launch.on_eviction,
+        wrong_clock: WrongClock::new(launch.on_wrong_clock),
+        backoff: Comebacks::default(),
+        rejoin_at: None,
+        feeds: Feeds::default(),
+        shared_status,
+        no_voters: NoVotersWarning::default(),
+        leases,
+        rng_seed,
+        handles,
+        events,
+        status,
+        seen_revision: 0,
+        receive_errors: 0,
+        seed_changes,
+        lookup_due: LOOKUP_INTERVAL,
+        outgoing: Box::new([0; DATAGRAM_MAX]),
+        incoming: Batch::new(),
+        alarm,
+        alarm_at: None,
+        wakeups,
+        receive_max: launch.capacity.max.min(RECEIVE_MAX),
+        blocked,
+    };
+    let span = tracing::info_span!("gossip", node = %task.core.identity().id);
+    Ok(tokio::spawn(task.run().instrument(span)))
+}
