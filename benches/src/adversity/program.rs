@@ -11,14 +11,11 @@ use rayon::prelude::*;
 use super::fleet::{self, Helper, Peer, System, interrupt};
 use super::network::Backend;
 use super::report;
-use super::run::{End, Outcome, Run};
+use super::run::{End, NODES, Outcome, Run};
 use super::scenario::{self, Scenario};
 use super::soak;
 use crate::command_line::command_line;
 
-/// The default number of nodes in a normal and in a quick run.
-const NODES: usize = 20;
-const NODES_QUICK: usize = 5;
 /// The time limits of an ordinary and of a long scenario.
 const LONGEST: Duration = Duration::from_secs(700);
 const LONGEST_LONG: Duration = Duration::from_secs(1200);
@@ -49,9 +46,9 @@ pub struct Arguments {
     #[arg(long)]
     list: bool,
 
-    /// Number of nodes, 3 to 100, for scenarios without a fixed number [default: 20, or 5 with --quick]
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(3..=100))]
-    nodes: Option<u8>,
+    /// Number of nodes, 3 to 500, for scenarios without a fixed number [default: 20; 5 with --quick; 60 for a zone]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(3..=500))]
+    nodes: Option<u16>,
 
     /// Play each scenario this many times, each time with other random choices
     #[arg(long, value_name = "K", default_value_t = 1)]
@@ -148,7 +145,7 @@ pub fn run(arguments: &Arguments) -> anyhow::Result<bool> {
     let systems = systems(arguments)?;
     let long = scenarios.iter().any(|scenario| scenario.long);
     let run = Run {
-        nodes: arguments.nodes.map_or(if arguments.quick { NODES_QUICK } else { NODES }, usize::from),
+        nodes: arguments.nodes.map(usize::from),
         quick: arguments.quick,
         backends: backends(arguments),
         seed: arguments.seed,
@@ -219,7 +216,7 @@ fn play_all(
 
 /// The lines printed on the terminal for one outcome.
 fn line(outcome: &Outcome) -> String {
-    let head = format!("{:<16} {:<20}", outcome.scenario.name, outcome.system);
+    let head = format!("{:<21} {:<20}", outcome.scenario.name, outcome.system);
     let network = outcome.backend.word();
     match &outcome.end {
         End::Skipped(why) => format!("{head} skipped: {why}\n"),

@@ -14,6 +14,9 @@ use super::observe::Log;
 use super::scenario::{Need, Scenario, Setting, Stage};
 use super::soak;
 
+/// The default number of nodes in a normal and in a quick run.
+pub(super) const NODES: usize = 20;
+const NODES_QUICK: usize = 5;
 /// The number of seeds, which all nodes contact to join.
 const SEEDS: usize = 3;
 const VOTERS: usize = 5;
@@ -91,7 +94,8 @@ impl Outcome {
 /// Settings that all scenarios of a run share.
 #[derive(Debug, Clone)]
 pub(crate) struct Run {
-    pub(crate) nodes: usize,
+    /// The number of nodes, if the user has chosen one.
+    pub(crate) nodes: Option<usize>,
     pub(crate) quick: bool,
     /// The kinds of network. Each scenario takes the first that can cause its faults.
     pub(crate) backends: Vec<Backend>,
@@ -128,7 +132,8 @@ impl Run {
         repeat: usize,
         progress: &ProgressBar,
     ) -> Outcome {
-        let nodes = scenario.nodes.unwrap_or(self.nodes);
+        let usual = if self.quick { NODES_QUICK } else { NODES };
+        let nodes = scenario.nodes.or(self.nodes).or(scenario.default_nodes).unwrap_or(usual);
         let ours = system.is_claimed();
         let thrifty = (scenario.economy && ours).then(|| system.in_economy());
         let obstacle = self.obstacle(scenario, system);
@@ -275,7 +280,7 @@ mod tests {
     #[test]
     fn a_scenario_is_played_in_the_first_kind_of_network_that_can_do_it() {
         let run = |backends: &[Backend]| Run {
-            nodes: 5,
+            nodes: None,
             quick: false,
             backends: backends.to_vec(),
             seed: 1,
@@ -308,7 +313,8 @@ mod tests {
         let peer = peers.next().unwrap();
         let obstacle = |backends: &[Backend]| {
             let backends = backends.to_vec();
-            Run { nodes: 5, quick: false, backends, seed: 1, longest: Duration::ZERO }.obstacle(jump, &peer)
+            Run { nodes: None, quick: false, backends, seed: 1, longest: Duration::ZERO }
+                .obstacle(jump, &peer)
         };
         assert_eq!(obstacle(&[Backend::Namespaces, Backend::Relay]), None);
         assert!(obstacle(&[Backend::Emulator]).is_some_and(|why| why.contains("/dev/net/tun")));

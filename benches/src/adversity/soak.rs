@@ -36,6 +36,7 @@ pub(crate) fn scenario() -> Scenario {
         ],
         needs: Vec::new(),
         nodes: Some(NODES),
+        default_nodes: None,
         quick: false,
         long: true,
         economy: false,

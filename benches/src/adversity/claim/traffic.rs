@@ -9,6 +9,22 @@ impl Claim {
         let text = format!("the survivors send at most {times} times their usual datagrams in any second");
         Self::new(text, move |log| busiest_second(log, times))
     }
+
+    /// A failure costs a survivor at most so many kB in a cluster of up to `nodes`, and proportionally more in a larger one.
+    pub(crate) fn failure_costs_kb(kb: f64, nodes: usize) -> Self {
+        let text = format!(
+            "a survivor sends at most {kb} kB until 3 s after the last removal; proportionally more above {nodes} nodes"
+        );
+        Self::new(text, move |log| failure_costs(log, kb * (log.nodes as f64 / nodes as f64).max(1.0)))
+    }
+}
+
+fn failure_costs(log: &Log, kb: f64) -> Judgement {
+    let Some(traffic) = Traffic::of(log) else {
+        return Judgement::Open("traffic was not watched around a kill".into());
+    };
+    let sent = traffic.bytes_of_failure(log) / 1e3;
+    Judgement::of(sent <= kb, format!("{sent:.0} kB"))
 }
 
 fn busiest_second(log: &Log, times: f64) -> Judgement {

@@ -11,6 +11,7 @@ mod disk;
 mod helper;
 mod peer;
 mod proc_fs;
+mod spool;
 mod storage;
 mod system;
 mod wall_clock;
@@ -32,11 +33,13 @@ use std::process::Command;
 use std::time::{Duration, SystemTime};
 
 use anyhow::Context;
+use rustix::process::{Pid, Signal, kill_process};
 use tempfile::TempDir;
 
 use super::network::Network;
 use super::observe::{Line, parse_write};
 use disk::DiskWatch;
+use spool::Spool;
 use storage::Storage;
 use wall_clock::WallClocks;
 
@@ -45,7 +48,7 @@ use wall_clock::WallClocks;
 pub(crate) struct Launch {
     pub(crate) nodes: usize,
     pub(crate) seeds: Seeds,
-    /// Whether our nodes have a data directory.
+    /// Whether our nodes have a data directory even if they do not vote.
     pub(crate) disks: bool,
     /// How many nodes, from the first on, are voters, if the system has verdicts.
     pub(crate) voters: usize,
@@ -59,6 +62,10 @@ pub(crate) struct Launch {
     pub(crate) own_clocks: Vec<usize>,
     /// Whether our nodes keep a file from which their exit can be reported.
     pub(crate) exit_notices: bool,
+    /// How many of our nodes, from the first on, write their lines to a file. The log has those lines only once the scenario is over.
+    pub(crate) spooled: usize,
+    /// Further options for our nodes.
+    pub(crate) options: &'static [&'static str],
 }
 
 /// The nodes through which a starting node joins.
@@ -83,6 +90,8 @@ impl Launch {
             data: None,
             own_clocks: Vec::new(),
             exit_notices: false,
+            spooled: 0,
+            options: &["--opinions"],
         }
     }
 }
@@ -99,6 +108,7 @@ pub(crate) struct Fleet {
     begun_wall: SystemTime,
     storage: Option<Storage>,
     disk: DiskWatch,
+    spools: Vec<Spool>,
     /// The program that reports exits.
     gossipd: Option<PathBuf>,
     /// The nodes' data directories, removed when the fleet is dropped.
@@ -122,7 +132,20 @@ impl Fleet {
         let gossipd = call.exit_notices.then(find_gossipd).transpose()?;
         let (processes, begun_wall) = (::fleet::Fleet::new(call.nodes), SystemTime::now());
         let disk = DiskWatch::begin(data.path(), processes.begun());
-        Ok(Self { system, network, call, processes, clocks, begun_wall, storage, disk, gossipd, data })
+        let spools = Vec::new();
+        Ok(Self {
+            system,
+            network,
+            call,
+            processes,
+            clocks,
+            begun_wall,
+            storage,
+            disk,
+            spools,
+            gossipd,
+            data,
+        })
     }
 
     pub(crate) fn elapsed(&self) -> f64 {
@@ -170,7 +193,12 @@ impl Fleet {
             words.extend(["nice".into(), "-n".into(), self.call.nice.to_string()]);
         }
         words.extend(self.clocks.iter().flat_map(|clocks| clocks.enter(node)));
-        let data = self.call.disks.then(|| self.data_of(node));
+        if self.is_spooled(node) {
+            let spool = Spool::new(self.data.path(), self.spools.len(), node);
+            words.extend(spool.redirect());
+            self.spools.push(spool);
+        }
+        let data = (self.call.disks || node < self.voters()).then(|| self.data_of(node));
         words.extend(self.system.command(
             node,
             self.network.addr(node),
@@ -178,11 +206,32 @@ impl Fleet {
             data.as_deref(),
             self.voters(),
         ));
+        if self.system.is_ours() {
+            words.extend(self.call.options.iter().map(|option| (*option).to_owned()));
+        }
         if let Some(storage) = &self.storage {
             words.extend(["--write-to".into(), storage.path().to_string_lossy().into_owned()]);
         }
         words.extend(self.call.exit_notices.then(|| "--release-on-exit".to_owned()));
         self.processes.start(node, command(words))
+    }
+
+    /// Whether the lines of a node come from [`read_spools`](Self::read_spools), and not from [`hear`](Self::hear).
+    pub(crate) fn is_spooled(&self, node: usize) -> bool {
+        node < self.call.spooled && self.system.is_ours()
+    }
+
+    /// All lines that nodes have written to files: the node, the time by this fleet's clock, and the text.
+    /// If there are such files, all nodes are killed first, because they would compete with the reading for the CPU.
+    pub(crate) fn read_spools(&mut self) -> anyhow::Result<Vec<(usize, f64, String)>> {
+        if !self.spools.is_empty() {
+            self.kill_all(&self.in_state(State::Running))?;
+        }
+        let mut all = Vec::new();
+        for spool in &self.spools {
+            all.extend(spool.lines(self.begun_wall)?.into_iter().map(|(at, line)| (spool.node, at, line)));
+        }
+        Ok(all)
     }
 
     /// Sets the wall clock of a node that has its own to this many seconds ahead of the true time.
@@ -239,6 +288,16 @@ impl Fleet {
     /// Sends SIGKILL, which also ends a stopped process, and waits until the process has ended.
     pub(crate) fn kill(&mut self, node: usize) -> anyhow::Result<()> {
         self.processes.kill(node)
+    }
+
+    /// Kills many nodes as nearly at once as possible.
+    pub(crate) fn kill_all(&mut self, nodes: &[usize]) -> anyhow::Result<()> {
+        // A process that exits takes the CPU from this one for longer than a process that stops, and waiting for it takes longer still.
+        nodes.iter().try_for_each(|&node| self.stop(node))?;
+        for pid in nodes.iter().filter_map(|&node| Pid::from_raw(self.pid(node)?.cast_signed())) {
+            kill_process(pid, Signal::KILL).context("cannot kill a node")?;
+        }
+        nodes.iter().try_for_each(|&node| self.kill(node))
     }
 
     /// Reports the exit of a node that was killed, from its host.

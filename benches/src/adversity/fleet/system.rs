@@ -158,7 +158,6 @@ impl System {
                 push(&["--profile", profile, "--quarters", &quarters.to_string()]);
             }
             kind => {
-                push(&["--opinions"]);
                 if let Some(data) = data {
                     push(&["--data", &data.to_string_lossy()]);
                 }

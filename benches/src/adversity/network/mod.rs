@@ -10,10 +10,12 @@ mod fed;
 mod hosts;
 mod links;
 mod mac;
+mod meter;
 mod namespaces;
 mod relay;
 
 pub(crate) use links::{Impairment, Links};
+pub(crate) use meter::Meter;
 
 use std::net::SocketAddr;
 use std::sync::atomic::{AtomicU16, Ordering};
@@ -130,6 +132,14 @@ impl Network {
     /// Whether the kernel counts the traffic of each node separately.
     pub(crate) fn counts_apart(&self) -> bool {
         self.hosts().is_some()
+    }
+
+    /// Returns a meter for the traffic of the nodes.
+    pub(crate) fn meter(&self) -> anyhow::Result<Meter> {
+        match self {
+            Self::Namespaces(namespaces) => Meter::open(&namespaces.hosts().hub()),
+            _ => anyhow::bail!("only a bridge between namespaces counts the traffic of all nodes"),
+        }
     }
 
     /// Sets the faults of all links. Returns the commands that each node must be told for it.

@@ -10,6 +10,7 @@ use anyhow::Context;
 use super::fed::feed;
 use super::hosts::Hosts;
 use super::mac::Mac;
+use super::meter::port;
 use super::{Impairment, Links};
 
 /// The code point with which the bridge marks a datagram for its receiver's firewall. Not every kernel can reject one in a bridge.
@@ -25,9 +26,9 @@ impl Namespaces {
         let hosts = Hosts::with_hub(nodes)?;
         let mut commands = String::from("link add bridge type bridge\nlink set bridge up\n");
         for node in 0..nodes {
-            let (name, mac) = (hosts.name(node), Mac::of(node));
-            commands += &format!("link add port{node} type veth peer name eth0 address {mac} netns {name}\n");
-            commands += &format!("link set port{node} master bridge up\n");
+            let (name, mac, port) = (hosts.name(node), Mac::of(node), port(node));
+            commands += &format!("link add {port} type veth peer name eth0 address {mac} netns {name}\n");
+            commands += &format!("link set {port} master bridge up\n");
         }
         feed(&["ip", "-n", &hosts.hub(), "-batch", "-"], &commands)
             .context("cannot join network namespaces")?;

@@ -188,12 +188,10 @@ impl Beliefs {
         suspicions
     }
 
-    /// Whether all these nodes think of each other as they should at this moment.
-    pub(crate) fn all_well(&self, nodes: &[usize], full_mesh: bool, at: f64) -> bool {
-        nodes.iter().all(|&observer| {
-            let others = nodes.iter().filter(|&&target| target != observer);
-            others.into_iter().all(|&target| self.at(observer, target, at).is_well(full_mesh))
-        })
+    /// Whether the observer thinks of all these nodes as it should at this moment.
+    pub(crate) fn thinks_well_of(&self, observer: usize, nodes: &[usize], full_mesh: bool, at: f64) -> bool {
+        let mut others = nodes.iter().filter(|&&target| target != observer);
+        others.all(|&target| self.at(observer, target, at).is_well(full_mesh))
     }
 }
 
@@ -216,7 +214,9 @@ mod tests {
             [Held::Trust, Held::Nothing, Held::Nothing, Held::Met, Held::Trust]
         );
         assert_eq!(beliefs.at(1, 0, 5.5), Held::Nothing, "and so are all to it");
-        assert!(beliefs.all_well(&[0, 2], true, 5.5) && !beliefs.all_well(&[0, 1], false, 5.5));
+        assert!(
+            beliefs.thinks_well_of(0, &[0, 2], true, 5.5) && !beliefs.thinks_well_of(0, &[0, 1], false, 5.5)
+        );
     }
 
     #[test]
@@ -240,7 +240,10 @@ mod tests {
         log.says(5.0, 0, Line::Unobserved(1));
         let beliefs = Beliefs::of(&log);
         assert_eq!(beliefs.now(0, 1), Held::Met);
-        assert!(beliefs.all_well(&[0, 1, 2], false, 6.0) && !beliefs.all_well(&[0, 1, 2], true, 6.0));
+        assert!(
+            beliefs.thinks_well_of(0, &[0, 1, 2], false, 6.0)
+                && !beliefs.thinks_well_of(0, &[0, 1, 2], true, 6.0)
+        );
     }
 
     #[test]

@@ -23,7 +23,7 @@ pub(crate) enum Line {
     Unsure(usize),
     /// The process does not observe this node any more.
     Unobserved(usize),
-    /// The process has been told that another node suspects it.
+    /// The process has been told that other nodes suspect this one.
     ToldOf(usize),
     /// The members that the process has listed when asked.
     Members(Vec<usize>),
@@ -117,7 +117,9 @@ pub(crate) fn parse(text: &str, nodes: usize) -> Line {
         Report::Trusted { node, .. } => about(&node, Line::Trusted),
         Report::Unsure { node, .. } => about(&node, Line::Unsure),
         Report::Unobserved { node, .. } => about(&node, Line::Unobserved),
-        Report::Opinion { node, opinion: Opinion::Suspect, .. } => about(&node, Line::ToldOf),
+        Report::Opinion { node, opinion: Opinion::Suspect, .. } | Report::Unreachable { node, .. } => {
+            about(&node, Line::ToldOf)
+        }
         Report::Members { members, .. } => {
             Line::Members(members.iter().filter_map(|member| index(&member.node)).collect())
         }

@@ -179,6 +179,13 @@ impl Log {
         })
     }
 
+    /// The lines of each node, with their times.
+    pub(crate) fn said_by_node(&self) -> Vec<Vec<(f64, &Line)>> {
+        let mut lines = vec![Vec::new(); self.nodes];
+        self.said().for_each(|(at, by, line)| lines[by].push((at, line)));
+        lines
+    }
+
     pub(crate) fn actions(&self) -> impl Iterator<Item = (f64, &Action)> {
         self.entries.iter().filter_map(|entry| match &entry.what {
             What::Did(action) => Some((entry.at, action)),

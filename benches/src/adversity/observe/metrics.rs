@@ -23,6 +23,7 @@ pub(crate) struct Detection {
 /// All kills. Survivors are the nodes that ran from the kill to the restart, or to the end of the log.
 pub(crate) fn detections(log: &Log) -> Vec<Detection> {
     let (presence, beliefs) = (Presence::of(log), Beliefs::of(log));
+    let said = log.said_by_node();
     let mut detections = Vec::new();
     for (at, action) in log.actions() {
         let &Action::Killed(target) = action else { continue };
@@ -33,7 +34,7 @@ pub(crate) fn detections(log: &Log) -> Vec<Detection> {
         let after = (0..log.nodes)
             .filter(|&o| o != target && presence.runs_throughout(o, at, until))
             .map(|o| {
-                let noticed = first_noticed(log, &beliefs, o, target, at, until);
+                let noticed = first_noticed(log, &beliefs, &said[o], o, target, at, until);
                 (o, noticed.map(|t| t - at))
             })
             .collect();
@@ -43,17 +44,18 @@ pub(crate) fn detections(log: &Log) -> Vec<Detection> {
 }
 
 /// When an observer suspected a node itself or, in a large cluster, was told of it. There, only neighbours observe a node, and
-/// they may hear of a decision before they suspect the node themselves.
+/// they may hear of a decision before they suspect the node themselves. `said` has the observer's lines.
 fn first_noticed(
     log: &Log,
     beliefs: &Beliefs,
+    said: &[(f64, &Line)],
     observer: usize,
     target: usize,
     from: f64,
     until: f64,
 ) -> Option<f64> {
     let suspected = first_suspected(beliefs, observer, target, from, until);
-    let told = if log.full_mesh { None } else { first_told(log, observer, target, from, until) };
+    let told = if log.full_mesh { None } else { first_told(said, target, from, until) };
     suspected.into_iter().chain(told).min_by(f64::total_cmp)
 }
 
@@ -65,7 +67,7 @@ fn first_suspected(beliefs: &Beliefs, observer: usize, target: usize, from: f64,
     changes.iter().find(|(t, held)| (from..=until).contains(t) && *held == Held::Suspect).map(|(t, _)| *t)
 }
 
-fn first_told(log: &Log, observer: usize, target: usize, from: f64, until: f64) -> Option<f64> {
+fn first_told(said: &[(f64, &Line)], target: usize, from: f64, until: f64) -> Option<f64> {
     // Whether a line reports the node as suspected or dead. `None` if the line is not about this node.
     let tells = |line: &Line| match line {
         // The news of a decision may arrive before the opinions behind it.
@@ -76,14 +78,14 @@ fn first_told(log: &Log, observer: usize, target: usize, from: f64, until: f64) 
         Line::Joined { target: whom, .. } if *whom == target => Some(false),
         _ => None,
     };
-    let said = || log.said().filter(|(_, by, _)| *by == observer);
+    let (earlier, later) = said.split_at(said.iter().take_while(|(t, _)| *t < from).count());
     // Links of many nodes are cut one after the other, so the death of a node may be known before the last link is cut.
-    let verdicts = said().take_while(|(t, ..)| *t < from).filter(|(_, _, l)| !matches!(l, Line::ToldOf(_)));
-    if verdicts.filter_map(|(_, _, line)| tells(line)).last() == Some(true) {
+    let verdicts = earlier.iter().filter(|(_, line)| !matches!(line, Line::ToldOf(_)));
+    if verdicts.rev().find_map(|(_, line)| tells(line)) == Some(true) {
         return Some(from);
     }
-    let mut later = said().skip_while(|(t, ..)| *t < from).take_while(|(t, ..)| *t <= until);
-    later.find(|(_, _, line)| tells(line) == Some(true)).map(|(t, ..)| t)
+    let mut later = later.iter().take_while(|(t, _)| *t <= until);
+    later.find(|(_, line)| tells(line) == Some(true)).map(|(t, _)| *t)
 }
 
 /// How the survivors learnt that the quorum had declared a killed node dead.
@@ -99,7 +101,7 @@ pub(crate) struct DeathReports {
 
 /// All kills of nodes that stayed away for at least `away_s`.
 pub(crate) fn death_reports(log: &Log, away_s: f64) -> Vec<DeathReports> {
-    let presence = Presence::of(log);
+    let (presence, said) = (Presence::of(log), log.said_by_node());
     let mut death_reports = Vec::new();
     for detection in detections(log) {
         let (target, at) = (detection.target, detection.at);
@@ -109,10 +111,10 @@ pub(crate) fn death_reports(log: &Log, away_s: f64) -> Vec<DeathReports> {
             continue;
         }
         let heard = |survivor: usize| {
-            let mut said = log.said().skip_while(|(t, ..)| *t < at).take_while(|(t, ..)| *t <= until);
-            let found = said.find(|(_, by, line)| {
-                *by == survivor
-                    && matches!(line, Line::Verdict { target: t, verdict, .. } if *t == target && verdict == "dead")
+            let mut said =
+                said[survivor].iter().skip_while(|(t, _)| *t < at).take_while(|(t, _)| *t <= until);
+            let found = said.find(|(_, line)| {
+                matches!(line, Line::Verdict { target: t, verdict, .. } if *t == target && verdict == "dead")
             });
             found.map(|(t, ..)| t - at)
         };
@@ -148,6 +150,7 @@ pub(crate) struct Notice {
 /// All pairs in which an observer could not hear a node, if the observer itself ran all the time.
 pub(crate) fn notices(log: &Log) -> Vec<Notice> {
     let (presence, beliefs) = (Presence::of(log), Beliefs::of(log));
+    let said = log.said_by_node();
     let mut notices = Vec::new();
     for (at, action) in log.actions() {
         let (pairs, end): (Vec<(usize, usize)>, Action) = match action {
@@ -173,7 +176,7 @@ pub(crate) fn notices(log: &Log) -> Vec<Notice> {
                         .find(|(t, held)| (at..=until).contains(t) && *held == Held::Unsure)
                         .map(|(t, _)| *t)
                 };
-                let noticed = first_noticed(log, &beliefs, observer, target, at, until);
+                let noticed = first_noticed(log, &beliefs, &said[observer], observer, target, at, until);
                 let noticed = noticed.or_else(|| if hears_nobody(observer) { doubted() } else { None });
                 let after = noticed.map(|t| t - at);
                 notices.push(Notice { observer, target, at, sure_from, lasted: until - at, after });

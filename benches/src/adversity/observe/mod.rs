@@ -25,6 +25,6 @@ pub(crate) use log::{
 pub(crate) use metrics::{Cost, Detection, accusations, costs, death_reports, detections, mistakes, notices};
 pub(crate) use offers::{OFFERS_WATCHED, Offers};
 pub(crate) use presence::Presence;
-pub(crate) use quorum::{Quorum, deaths};
+pub(crate) use quorum::{Quorum, deaths, survivors_declared_dead};
 pub(crate) use recovery::{known_by_all, recoveries};
 pub(crate) use traffic::Traffic;

@@ -30,6 +30,12 @@ pub(crate) fn deaths(log: &Log) -> Vec<Death> {
     deaths
 }
 
+/// How many deaths are of nodes that the harness had not ended.
+pub(crate) fn survivors_declared_dead(log: &Log) -> usize {
+    let presence = Presence::of(log);
+    deaths(log).iter().filter(|death| presence.runs(death.target, death.at)).count()
+}
+
 impl Death {
     /// Whether the node was running, and in an incarnation that this death covers and that it had reported. Otherwise the death is about
     /// an incarnation that was already over.

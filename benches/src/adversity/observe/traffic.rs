@@ -1,6 +1,10 @@
 //! The traffic of the survivors of a failure, over time.
 
 use super::log::{Action, Log, Sent, What};
+use super::metrics::{death_reports, detections};
+
+/// A failure counts as over this long after the last survivor has removed the last victim.
+const AFTERMATH_S: f64 = 3.0;
 
 /// Readings of [`Sent`], each with its time in seconds after the first kill. There is one before and one after it.
 #[derive(Debug, Clone, PartialEq)]
@@ -55,15 +59,26 @@ impl Traffic {
         self.seconds().map(|(_, rate)| rate.datagrams).fold(0.0, f64::max) / self.idle().datagrams
     }
 
-    /// The bytes from the kill to the last reading.
-    pub(crate) fn bytes_after(&self) -> f64 {
-        self.at(f64::MAX).bytes - self.at(0.0).bytes
+    /// All bytes from the kill until the failure is over, or to the last reading if it is not over by then.
+    pub(crate) fn bytes_of_failure(&self, log: &Log) -> f64 {
+        let over = all_removed(log).map_or(f64::MAX, |seconds| seconds + AFTERMATH_S);
+        self.at(over).bytes - self.at(0.0).bytes
     }
+}
+
+/// The seconds until all survivors had the verdicts on all victims or, without voters, suspected them. `None` if some never did.
+fn all_removed(log: &Log) -> Option<f64> {
+    let after: Vec<_> = match log.speaks_of_verdicts() {
+        true => death_reports(log, 0.0).into_iter().flat_map(|reports| reports.after).collect(),
+        false => detections(log).into_iter().flat_map(|detection| detection.after).collect(),
+    };
+    after.into_iter().try_fold(0.0, |last: f64, (_, seconds)| Some(last.max(seconds?)))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::adversity::observe::Line;
 
     #[test]
     fn a_burst_is_found_in_any_second_and_compared_with_the_time_before_the_kill() {
@@ -74,10 +89,20 @@ mod tests {
             log.push(f64::from(half) / 2.0, What::Traffic(Sent { bytes: 100.0 * datagrams, datagrams }));
         }
         assert_eq!(Traffic::of(&log), None, "no node was killed");
+        (0..3).for_each(|node| log.did(0.0, Action::Started(node)));
         log.did(10.0, Action::Killed(1));
         log.sort();
         let traffic = Traffic::of(&log).unwrap();
         assert_eq!(traffic.idle(), Sent { bytes: 1_000.0, datagrams: 10.0 });
-        assert_eq!((traffic.peak_ratio(), traffic.bytes_after()), (7.0, 9_000.0));
+        assert_eq!(
+            (traffic.peak_ratio(), traffic.bytes_of_failure(&log)),
+            (7.0, 9_000.0),
+            "no survivor has noticed"
+        );
+        log.push(20.0, What::Traffic(Sent { bytes: 26_000.0, datagrams: 260.0 }));
+        log.says(10.5, 0, Line::Suspected(1));
+        log.says(11.0, 2, Line::Suspected(1));
+        log.sort();
+        assert_eq!(Traffic::of(&log).unwrap().bytes_of_failure(&log).round(), 10_000.0, "until 14 s");
     }
 }

@@ -3,7 +3,7 @@
 use crate::adversity::claim::{median, quantile};
 use crate::adversity::observe::{
     Cost, Detection, Log, Offers, Traffic, accusations, costs, death_reports, detections, known_by_all,
-    mistakes, notices, recoveries,
+    mistakes, notices, recoveries, survivors_declared_dead,
 };
 
 /// One figure.
@@ -44,6 +44,9 @@ pub(super) fn of(log: &Log) -> Vec<Figure> {
         push("dead p99", (!after.is_empty()).then(|| quantile(&after, 0.99)), "s");
         push("dead last", after.last().copied(), "s");
         push("dead reports", (!after.is_empty()).then_some(after.len() as f64), "");
+        let missing =
+            death_reports.iter().flat_map(|b| &b.after).filter(|(_, after)| after.is_none()).count();
+        push("dead reports missing", (!death_reports.is_empty()).then_some(missing as f64), "");
     }
 
     let offers = Offers::of(log);
@@ -83,8 +86,9 @@ pub(super) fn of(log: &Log) -> Vec<Figure> {
 
     let traffic = Traffic::of(log);
     push("traffic before", traffic.as_ref().map(|traffic| traffic.idle().bytes), "B/s");
-    push("traffic after", traffic.as_ref().map(Traffic::bytes_after), "B");
+    push("traffic of the failure", traffic.as_ref().map(|traffic| traffic.bytes_of_failure(log)), "B");
     push("busiest second", traffic.as_ref().map(Traffic::peak_ratio), "times");
+    push("survivors declared dead", traffic.map(|_| survivors_declared_dead(log) as f64), "");
 
     let costs = costs(log);
     push("processor mean", mean_cost(&costs, |c| Some(c.cpu_percent)), "%");

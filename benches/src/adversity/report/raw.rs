@@ -10,7 +10,7 @@ use crate::adversity::observe::{BareLoops, Log, What, name};
 
 /// Writes one line for each entry: `at` in seconds, then `by` and the original `line`, or the `action`, or the `sample` of a node.
 pub(super) fn packed(log: &Log) -> anyhow::Result<Vec<u8>> {
-    let mut out = GzEncoder::new(Vec::new(), Compression::best());
+    let mut out = GzEncoder::new(Vec::new(), Compression::fast());
     for entry in &log.entries {
         let at = (entry.at * 1e4).round() / 1e4;
         let value = match &entry.what {

@@ -51,6 +51,8 @@ pub(crate) struct Scenario {
     pub(crate) needs: Vec<Need>,
     /// The number of nodes, if the scenario needs a fixed one.
     pub(crate) nodes: Option<usize>,
+    /// The number of nodes without `--nodes`, if it differs from that of other scenarios.
+    pub(crate) default_nodes: Option<usize>,
     /// Whether the scenario is part of a quick run.
     pub(crate) quick: bool,
     /// Whether the scenario runs only when named or with `--long`.
@@ -96,6 +98,7 @@ impl Scenario {
             claims,
             needs: Vec::new(),
             nodes: None,
+            default_nodes: None,
             quick: false,
             long: false,
             peers: true,
@@ -134,6 +137,10 @@ impl Scenario {
 
     fn nodes(self, nodes: usize) -> Self {
         Self { nodes: Some(nodes), ..self }
+    }
+
+    fn default_nodes(self, nodes: usize) -> Self {
+        Self { default_nodes: Some(nodes), ..self }
     }
 
     fn needs(mut self, need: Need) -> Self {
@@ -214,11 +221,17 @@ mod tests {
             "majority-lost",
             "reject-brief",
             "reject",
+            "idle-20",
+            "idle-50",
+            "economy",
+            "frontier",
+            "zone",
+            "zone-silent",
+            "zone-no-voters",
+            "zone-silent-no-voters",
+            "regions",
         ];
-        assert_eq!(
-            without,
-            [&expected[..], &["idle-20", "idle-50", "economy", "frontier", "zone", "regions"]].concat()
-        );
+        assert_eq!(without, expected);
         let used =
             |s: &super::Scenario| s.all_claims().iter().any(|claim| *claim == super::Claim::lease_used(2));
         assert!(all.iter().filter(|s| s.contested).all(used));

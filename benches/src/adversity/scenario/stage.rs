@@ -10,10 +10,10 @@ use rand::seq::IndexedRandom as _;
 
 use super::contest::Contest;
 use crate::adversity::fleet::{Fleet, Heard, Printed, State, Throttling, Trouble, interrupt};
-use crate::adversity::network::{Backend, Links};
+use crate::adversity::network::{Backend, Links, Meter};
 use crate::adversity::observe::{
     Action, BareLoops, Beliefs, Fault, LINKS_ARE_SET, LINKS_CHANGE, LeaseState, Line, Log, OFFERS_WATCHED,
-    Sent, What, parse, parse_of_peer,
+    What, parse, parse_of_peer,
 };
 
 /// The settings of a run that do not depend on the scenario.
@@ -44,6 +44,8 @@ const BARE_LOOPS_SETTLE_S: f64 = 3.0;
 const POLL_PERIOD: Duration = Duration::from_millis(20);
 /// How often our nodes are asked for their workers, while offers are watched.
 const ASK_WORKERS_S: f64 = 0.05;
+/// How often traffic is read while it is watched.
+const TRAFFIC_PERIOD_S: f64 = 0.1;
 
 /// The processes, their network and the log of one scenario.
 pub(crate) struct Stage {
@@ -115,6 +117,10 @@ impl Stage {
         self.ask_for_counters();
         // Mark the end: the current state has lasted until now.
         self.did(Action::Mark("end"));
+        let end = self.now();
+        for (by, at, raw) in self.fleet.read_spools()?.into_iter().filter(|(_, at, _)| *at <= end) {
+            self.log.push(at, What::Said { by, line: parse(&raw, self.nodes()), raw });
+        }
         self.log.sort();
         for (by, line, at, raw) in self.fleet.written()? {
             self.log.push(at, What::Said { by, line, raw });
@@ -240,35 +246,33 @@ impl Stage {
         Ok(())
     }
 
-    /// Kills many nodes. All are stopped first, because ending them one by one takes a while.
+    /// Kills many nodes at once.
     pub(crate) fn kill_at_once(&mut self, nodes: &[usize]) -> anyhow::Result<()> {
-        self.listen(Duration::ZERO);
         for &node in nodes {
             self.did(Action::Killed(node));
-            self.fleet.stop(node)?;
         }
+        self.fleet.kill_all(nodes)?;
         for &node in nodes {
-            self.fleet.kill(node)?;
             self.beliefs.forget(self.fleet.elapsed(), node);
         }
         Ok(())
     }
 
-    /// Records the mean traffic of these nodes, four times a second. Each needs its own network namespace.
-    pub(crate) fn watch_traffic(&mut self, nodes: &[usize], seconds: f64) {
-        for _ in 0..(4.0 * seconds) as usize {
-            let (at, count) = (self.now(), nodes.len() as f64);
-            let sent = nodes.iter().try_fold(Sent::default(), |mean, node| {
-                let sample = self.fleet.sample(*node)?;
-                Some(Sent {
-                    bytes: mean.bytes + sample.wire_bytes? as f64 / count,
-                    datagrams: mean.datagrams + sample.wire_datagrams? as f64 / count,
-                })
-            });
-            if let Some(sent) = sent {
-                self.log.push(at, What::Traffic(sent));
+    /// Records the mean traffic of these nodes now, ten times a second, and when the time is over.
+    pub(crate) fn watch_traffic(
+        &mut self,
+        meter: &mut Meter,
+        nodes: &[usize],
+        seconds: f64,
+    ) -> anyhow::Result<()> {
+        let until = self.now() + seconds;
+        loop {
+            let (before, sent) = (self.now(), meter.read(nodes)?);
+            self.log.push(f64::midpoint(before, self.now()), What::Traffic(sent));
+            if before >= until || Instant::now() >= self.deadline || interrupt::happened() {
+                return Ok(());
             }
-            self.wait(0.25);
+            self.wait(TRAFFIC_PERIOD_S);
         }
     }
 
@@ -528,10 +532,13 @@ impl Stage {
         }
     }
 
-    /// Whether all running nodes currently know and trust each other in their current incarnations.
+    /// Whether all running nodes currently know and trust each other in their current incarnations. Nodes whose lines are
+    /// spooled only have to be known.
     pub(crate) fn all_well(&self) -> bool {
         let nodes = self.fleet.in_state(State::Running);
-        self.beliefs.all_well(&nodes, self.log.full_mesh, f64::INFINITY)
+        let mut observers = nodes.iter().filter(|node| !self.fleet.is_spooled(**node));
+        observers
+            .all(|&observer| self.beliefs.thinks_well_of(observer, &nodes, self.log.full_mesh, f64::INFINITY))
     }
 
     /// Whether all running nodes except one have printed a line since this moment for which `wanted` holds.

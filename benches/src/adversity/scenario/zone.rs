@@ -3,14 +3,17 @@
 use std::time::Duration;
 
 use super::{Claim, Need, Scenario, Stage};
+use crate::adversity::fleet::Launch;
 use crate::adversity::network::{Impairment, Links};
 use crate::adversity::observe::holder;
 
 /// The nodes are spread over this many zones or regions in turn.
 const ZONES: usize = 3;
+/// How long a new cluster may take until its traffic is that of an idle one.
+const WARM_UP_S: f64 = 10.0;
 /// How long the traffic is watched before a zone is lost, and afterwards.
 const BEFORE_S: f64 = 5.0;
-const AFTER_S: f64 = 20.0;
+const AFTER_S: f64 = 15.0;
 /// The delay in one direction between two regions, in milliseconds.
 const DELAYS_MS: [[u64; ZONES]; ZONES] = [[0, 40, 75], [40, 0, 115], [75, 115, 0]];
 /// How long to wait for a grant. The claim is stricter.
@@ -18,15 +21,14 @@ const GRANT_MAX_S: f64 = 15.0;
 
 pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
-        Scenario::new(
+        with_voters(
             "zone",
-            "60 nodes; a third of them, with one of five voters, gets SIGKILL at once",
-            vec![Claim::declared_dead_within_s(5.0), Claim::busiest_second_within(8.0), Claim::leases_kept()],
+            "a third of the nodes (60 by default), with one of five voters, gets SIGKILL at once while a survivor holds a lease",
             zone,
-        )
-        .nodes(60)
-        .uncontested()
-        .needs(Need::Namespaces),
+        ),
+        with_voters("zone-silent", "as zone, but the hosts of the victims are silent", silent_zone),
+        without_voters("zone-no-voters", "as zone, in a cluster without voters", zone),
+        without_voters("zone-silent-no-voters", "as zone-silent, in a cluster without voters", silent_zone),
         Scenario::new(
             "regions",
             "24 nodes in three regions with round trips of 80, 150 and 230 ms, and a voter in each; each region in turn \
@@ -43,17 +45,56 @@ pub(super) fn scenarios() -> Vec<Scenario> {
     ]
 }
 
+type Script = fn(&mut Stage) -> anyhow::Result<()>;
+
+fn with_voters(name: &'static str, about: &'static str, script: Script) -> Scenario {
+    let claims = [Claim::declared_dead_within_s(5.0), Claim::no_survivor_dead(), Claim::leases_kept()];
+    mass_failure(name, about, &claims, script).called(launch)
+}
+
+fn without_voters(name: &'static str, about: &'static str, script: Script) -> Scenario {
+    mass_failure(name, about, &[Claim::detected_within_s(5.0, 5.0)], script).ours_only().called(|call| {
+        launch(call);
+        call.voters = 0;
+    })
+}
+
+fn mass_failure(name: &'static str, about: &'static str, claims: &[Claim], script: Script) -> Scenario {
+    let traffic = [Claim::busiest_second_within(8.0), Claim::failure_costs_kb(60.0, 200)];
+    Scenario::new(name, about, [claims, &traffic].concat(), script)
+        .default_nodes(60)
+        .uncontested()
+        .needs(Need::Namespaces)
+}
+
+/// Starts the nodes so that observing them costs little: they do not print the opinions of others, and only voters have a disk.
+fn launch(call: &mut Launch) {
+    call.disks = false;
+    // The harness has to kill and measure on time, however busy the nodes are.
+    call.nice = 10;
+    // The cluster uses the newest protocol, as one does that has run for a while.
+    call.options = &["--raise-after", "1s"];
+    // The script needs the lines of the last survivor, which takes the lease. The last node may be a victim.
+    call.spooled = call.nodes - 2;
+}
+
+fn silent_zone(stage: &mut Stage) -> anyhow::Result<()> {
+    stage.fleet().network().silence_dead_hosts()?;
+    zone(stage)
+}
+
 fn zone(stage: &mut Stage) -> anyhow::Result<()> {
+    let mut meter = stage.fleet().network().meter()?;
     stage.form_cluster()?;
     let (lost, survivors): (Vec<usize>, Vec<usize>) = (0..stage.nodes()).partition(|node| node % ZONES == 2);
-    if stage.has_verdicts() {
+    if stage.log().speaks_of_verdicts() {
         stage.want_lease(survivors[survivors.len() - 1]);
         stage.wait_until(GRANT_MAX_S, |stage| holder(stage.log()).is_some());
     }
-    stage.watch_traffic(&survivors, BEFORE_S);
+    stage.wait(WARM_UP_S);
+    stage.watch_traffic(&mut meter, &survivors, BEFORE_S)?;
     stage.kill_at_once(&lost)?;
-    stage.watch_traffic(&survivors, AFTER_S);
-    Ok(())
+    stage.watch_traffic(&mut meter, &survivors, AFTER_S)
 }
 
 fn regions(stage: &mut Stage) -> anyhow::Result<()> {

@@ -2,12 +2,21 @@
 
 use super::GRACE_S;
 use crate::adversity::claim::{Claim, Judgement};
-use crate::adversity::observe::{Action, Line, Log, Presence, Quorum, deaths, name};
+use crate::adversity::observe::{Action, Line, Log, Presence, Quorum, deaths, name, survivors_declared_dead};
 
 impl Claim {
     /// The quorum declares no running node dead.
     pub(crate) fn no_healthy_dead() -> Self {
         Self::new("no verdict declares a healthy node dead", no_healthy_dead).about_verdicts()
+    }
+
+    /// As [`no_healthy_dead`](Self::no_healthy_dead), but a lack of CPU time is no excuse.
+    pub(crate) fn no_survivor_dead() -> Self {
+        let judge = |log: &Log| {
+            let dead = survivors_declared_dead(log);
+            Judgement::of(dead == 0, format!("{dead} declared dead"))
+        };
+        Self::new("no survivor is declared dead, even if it gets too little CPU time", judge).about_verdicts()
     }
 
     /// No verdict declares any node dead.
@@ -107,6 +116,7 @@ mod tests {
             log.sort();
             assert_eq!(no_healthy_dead(&log).is_broken(), broken, "{slept} s until {awake} s");
             assert_eq!(steps_down_first(&log).is_broken(), broken, "{slept} s until {awake} s");
+            assert!(Claim::no_survivor_dead().judge(&log).is_broken());
         }
     }
 
