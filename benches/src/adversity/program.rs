@@ -1,5 +1,6 @@
 //! The command line, and the course of a run.
 
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -54,8 +55,8 @@ pub struct Arguments {
     #[arg(long, value_name = "K", default_value_t = 1)]
     repeat: usize,
 
-    /// Play so many scenarios at the same time, 1 to 8, each with nodes of its own. Not for measuring: they disturb each other
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=8), default_value_t = 1)]
+    /// Play so many scenarios at the same time, 1 to 32, each with nodes of its own. They compete for the CPU, which delays all of them
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=32), default_value_t = 1)]
     #[arg(conflicts_with = "soak")]
     at_once: u8,
 
@@ -77,7 +78,7 @@ pub struct Arguments {
     peers: bool,
 
     /// With --peers, play only the system with this label, such as "gossip" or "foca, tuned"; may be repeated. If no system has
-    /// exactly this label, all whose labels begin with it are played
+    /// exactly this label, all whose labels begin with it are played. Systems start in the order given
     #[arg(long = "system", value_name = "LABEL", requires = "peers")]
     systems: Vec<String>,
 
@@ -188,7 +189,7 @@ fn play_all(
         }
     }
     let progress = progress_bar(parts.len() as u64);
-    let play = |(repeat, scenario, system): &(usize, &Scenario, System)| {
+    let play = |(repeat, scenario, system): &(usize, &Scenario, System)| -> anyhow::Result<Option<Outcome>> {
         if interrupt::happened() {
             return Ok(None);
         }
@@ -205,13 +206,15 @@ fn play_all(
         Ok(Some(outcome))
     };
     let players = rayon::ThreadPoolBuilder::new().num_threads(arguments.at_once.into()).build()?;
-    let outcomes: anyhow::Result<Vec<Option<Outcome>>> =
-        players.install(|| parts.par_iter().with_max_len(1).map(play).collect());
+    // The bridge hands out the parts in their order, but returns the outcomes in any.
+    let numbered = parts.iter().enumerate().par_bridge();
+    let outcomes: anyhow::Result<BTreeMap<usize, Option<Outcome>>> =
+        players.install(|| numbered.map(|(number, part)| Ok((number, play(part)?))).collect());
     progress.finish_and_clear();
     if interrupt::happened() {
         println!("interrupted");
     }
-    Ok(outcomes?.into_iter().flatten().collect())
+    Ok(outcomes?.into_values().flatten().collect())
 }
 
 /// The lines printed on the terminal for one outcome.
@@ -269,6 +272,9 @@ fn systems(arguments: &Arguments) -> anyhow::Result<Vec<System>> {
         }
     }
     systems.retain(|system| is_wanted(&system.label, &arguments.systems, &labels));
+    let place =
+        |system: &System| arguments.systems.iter().position(|wanted| system.label.starts_with(wanted));
+    systems.sort_by_key(place);
     let wanted = |peer: &Peer| systems.iter().any(|system| system.peer() == Some(peer));
     // Systems that cannot run here are skipped later, and the report says why.
     for peer in fleet::PEERS.iter().filter(|peer| wanted(peer) && peer.obstacle().is_none()) {

@@ -42,8 +42,11 @@ fn find(program: &str, target: &[&str]) -> anyhow::Result<PathBuf> {
     Ok(path)
 }
 
-/// Builds the agent of a peer, which takes minutes the first time.
+/// Builds the agent of a peer under `cargo run`, or if it is missing. That takes minutes the first time.
 pub(crate) fn build_agent(peer: &Peer) -> anyhow::Result<()> {
+    if env::var_os("CARGO").is_none() && peer.agent().exists() {
+        return Ok(());
+    }
     let cargo = env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
     let package = peer.package();
     ensure!(package.exists(), "{} is missing from this checkout", package.display());

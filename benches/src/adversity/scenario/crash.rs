@@ -10,7 +10,7 @@ use crate::adversity::network::{Impairment, Links};
 const AWAY_S: f64 = 2.0;
 /// How long to wait until all have noticed it.
 const NOTICED_MAX_S: f64 = 10.0;
-/// How many kills a scenario that measures the time of detection has, unless `ADVERSITY_KILLS` says otherwise.
+/// The default for `ADVERSITY_KILLS`.
 const TIMED_KILLS: usize = 30;
 /// How long after a restart, beyond what `settle` waits, the node's links still run at the full heartbeat rate, which shortens detection.
 const FULL_RATE_S: f64 = 1.5;
@@ -80,18 +80,21 @@ pub(super) fn timed(
     Scenario::new(name, about, vec![claim], play).needs(Need::Namespaces).uncontested().long()
 }
 
+/// How many kills a scenario has that measures the time of detection.
+pub(super) fn kill_count() -> anyhow::Result<usize> {
+    match std::env::var("ADVERSITY_KILLS") {
+        Ok(text) => text.parse().with_context(|| format!("ADVERSITY_KILLS is {text:?}: give a whole number")),
+        Err(_) => Ok(TIMED_KILLS),
+    }
+}
+
 /// Ends one node after the other with `kill`. Each is started again once all have noticed, and the cluster then rests for `rest_s`.
 pub(super) fn timed_kills(
     stage: &mut Stage,
     rest_s: f64,
     kill: fn(&mut Stage, usize) -> anyhow::Result<()>,
 ) -> anyhow::Result<()> {
-    let kills = match std::env::var("ADVERSITY_KILLS") {
-        Ok(text) => {
-            text.parse().with_context(|| format!("ADVERSITY_KILLS is {text:?}: give a whole number"))?
-        }
-        Err(_) => TIMED_KILLS,
-    };
+    let kills = kill_count()?;
     stage.form_cluster()?;
     let first = stage.any()?;
     for count in 0..kills {

@@ -1,11 +1,10 @@
 //! What each system costs and how soon it notices a silent host, for several settings of each: the choice that its user has.
 
+use super::crash::kill_count;
 use super::{Claim, Need, Scenario, Stage};
 
-/// How often each node is killed.
-const ROUNDS: usize = 3;
 /// How many nodes are killed in a round. Those that have just started are not among them, and neither are most of their neighbours.
-const KILLS: usize = 10;
+const ROUND: usize = 10;
 /// How long to wait until all have noticed.
 const NOTICED_MAX_S: f64 = 60.0;
 
@@ -13,8 +12,8 @@ pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
         Scenario::new(
             "frontier",
-            "with five settings of each system: nothing is done for 20 s, over which costs are measured; then ten nodes are killed one \
-             after the other, each started again once all have noticed, three times; their hosts stay silent",
+            "with five settings of each system: nothing is done for 20 s, over which costs are measured; then thirty nodes are killed one \
+             after the other, each started again once all have noticed; their hosts stay silent",
             vec![Claim::mistakes_end_within_s(1.0)],
             frontier,
         )
@@ -26,24 +25,23 @@ pub(super) fn scenarios() -> Vec<Scenario> {
 }
 
 fn frontier(stage: &mut Stage) -> anyhow::Result<()> {
-    let (rounds, kills) = if stage.setting.quick { (1, 2) } else { (ROUNDS, KILLS) };
+    let kills = kill_count()?;
     stage.fleet().network().silence_dead_hosts()?;
     stage.form_cluster()?;
     stage.wait(stage.young_s());
     stage.measure("idle from");
     stage.wait(20.0);
     stage.measure("idle to");
-    for round in 0..rounds {
-        for kill in 0..kills {
-            // All nodes in turn, from another one on in each round.
-            let victim = (round * kills + kill) % stage.nodes();
-            stage.kill(victim)?;
-            stage.wait_until(NOTICED_MAX_S, |stage| stage.all_suspect(victim));
-            stage.wait(1.0);
-            stage.start(victim)?;
-            stage.settle()?;
+    for kill in 0..kills {
+        if kill > 0 && kill % ROUND == 0 {
+            stage.wait(stage.young_s());
         }
-        stage.wait(stage.young_s());
+        let victim = kill % stage.nodes();
+        stage.kill(victim)?;
+        stage.wait_until(NOTICED_MAX_S, |stage| stage.all_suspect(victim));
+        stage.wait(1.0);
+        stage.start(victim)?;
+        stage.settle()?;
     }
     Ok(())
 }
