@@ -2,9 +2,9 @@
 
 use std::fmt;
 use std::fs;
-use std::io::Read;
+use std::io::{Read as _, Write as _};
 use std::net::{Ipv4Addr, SocketAddr};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::thread;
 use std::time::{Duration, Instant};
@@ -12,14 +12,17 @@ use std::time::{Duration, Instant};
 use anyhow::Context as _;
 use benches::cost::bare_loop;
 use clap::Parser;
+use serde_json::Value;
 
 /// The distance between the first ports of two clusters.
 const PORTS: u16 = 100;
 /// How many intervals nodes may take to find each other and to become calm, before the measurement begins.
 const SETTLE: u32 = 50;
+/// How long a node may take to print its counters.
+const ANSWER_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Measures what an idle node costs: runs a cluster of each given program and one of bare loops at the same time, and compares
-/// their CPU times
+/// their CPU times and their traffic
 ///
 /// A bare loop sends and receives as many datagrams with tokio, and does nothing with them. How closely datagrams arrive together
 /// depends on when each process happened to start, so every round starts new clusters. Linux only: it reads /proc.
@@ -36,7 +39,7 @@ struct Arguments {
     #[arg(long, default_value_t = 30)]
     seconds: u64,
     /// Number of rounds. Each starts new clusters; more rounds give steadier figures
-    #[arg(long, default_value_t = 4)]
+    #[arg(long, default_value_t = 4, value_parser = clap::value_parser!(u32).range(1..))]
     rounds: u32,
     /// First UDP port of the first cluster. Each cluster uses the next 100 ports
     #[arg(long, default_value_t = 30_000)]
@@ -75,16 +78,25 @@ fn main() -> anyhow::Result<()> {
     for round in 0..arguments.rounds {
         measure(&arguments, &mut contenders, round as usize)?;
     }
-    let base = contenders[0].total().cpu;
-    println!(
-        "\nall {} rounds of {} s, {} processes each:",
-        arguments.rounds, arguments.seconds, arguments.nodes
-    );
-    for contender in &contenders {
-        let sum = contender.total();
-        println!("{} ratio {:.3}  {}", sum.over(arguments.rounds), sum.cpu / base, contender.name());
-    }
+    println!("\nall {} rounds of {} s, {nodes} processes each:\n", arguments.rounds, arguments.seconds);
+    print_table(&contenders);
     Ok(())
+}
+
+/// Prints the means over all rounds as a Markdown table.
+fn print_table(contenders: &[Contender]) {
+    println!("| program | CPU | ratio | wake-ups/s | payload | ratio | datagrams/s |");
+    println!("| --- | --- | --- | --- | --- | --- | --- |");
+    let base = contenders[0].mean();
+    for contender in contenders {
+        let Usage { cpu, wakeups, bytes, datagrams } = contender.mean();
+        let traffic = match contender.bare {
+            true => " |  | ".to_owned(),
+            false => format!("{:.2} kB/s | {:.2} | {datagrams:.1}", bytes / 1e3, bytes / base.bytes),
+        };
+        let (name, percent, ratio) = (contender.name(), 100.0 * cpu, cpu / base.cpu);
+        println!("| {name} | {percent:.3} % | {ratio:.2} | {wakeups:.0} | {traffic} |");
+    }
 }
 
 /// Runs one round: starts all clusters, in another order each time, lets them settle, and reads their usage twice.
@@ -98,10 +110,10 @@ fn measure(arguments: &Arguments, contenders: &mut [Contender], round: usize) ->
     }
     thread::sleep(SETTLE * Duration::from_millis(arguments.interval_ms()));
     let began = Instant::now();
-    let before = clusters.iter().map(|(_, c)| c.usage()).collect::<anyhow::Result<Vec<_>>>()?;
-    thread::sleep(Duration::from_secs(arguments.seconds));
+    let before = clusters.iter_mut().map(|(_, c)| c.usage()).collect::<anyhow::Result<Vec<_>>>()?;
+    thread::sleep(Duration::from_secs(arguments.seconds).saturating_sub(began.elapsed()));
     let lasted = began.elapsed().as_secs_f64();
-    for ((at, cluster), before) in clusters.iter().zip(before) {
+    for ((at, cluster), before) in clusters.iter_mut().zip(before) {
         let usage = cluster.usage()?.since(before).over_time(lasted * f64::from(arguments.nodes));
         contenders[*at].rounds.push(usage);
     }
@@ -127,18 +139,24 @@ impl Contender {
         if self.bare { "bare loop".to_owned() } else { self.program.display().to_string() }
     }
 
-    fn total(&self) -> Usage {
-        let sum = |of: fn(&Usage) -> f64| self.rounds.iter().map(of).sum();
-        Usage { cpu: sum(|u| u.cpu), wakeups: sum(|u| u.wakeups) }
+    fn mean(&self) -> Usage {
+        let sum = self.rounds.iter().fold(Usage::default(), |sum, round| sum.plus(*round));
+        sum.over_time(self.rounds.len() as f64)
     }
 }
 
 /// The processes of a cluster, and the folder for its voters' state. Dropping it ends them.
-struct Cluster(Vec<Child>, tempfile::TempDir);
+struct Cluster {
+    children: Vec<Child>,
+    /// The files that the nodes print to, in the order of `children`. Bare loops have none.
+    outputs: Vec<PathBuf>,
+    folder: tempfile::TempDir,
+}
 
 impl Cluster {
     fn start(contender: &Contender, first: u16, arguments: &Arguments) -> anyhow::Result<Self> {
-        let mut cluster = Self(Vec::new(), tempfile::tempdir().context("cannot make a temporary folder")?);
+        let folder = tempfile::tempdir().context("cannot make a temporary folder")?;
+        let mut cluster = Self { children: Vec::new(), outputs: Vec::new(), folder };
         let voters: Vec<String> = (0..arguments.voters).map(|number| format!("n{number}")).collect();
         let interval = format!("{}ms", arguments.interval_ms());
         for number in 0..arguments.nodes {
@@ -154,27 +172,59 @@ impl Cluster {
                 command.args(["--bind", &addr(own), "--interval", &interval, "--exit-with-parent"]);
                 command.args(arguments.economy.then_some("--economy"));
                 if let Some(name) = voters.get(usize::from(number)) {
-                    command.args(["--voters", &voters.join(","), "--data"]).arg(cluster.1.path().join(name));
+                    command
+                        .args(["--voters", &voters.join(","), "--data"])
+                        .arg(cluster.folder.path().join(name));
                 }
                 command.args(["--seed", &seed].iter().take(if number == 0 { 0 } else { 2 }));
+                let output = cluster.folder.path().join(format!("n{number}.jsonl"));
+                command.stdout(fs::File::create(&output).context("cannot make a file for a node's output")?);
+                cluster.outputs.push(output);
             }
-            let child = command.stdin(Stdio::piped()).stdout(Stdio::null()).spawn();
-            cluster.0.push(child.with_context(|| format!("cannot start {}", contender.program.display()))?);
+            let child = command.stdin(Stdio::piped()).spawn();
+            cluster
+                .children
+                .push(child.with_context(|| format!("cannot start {}", contender.program.display()))?);
         }
         Ok(cluster)
     }
 
-    fn usage(&self) -> anyhow::Result<Usage> {
-        self.0.iter().map(|child| Usage::of(child.id())).try_fold(Usage::default(), |sum, usage| {
-            let usage = usage?;
-            Ok(Usage { cpu: sum.cpu + usage.cpu, wakeups: sum.wakeups + usage.wakeups })
-        })
+    fn usage(&mut self) -> anyhow::Result<Usage> {
+        let mut sum = Usage::default();
+        for (number, child) in self.children.iter_mut().enumerate() {
+            sum = sum.plus(Usage::of(child.id())?);
+            if let Some(output) = self.outputs.get(number) {
+                sum = sum.plus(traffic(child, output)?);
+            }
+        }
+        Ok(sum)
     }
+}
+
+/// Asks a node for what it has sent so far.
+fn traffic(node: &mut Child, output: &Path) -> anyhow::Result<Usage> {
+    let (earlier, asked) = (fs::read(output)?.len(), Instant::now());
+    node.stdin
+        .as_mut()
+        .context("a node has no input")?
+        .write_all(b"counters\n")
+        .context("a node has ended")?;
+    while asked.elapsed() < ANSWER_TIMEOUT {
+        thread::sleep(Duration::from_millis(1));
+        let text = fs::read(output)?;
+        let lines = text[earlier..].split(|byte| *byte == b'\n');
+        let mut lines = lines.filter_map(|line| serde_json::from_slice::<Value>(line).ok());
+        let sent = lines.find_map(|line| line["sent_bytes"].as_f64().zip(line["sent"].as_f64()));
+        if let Some((bytes, datagrams)) = sent {
+            return Ok(Usage { bytes, datagrams, ..Usage::default() });
+        }
+    }
+    anyhow::bail!("a node has not printed its counters within {ANSWER_TIMEOUT:?}")
 }
 
 impl Drop for Cluster {
     fn drop(&mut self) {
-        for child in &mut self.0 {
+        for child in &mut self.children {
             // An error here means that the process has already ended.
             _ = child.kill();
             _ = child.wait();
@@ -182,11 +232,13 @@ impl Drop for Cluster {
     }
 }
 
-/// CPU seconds, and how often threads got a CPU.
+/// CPU seconds, how often threads got a CPU, and what was sent, without headers.
 #[derive(Debug, Clone, Copy, Default)]
 struct Usage {
     cpu: f64,
     wakeups: f64,
+    bytes: f64,
+    datagrams: f64,
 }
 
 impl Usage {
@@ -203,16 +255,25 @@ impl Usage {
         Ok(sum)
     }
 
+    fn zip(self, other: Self, combine: impl Fn(f64, f64) -> f64) -> Self {
+        Self {
+            cpu: combine(self.cpu, other.cpu),
+            wakeups: combine(self.wakeups, other.wakeups),
+            bytes: combine(self.bytes, other.bytes),
+            datagrams: combine(self.datagrams, other.datagrams),
+        }
+    }
+
+    fn plus(self, other: Self) -> Self {
+        self.zip(other, |own, other| own + other)
+    }
+
     fn since(self, before: Self) -> Self {
-        Self { cpu: self.cpu - before.cpu, wakeups: self.wakeups - before.wakeups }
+        self.zip(before, |now, before| now - before)
     }
 
     fn over_time(self, seconds: f64) -> Self {
-        Self { cpu: self.cpu / seconds, wakeups: self.wakeups / seconds }
-    }
-
-    fn over(self, rounds: u32) -> Self {
-        self.over_time(f64::from(rounds))
+        self.zip(self, |total, _| total / seconds)
     }
 }
 
