@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use super::{Figures, assert_has, head, line, results, rows};
+use crate::manual::{head, line, publish};
+use crate::raw::{Figures, rows};
 
 #[test]
 fn dead_members_on_offer() {
     let mut systems: BTreeMap<(bool, String), Figures> = BTreeMap::new();
-    for row in rows(&results().join("churn/figures.csv")) {
+    for row in rows("churn/figures.csv") {
         let system = row["system"].clone();
         systems.entry((!system.starts_with("gossip"), system)).or_default().add(&row);
     }
@@ -20,7 +21,7 @@ fn dead_members_on_offer() {
         "running and not on offer, longest",
     ]);
     for ((_, system), figures) in systems {
-        let seconds = |name| format!("{:.2} s", figures.most(name).unwrap());
+        let seconds = |name| figures.seconds(name);
         let count = |name| figures.sum(name).to_string();
         table += &line([
             system,
@@ -31,5 +32,5 @@ fn dead_members_on_offer() {
             seconds("running off offer longest"),
         ]);
     }
-    assert_has("compare.md", &table);
+    publish("compare.md", "churn", &table);
 }

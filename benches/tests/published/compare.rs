@@ -1,11 +1,12 @@
 //! `docs/compare.md`, from the runs beside other systems.
 
-use super::{Figures, assert_has, head, line, results, rows};
 use std::collections::BTreeMap;
 use std::fs;
-use std::path::PathBuf;
 
-const TUNED: [&str; 6] =
+use crate::manual::{head, line, publish};
+use crate::raw::{Figures, results, rows, version_note};
+
+pub(crate) const TUNED: [&str; 6] =
     ["gossip", "gossip, economy", "chitchat, tuned", "foca, tuned", "memberlist, tuned", "serf, local"];
 const DEFAULTS: [&str; 4] = ["chitchat, default", "foca, default", "memberlist, default", "serf, default"];
 
@@ -47,25 +48,35 @@ struct Run {
     figures: Figures,
     /// The load average of the machine when it began.
     load: f64,
+    /// The version of `gossip`, unless it is that of most runs.
+    note: String,
 }
 
 type Runs = BTreeMap<(String, String), Run>;
 
-fn read(files: impl Iterator<Item = PathBuf>) -> Runs {
+fn runs() -> Runs {
     let mut runs = Runs::new();
-    for row in files.flat_map(|file| rows(&file)) {
-        let run = runs.entry((row["scenario"].clone(), row["system"].clone())).or_default();
-        run.figures.add(&row);
-        run.load = row["load"].split(' ').next().unwrap().parse().unwrap();
+    let entries = fs::read_dir(results().join("compare")).unwrap().map(Result::unwrap);
+    for entry in entries.filter(|entry| entry.path().is_dir()) {
+        let folder = format!("compare/{}", entry.file_name().display());
+        let note = version_note(&folder, "compare/noticing");
+        for row in rows(&format!("{folder}/figures.csv")) {
+            let run = runs.entry((row["scenario"].clone(), row["system"].clone())).or_default();
+            run.figures.add(&row);
+            run.load = row["load"].split(' ').next().unwrap().parse().unwrap();
+            run.note.clone_from(&note);
+        }
     }
     let unknown = runs.keys().find(|(scenario, _)| TESTS.iter().all(|(name, _)| name != scenario));
     assert_eq!(unknown, None, "the document does not name this scenario");
     runs
 }
 
-fn runs() -> Runs {
-    let folders = fs::read_dir(results().join("compare")).unwrap();
-    read(folders.map(|entry| entry.unwrap().path().join("figures.csv")).filter(|path| path.exists()))
+/// All scenarios, each with the label of its row.
+fn tests(runs: &Runs) -> impl Iterator<Item = (&'static str, String)> {
+    TESTS.into_iter().map(|(scenario, label)| {
+        (scenario, label.to_owned() + run(runs, scenario, "gossip").map_or("", |run| &run.note))
+    })
 }
 
 fn run<'a>(runs: &'a Runs, scenario: &str, system: &str) -> Option<&'a Run> {
@@ -113,11 +124,11 @@ fn bold(cells: Vec<String>) -> Vec<String> {
 fn noticed_table(systems: &[&str]) -> String {
     let runs = runs();
     let mut table = head(&[&["last noticed"], systems].concat());
-    for (scenario, label) in TESTS {
-        let cell = |system: &&str| run(&runs, scenario, system).map_or(String::new(), noticed);
-        let cells: Vec<_> = systems.iter().map(cell).collect();
-        if cells.iter().any(|cell| !cell.is_empty()) {
-            table += &line([vec![label.to_owned()], bold(cells)].concat());
+    for (scenario, label) in tests(&runs) {
+        let cells: Vec<_> = systems.iter().map(|system| run(&runs, scenario, system).map(noticed)).collect();
+        if cells.iter().flatten().any(|cell| !cell.is_empty()) {
+            let cells = cells.into_iter().map(|cell| cell.unwrap_or_else(|| "not played".into())).collect();
+            table += &line([vec![label], bold(cells)].concat());
         }
     }
     table
@@ -127,9 +138,9 @@ fn noticed_table(systems: &[&str]) -> String {
 fn recovered_table() -> String {
     let runs = runs();
     let mut table = head(&[&["recovered"], &TUNED[..]].concat());
-    for (scenario, label) in &TESTS[..13] {
-        let cells = TUNED.map(|system| run(&runs, scenario, system).map_or(String::new(), recovered));
-        table += &line([&[(*label).to_owned()], &cells[..]].concat());
+    for (scenario, label) in tests(&runs).take(13) {
+        let cells = TUNED.map(|system| run(&runs, scenario, system).map_or("not played".into(), recovered));
+        table += &line([&[label], &cells[..]].concat());
     }
     table
 }
@@ -137,11 +148,11 @@ fn recovered_table() -> String {
 fn suspicions() -> String {
     let runs = runs();
     let mut table = head(&[&["false suspicions"], &TUNED[..], &["load"]].concat());
-    for (scenario, label) in TESTS {
+    for (scenario, label) in tests(&runs) {
         let played = TUNED.map(|system| run(&runs, scenario, system));
         let count = |run: &Run| run.figures.sum("accusations").to_string();
         let counts = played.map(|run| run.map_or("not played".into(), count));
-        table += &line([&[label.to_owned()], &counts[..], &[load(played.into_iter().flatten())]].concat());
+        table += &line([&[label], &counts[..], &[load(played.into_iter().flatten())]].concat());
     }
     table + &sum("**all**", &runs)
 }
@@ -157,7 +168,7 @@ fn sum(label: &str, runs: &Runs) -> String {
 fn load<'a>(runs: impl Iterator<Item = &'a Run>) -> String {
     let loads: Vec<f64> = runs.map(|run| run.load.round()).collect();
     let (least, most) = (loads.iter().copied().reduce(f64::min), loads.iter().copied().reduce(f64::max));
-    let (least, most) = (least.unwrap(), most.unwrap());
+    let Some((least, most)) = least.zip(most) else { return String::new() };
     if least < most { format!("{least} to {most}") } else { least.to_string() }
 }
 
@@ -166,7 +177,7 @@ fn idle() -> String {
     let names = ["nothing happens", "kB/s", "datagrams/s", "CPU", "memory", "kB/s of fifty nodes"];
     let mut table = head(&names);
     for system in TUNED.into_iter().chain(DEFAULTS) {
-        let twenty = &run(&runs, "idle-20", system).unwrap().figures;
+        let Some(Run { figures: twenty, .. }) = run(&runs, "idle-20", system) else { continue };
         let fifty = run(&runs, "idle-50", system).map(|run| run.figures.sum("wire mean") / 1e3);
         table += &line([
             system.to_owned(),
@@ -182,25 +193,25 @@ fn idle() -> String {
 
 #[test]
 fn last_noticed() {
-    assert_has("compare.md", &noticed_table(&TUNED));
+    publish("compare.md", "noticed", &noticed_table(&TUNED));
 }
 
 #[test]
 fn last_noticed_with_defaults() {
-    assert_has("compare.md", &noticed_table(&DEFAULTS));
+    publish("compare.md", "noticed-by-default", &noticed_table(&DEFAULTS));
 }
 
 #[test]
 fn false_suspicions() {
-    assert_has("compare.md", &suspicions());
+    publish("compare.md", "suspicions", &suspicions());
 }
 
 #[test]
 fn all_recovered() {
-    assert_has("compare.md", &recovered_table());
+    publish("compare.md", "recovered", &recovered_table());
 }
 
 #[test]
 fn idle_cost() {
-    assert_has("compare.md", &idle());
+    publish("compare.md", "idle", &idle());
 }

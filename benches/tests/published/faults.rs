@@ -1,18 +1,27 @@
 //! `docs/measured.md`, from the runs of real processes under faults.
 
-use super::{Figures, assert_has, head, line, results, rows};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// All scenarios that were played, with the number of nodes, and what the document calls them.
-const FAULTS: [(&str, u32, &str); 45] = [
+use crate::manual::{self, head, line, publish};
+use crate::raw::{Figures, Row, rows};
+
+/// The scenarios, with the number of nodes, and what the document calls them. Those that were not played have no row.
+const FAULTS: &[(&str, u32, &str)] = &[
     ("verdict", 20, "a node is killed, thirty times"),
     ("crash", 20, "a node is killed, ten times, beside a contest for a lease"),
     ("crash", 5, "… with five nodes"),
     ("dark", 20, "a host loses its network, then its node is killed"),
+    ("kill", 20, "a process is killed in an idle cluster, thirty times"),
+    ("kill-notice", 20, "… with an exit notice"),
+    ("kill-economy", 20, "… in the economy profile"),
+    ("silent", 20, "… and its host is silent"),
+    ("regions", 24, "each of three regions goes silent in turn"),
     ("lease-kills", 20, "voters are killed, up to three of five at a time"),
     ("lease-kills", 5, "… with five nodes"),
     ("lease", 20, "holders of a lease are killed, stopped, cut off, and release it"),
     ("lease-cut", 20, "a holder is cut off for half of its lease"),
+    ("reject-brief", 20, "a firewall rejects a holder's datagrams for 0.25 s"),
+    ("reject", 20, "… until the lease has passed on"),
     ("restart-all", 20, "all nodes are killed at once and started again"),
     ("restart-rolling", 20, "all nodes are restarted, one after the other"),
     ("wiped-voter", 20, "voters lose their disks"),
@@ -39,6 +48,7 @@ const FAULTS: [(&str, u32, &str); 45] = [
     ("duplicates", 20, "every second datagram arrives twice"),
     ("reordering", 20, "datagrams are reordered"),
     ("clock-step", 20, "wall clocks are stepped by an hour"),
+    ("clock-second", 20, "… by a second"),
     ("starvation", 20, "six busy processes, all nodes at nice 19"),
     ("cpu-quota", 20, "three nodes with 5 % of a CPU core together"),
     ("flood", 20, "100,000 random datagrams a second"),
@@ -58,17 +68,16 @@ type Scenario = (String, u32);
 /// Where a run can be found: its commit, its name and its repetition.
 type Run = [String; 3];
 
-fn runs(file: &str) -> impl Iterator<Item = (Scenario, Run, std::collections::HashMap<String, String>)> {
-    rows(&results().join("faults").join(file)).into_iter().map(|row| {
+fn runs(file: &str) -> impl Iterator<Item = (Scenario, Run, Row)> {
+    rows(&format!("faults/{file}")).into_iter().map(|row| {
         let scenario = (row["scenario"].clone(), row["nodes"].parse().unwrap());
         (scenario, ["commit", "run", "repeat"].map(|column| row[column].clone()), row)
     })
 }
 
-/// The runs in which a claim did not hold.
-fn broken() -> BTreeSet<(Scenario, Run)> {
-    let broken = runs("claims.csv.gz").filter(|(_, _, row)| row["judgement"] == "BROKEN");
-    broken.map(|(scenario, run, _)| (scenario, run)).collect()
+/// The claims that did not hold, and the runs that could not be played to the end.
+fn missed() -> impl Iterator<Item = (Scenario, Run, Row)> {
+    runs("claims.csv.gz").filter(|(_, _, row)| matches!(row["judgement"].as_str(), "BROKEN" | "FAILED"))
 }
 
 fn seconds(time: Option<f64>) -> String {
@@ -82,7 +91,7 @@ fn table() -> String {
         figures.add(&row);
         runs.insert(run);
     }
-    let broken = broken();
+    let broken: BTreeSet<_> = missed().map(|(scenario, run, _)| (scenario, run)).collect();
     let names = [
         "fault",
         "runs",
@@ -92,9 +101,9 @@ fn table() -> String {
         "the longest",
     ];
     let mut table = head(&names);
-    for (name, nodes, label) in FAULTS {
+    for &(name, nodes, label) in FAULTS {
         let scenario = (name.to_owned(), nodes);
-        let (figures, runs) = played.remove(&scenario).unwrap();
+        let Some((figures, runs)) = played.remove(&scenario) else { continue };
         let missed = broken.iter().filter(|(of, _)| *of == scenario).count();
         let (least, most) = (figures.least("accusations").unwrap(), figures.most("accusations").unwrap());
         let noticed = figures.most("notice last").into_iter().chain(figures.most("detection last"));
@@ -117,17 +126,59 @@ fn table() -> String {
 
 #[test]
 fn faults() {
-    assert_has("measured.md", &table());
+    publish("measured.md", "faults", &table());
 }
 
-/// The document says so of all runs together.
 #[test]
-fn no_claim_was_missed_but_those_that_are_named() {
-    let broken = runs("claims.csv.gz").filter(|(_, _, row)| row["judgement"] == "BROKEN");
-    let broken: Vec<_> = broken.map(|((name, _), _, row)| format!("{name}: {}", row["claim"])).collect();
-    let late = "partition-again: all trust each other again within 4.5 s";
-    let unset = "clock-step: a step of a node's wall clock shows in what the node writes or says";
-    assert_eq!(broken, [late, late, late, unset]);
-    let all: BTreeSet<_> = runs("claims.csv.gz").map(|(scenario, run, _)| (scenario, run)).collect();
-    assert_has("measured.md", &format!("{} runs", all.len()));
+fn missed_claims() {
+    let row = |((scenario, _), _, row): (Scenario, Run, Row)| {
+        line([format!("`{scenario}`"), row["claim"].clone(), row["measured"].replace('|', "/")])
+    };
+    publish(
+        "measured.md",
+        "missed",
+        &manual::table(&["scenario", "missed claim", "measured"], missed().map(row)),
+    );
+}
+
+#[test]
+fn safety() {
+    let all: Vec<_> = runs("claims.csv.gz").collect();
+    let broken = |words: &str| {
+        let judged: Vec<_> = all.iter().filter(|(_, _, row)| row["claim"].contains(words)).collect();
+        assert!(!judged.is_empty(), "no claim has the words `{words}`");
+        judged.iter().filter(|(_, _, row)| row["judgement"] == "BROKEN").count()
+    };
+    let violations =
+        ["declares a healthy node dead", "no two nodes hold a lease at once", "tokens only grow"].map(broken);
+    let scenarios: BTreeSet<_> = all.iter().map(|((name, _), ..)| name).collect();
+    let runs: BTreeSet<_> = all.iter().map(|(scenario, run, _)| (scenario, run)).collect();
+    let counts = [runs.len(), scenarios.len()].into_iter().chain(violations);
+    let names =
+        ["runs", "scenarios", "healthy nodes declared dead", "two holders at once", "tokens that decreased"];
+    publish("measured.md", "safety", &manual::table(&names, [line(counts.map(|count| count.to_string()))]));
+    assert_eq!(violations, [0; 3], "the manual says that none of this has happened");
+}
+
+#[test]
+fn economy_profile() {
+    let mut sizes = [Figures::default(), Figures::default()];
+    for ((_, nodes), _, row) in runs("figures.csv.gz").filter(|((name, _), ..)| name == "economy") {
+        sizes[usize::from(nodes == 50)].add(&row);
+    }
+    let row = |label: &str, cell: fn(&Figures) -> Option<String>| {
+        line([label.to_owned()].into_iter().chain(sizes.iter().map(|run| cell(run).unwrap_or_default())))
+    };
+    let rows = [
+        row("sent, with all headers", |run| Some(format!("{:.2} kB/s", run.most("wire mean")? / 1e3))),
+        row("… payload", |run| Some(format!("{:.2} kB/s", run.most("payload mean")? / 1e3))),
+        row("CPU", |run| Some(format!("{:.2} %", run.most("processor mean")?))),
+        row("a kill is noticed by half of all within", |run| Some(run.seconds("detection median"))),
+        row("… by all within", |run| Some(run.seconds("detection last"))),
+        row("false suspicions, with a minute of 30 % loss", |run| {
+            let longest = run.most("mistake longest").map(|time| format!(", for up to {time:.1} s"));
+            Some(run.most("accusations")?.to_string() + &longest.unwrap_or_default())
+        }),
+    ];
+    publish("measured.md", "economy", &manual::table(&["", "twenty nodes", "fifty nodes"], rows));
 }

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use phi_detector::{Config, PhiDetector};
 
-use crate::{assert_has, head, line};
+use crate::manual::{head, line, publish};
 
 const SECOND: Duration = Duration::from_secs(1);
 
@@ -42,5 +42,5 @@ fn a_threshold_costs_what_the_detectors_page_says() {
         table +=
             &line([threshold.to_string()].into_iter().chain(links.iter().map(|silence| silence(threshold))));
     }
-    assert_has("detector.md", &table);
+    publish("detector.md", "thresholds", &table);
 }
