@@ -13,6 +13,7 @@
 use std::fs::{self, File};
 use std::io;
 use std::net::SocketAddr;
+use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 
@@ -69,6 +70,14 @@ fn device_and_inode(_: &fs::Metadata) -> (u64, u64) {
 /// The name of a node's file. It is a hash, because names may contain slashes.
 pub(super) fn file_name(cluster: &str, id: &NodeId) -> String {
     format!("{:016x}.{EXTENSION}", hash::bytes(&wire::pack(&(cluster, id))))
+}
+
+/// Whether a path has a name that [`file_name`] can return.
+pub(super) fn is_exit_file(path: &Path) -> bool {
+    let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
+    name.split_once('.').is_some_and(|(hash, extension)| {
+        extension == EXTENSION && hash.len() == 16 && hash.bytes().all(|byte| byte.is_ascii_hexdigit())
+    })
 }
 
 impl Contents {

@@ -4,10 +4,11 @@ use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::time::{Duration, SystemTime};
 
-use super::format::{Contents, Place};
+use super::format::{Contents, Place, file_name};
 use super::notify::{NotifyError, Outcome, files, notify};
-use super::writer::{ExitFiles, ExitSetup};
+use super::writer::{ENDED_MAX, ExitFiles, ExitSetup};
 use crate::wire::ExitNotice;
 use crate::{BootId, Identity, Incarnation, NodeId, StorageId};
 
@@ -81,6 +82,38 @@ async fn a_notice_frees_leases_only_after_opting_in_and_without_external_work() 
         end(opened, &path);
         assert_eq!(notify(&path).expect("readable"), sent(1, frees), "{opted_in} {begun} {ended}");
     }
+}
+
+#[tokio::test]
+async fn a_start_removes_the_oldest_files_of_ended_processes_and_no_others() {
+    let dir = tempfile::tempdir().expect("a directory");
+    // Starts a node, and dates its file. The cluster's name is part of the file's.
+    let start = async |number: usize| {
+        let (dirs, bound) = (vec![dir.path().to_owned()], ([127, 0, 0, 1], 7001).into());
+        let (cluster, identity) = (format!("c{number}"), identity(1));
+        let path = dir.path().join(file_name(&cluster, &identity.id));
+        let setup = ExitSetup { dirs, cluster, key_file: None, bound, identity, opted_in: false };
+        let opened = ExitFiles::open(setup).await.expect("a thread").0.expect("there is a directory");
+        // The thread runs its jobs in order, so the removal is done after this.
+        opened.begin_external().await.expect("writable");
+        let written = SystemTime::UNIX_EPOCH + Duration::from_secs(1 + number as u64);
+        fs::File::open(&path).and_then(|file| file.set_modified(written)).expect("it is ours");
+        (opened, path)
+    };
+    let unrelated = dir.path().join("notes.exit");
+    let file = fs::File::create(&unrelated).expect("writable");
+    file.set_modified(SystemTime::UNIX_EPOCH).expect("it is ours");
+    let (_running, oldest) = start(0).await;
+    let mut ended = Vec::new();
+    for number in 1..ENDED_MAX + 4 {
+        let (opened, path) = start(number).await;
+        end(opened, &path);
+        ended.push(path);
+    }
+    let (_running, newest) = start(100).await;
+    let kept = ended.into_iter().rev().take(ENDED_MAX);
+    let expected = Vec::from_iter([newest].into_iter().chain(kept).chain([oldest, unrelated]));
+    assert_eq!(files(dir.path()).expect("readable"), expected);
 }
 
 #[test]

@@ -13,12 +13,15 @@ use std::time::Duration;
 
 use tokio::sync::oneshot::{self, error::TryRecvError};
 
-use super::format::{Contents, Place, file_name};
-use super::notify::{Proof, prove};
+use super::format::{Contents, Place, file_name, is_exit_file};
+use super::notify::{self, NotifyError, Outcome, Proof, prove};
 use crate::Identity;
 use crate::core::Node as Core;
 use crate::driver::disk_thread::Worker;
 use crate::wire::ExitNotice;
+
+/// How many files of ended processes a start leaves in a directory. If node names change at each start, nothing replaces them.
+pub(super) const ENDED_MAX: usize = 16;
 
 /// What a node writes into its exit files, and where.
 #[derive(Debug)]
@@ -57,7 +60,7 @@ impl ExitFiles {
         if setup.dirs.is_empty() {
             return Ok((None, Vec::new()));
         }
-        let worker = Worker::start()?;
+        let (worker, dirs) = (Worker::start()?, setup.dirs.clone());
         let opened = worker.run(move || State::open(setup)).await;
         let (state, proofs) = opened.map_err(io::Error::other)?;
         let notices = proofs.iter().map(|proof| proof.notice.clone()).collect();
@@ -68,6 +71,7 @@ impl ExitFiles {
                 }
             }));
         }
+        drop(worker.run(move || dirs.iter().for_each(|dir| remove_old_files(dir))));
         Ok((Some(Arc::new(Self { state: Arc::new(Mutex::new(state)), worker })), notices))
     }
 
@@ -173,6 +177,24 @@ fn create(path: &Path, contents: &Contents) -> io::Result<(File, Place)> {
         fs::rename(&temporary, path).map(|()| place)
     });
     placed.map(|place| (file, place)).inspect_err(|_| _ = fs::remove_file(&temporary))
+}
+
+/// Removes this user's files of ended processes, except for the [`ENDED_MAX`] most recently written.
+fn remove_old_files(dir: &Path) {
+    let has_ended = |path: &PathBuf| match prove(path) {
+        Ok(Err(Outcome::Running)) => false,
+        // A file is emptied when a write fails.
+        Ok(_) | Err(NotifyError::Damaged { .. }) => true,
+        Err(_) => false,
+    };
+    // An unusable directory has been logged already.
+    let files = notify::files(dir).unwrap_or_default().into_iter().filter(|path| is_exit_file(path));
+    for path in files.filter(has_ended).skip(ENDED_MAX) {
+        // Another node may be removing the same file.
+        if let Err(error) = fs::remove_file(&path) {
+            tracing::debug!(path = %path.display(), %error, "gossip.exit_file_not_removed");
+        }
+    }
 }
 
 fn overwrite(mut file: &File, place: &Place, contents: &Contents) -> io::Result<()> {
