@@ -2,7 +2,7 @@
 
 use gossip::core::End;
 use gossip::store::{INITIAL_RECORD, Record};
-use gossip::{CommandError, NodeId};
+use gossip::{CommandError, Metadata, NodeId};
 use gossip_sim::pods::Pods;
 use gossip_sim::pods::store::Access;
 use gossip_sim::{Nanos, SECOND};
@@ -142,6 +142,62 @@ fn of_two_orders_to_take_over_only_one_is_carried_out() {
     assert_eq!([force_takeover(&mut pods, 1), force_takeover(&mut pods, 2)], [Ok(()), Ok(())]);
     pods.run_for(40 * SECOND);
     assert_eq!((pods.takeovers, pods.grants, pods.violation.clone()), (2, 2, None));
+}
+
+#[test]
+fn an_order_is_refused_while_the_voters_are_heard_even_if_the_record_is_lost() {
+    let mut pods = three_pods(3);
+    pods.store.content.delete();
+    let is_lost = |pods: &Pods| status(pods, 1).takeover.is_some_and(|takeover| takeover.record_lost);
+    within(&mut pods, GRACE, "the loss is noticed", is_lost);
+    assert_eq!(force_takeover(&mut pods, 1), Err(CommandError::VotersAlive));
+    pods.run_for(SECOND);
+    assert_eq!((pods.takeovers, pods.holder(), pods.violation.clone()), (1, Some(0), None));
+}
+
+#[test]
+fn an_order_lapses_when_the_voters_are_heard_again() {
+    let mut pods = cluster(with_grace(Nanos::MAX), 4, 4, 1);
+    let host = (0..4).find(|host| !pods.voters().contains(host)).expect("three of four pods vote");
+    // The voters cannot evict the pod either, so only hearing them can end its order.
+    pods.store.access = Access::Refused;
+    cut_off(&mut pods, &[host]);
+    pods.run_for(5 * SECOND);
+    assert_eq!(force_takeover(&mut pods, host), Ok(()));
+    pods.world.network.rules.clear();
+    pods.run_for(5 * SECOND);
+    pods.store.access = Access::Full;
+    pods.run_for(30 * SECOND);
+    assert_eq!((pods.takeovers, pods.losses, pods.violation.clone()), (1, 0, None));
+}
+
+#[test]
+fn a_node_that_must_not_vote_refuses_an_order_and_drops_one_that_it_has() {
+    let set_mark = |pods: &mut Pods, mark: Option<&str>| {
+        let now = pods.world.hosts[1].now(pods.world.now);
+        let node = pods.world.hosts[1].node.as_mut().expect("it runs");
+        assert!(match mark {
+            Some(mark) => node.set_metadata(now, Metadata::VOTER, mark).expect("it fits"),
+            None => node.remove_metadata(now, Metadata::VOTER).expect("it runs"),
+        });
+        pods.drain(1);
+    };
+    let mut pods = cluster(with_grace(Nanos::MAX), 1, 2, 1);
+    pods.world.crash(0);
+    pods.start(1);
+    pods.run_for(5 * SECOND);
+    pods.store.access = Access::Refused;
+    assert_eq!(force_takeover(&mut pods, 1), Ok(()));
+    set_mark(&mut pods, Some("no"));
+    assert_eq!(force_takeover(&mut pods, 1), Err(CommandError::Unwilling));
+    pods.run_for(SECOND);
+    set_mark(&mut pods, None);
+    pods.store.access = Access::Full;
+    pods.run_for(30 * SECOND);
+    assert_eq!((pods.takeovers, pods.holder()), (1, None));
+
+    assert_eq!(force_takeover(&mut pods, 1), Ok(()));
+    has_holder_within(&mut pods, SECOND);
 }
 
 #[test]
