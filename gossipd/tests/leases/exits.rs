@@ -97,10 +97,13 @@ async fn a_restart_frees_the_lease_of_the_previous_process() {
 #[test]
 fn the_wrapper_passes_on_signals_and_the_exit_status() {
     // The program waits until the wrapper has blocked its signals.
-    let script = "trap 'exit 7' TERM; while grep -q '^SigBlk:.0*$' /proc/$PPID/status; do :; done; kill $PPID; while :; do sleep 0.01; done";
-    let output = run(wrap().args(["sh", "-c", script]));
-    assert_eq!(status(&output), 7);
-    assert!(text(&output.stderr).contains("no node has left an exit file"), "{}", text(&output.stderr));
+    let script = "trap 'exit 7' $0; while grep -q '^SigBlk:.0*$' /proc/$PPID/status; do :; done; kill -$0 $PPID; for i in $(seq 1000); do sleep 0.01; done";
+    // SIGTERM, and two real-time signals.
+    for signal in ["15", "40", "64"] {
+        let output = run(wrap().args(["sh", "-c", script, signal]));
+        assert_eq!(status(&output), 7, "signal {signal}");
+        assert!(text(&output.stderr).contains("no node has left an exit file"), "{}", text(&output.stderr));
+    }
     // A real-time signal ends the program, and the wrapper's parent ignores SIGCHLD.
     let mut ignoring = Command::new("env");
     ignoring.args(["--ignore-signal=CHLD", env!("CARGO_BIN_EXE_gossipd"), "wrap", "--"]);

@@ -8,6 +8,7 @@ use std::process::Command;
 use nix::sys::signal::SigSet;
 use nix::sys::signalfd::{SfdFlags, SignalFd};
 use rustix::process::{self, Pid, Signal, WaitOptions, getpid, getsid, kill_process};
+use rustix_libc_wrappers::process::SignalExt as _;
 use tokio::signal::unix::{self, SignalKind};
 
 use crate::failure::Failure;
@@ -51,7 +52,7 @@ fn wait(child: Pid) -> io::Result<u8> {
             None => {
                 let Some(info) = signals.read_signal()? else { continue };
                 let from_kernel = info.ssi_code == nix::libc::SI_KERNEL;
-                let signal = Signal::from_named_raw(info.ssi_signo.cast_signed());
+                let signal = Signal::from_raw(info.ssi_signo.cast_signed());
                 if let Some(signal) = signal.filter(|signal| is_forwarded(*signal, from_kernel)) {
                     _ = kill_process(child, signal);
                 }
