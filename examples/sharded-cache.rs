@@ -21,7 +21,7 @@ use tokio::time::{sleep, timeout};
 const CACHES: usize = 5;
 const KEYS: usize = 200;
 /// How long the client reads between two kills, once the pool is right again.
-const CALM: Duration = Duration::from_secs(1);
+const BETWEEN_KILLS: Duration = Duration::from_secs(1);
 
 /// Starts a cache node, which publishes the address of its server as metadata.
 async fn start_cache(number: usize, seed: &Node) -> Result<(Node, JoinHandle<Result<()>>)> {
@@ -99,7 +99,7 @@ async fn complete(pool: &Pool, killed: Option<&Node>) -> Result<Snapshot> {
 async fn replace_all(pool: &Pool, caches: &mut Vec<(Node, JoinHandle<Result<()>>)>) -> Result<usize> {
     let mut moved_in_all = 0;
     for number in CACHES..2 * CACHES {
-        sleep(CALM).await;
+        sleep(BETWEEN_KILLS).await;
         let (before, began) = (complete(pool, None).await?, Instant::now());
         let (old, server) = caches.remove(0);
         server.abort();

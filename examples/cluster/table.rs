@@ -391,7 +391,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_suspects_the_dead() {
+    fn dead_nodes_are_not_shown_as_suspected() {
         let began = Instant::now();
         let plan = Plan { count: 3, interval: Duration::from_millis(100), threshold: 5.0, opinions: false };
         let (mut model, shown) = (Model::new(3), Shown::default());

@@ -22,7 +22,7 @@ fn nodes() -> Vec<Node> {
 fn run(nodes: &mut [Node], until: Duration) -> u64 {
     let mut handled = 0;
     loop {
-        let due = nodes.iter().filter_map(Node::poll_timeout).min().expect("nobody stops");
+        let due = nodes.iter().filter_map(Node::poll_timeout).min().expect("no node stops");
         if due > until {
             return handled;
         }

@@ -101,7 +101,7 @@ impl Network {
     fn run(&mut self) {
         loop {
             let timers = self.nodes.iter().filter_map(Node::poll_timeout);
-            let now = timers.chain(self.flying.iter().map(|f| f.read)).min().expect("nobody stops");
+            let now = timers.chain(self.flying.iter().map(|f| f.read)).min().expect("no node stops");
             if now > END {
                 return;
             }
@@ -161,7 +161,10 @@ fn a_late_reader_thinks_what_a_prompt_one_does() {
     assert!(at_once.iter().any(|(phi, _)| *phi > 0.1), "{at_once:?}");
     let not_told = opinions(Reading::LateAndNotTold);
     let further = at_once.iter().zip(&not_told).filter(|((_, at_once), (_, late))| late > at_once).count();
-    assert!(further > at_once.len() / 2, "without the times of arrival everybody is further away: {further}");
+    assert!(
+        further > at_once.len() / 2,
+        "without the times of arrival all nodes seem further away: {further}"
+    );
 }
 
 /// A datagram that arrives during a local pause counts as arriving when the process resumes, since
@@ -201,7 +204,7 @@ fn doubts_with(late: Duration) -> (Duration, Duration) {
     loop {
         let woken = node.poll_timeout().expect("it goes on") + late;
         not_run += late;
-        assert!(woken < 2 * END, "it never doubts anybody");
+        assert!(woken < 2 * END, "it never suspects a peer");
         node.handle_timeout(Now::from(woken));
         while node.poll_transmit(&mut buf).is_some() {}
         while let Some(event) = node.poll_event() {

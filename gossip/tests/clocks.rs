@@ -54,7 +54,7 @@ fn wall() -> Duration {
 }
 
 #[tokio::test]
-async fn all_know_the_time_and_nobody_is_wrong_about_a_clock() {
+async fn all_nodes_know_the_time_and_none_is_wrong_about_a_clock() {
     let Trio { nodes, .. } = start().await;
     let (mut clocks, mut more): (Vec<MemberClock>, Vec<Duration>) = Default::default();
     for _ in 0..40 {

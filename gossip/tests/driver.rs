@@ -103,7 +103,7 @@ async fn nodes_join_share_metadata_and_leave_without_suspicion() {
     })
     .await;
 
-    assert_eq!(soon("farewell", two.leave()).await.expect("leaves"), Farewell { acknowledged: 1, told: 1 });
+    assert_eq!(soon("the leave", two.leave()).await.expect("leaves"), Farewell { acknowledged: 1, told: 1 });
     assert!(matches!(two.members().await.expect_err("gone").0, StopReason::Left { .. }));
     assert_eq!(two.leave().await.expect("left"), Farewell { acknowledged: 1, told: 1 });
     let gone = event(&mut events, "a leave notice", |e| match e {
@@ -124,7 +124,7 @@ async fn a_crash_is_suspected_by_all_and_a_restart_from_the_same_disk_is_trusted
     let (mut at_one, mut at_two) = (one.events(), two.events());
     assert_eq!(joined(&mut at_one, "three").await.get(), 1);
     assert_eq!(joined(&mut at_two, "three").await.get(), 1);
-    assert!(matches!(three().start().await, Err(StartError::Storage(_))), "locked while it lives");
+    assert!(matches!(three().start().await, Err(StartError::Storage(_))), "locked while it runs");
 
     // A silence counts only once the node has been heard for a while.
     soon("heartbeats", async {
@@ -150,7 +150,7 @@ async fn a_node_that_lost_its_disk_rises_above_what_others_remember() {
     // Without a disk, the incarnation comes from the wall clock, and is far above the first start of a new disk.
     let two = start("two", &[one.addr()]).await;
     let high = joined(&mut events, "two").await;
-    soon("farewell", two.leave()).await.expect("leaves");
+    soon("the leave", two.leave()).await.expect("leaves");
 
     let disk = tempfile::tempdir().expect("a directory");
     let back = builder("two", &[one.addr()]).data_dir(disk.path()).start().await.expect("starts");
@@ -169,7 +169,7 @@ async fn a_node_that_lost_its_disk_rises_above_what_others_remember() {
 }
 
 #[tokio::test]
-async fn a_subscriber_that_sleeps_is_told_what_it_lost_and_holds_nobody_up() {
+async fn a_slow_subscriber_learns_what_it_lost_and_blocks_nothing() {
     let node = builder("one", &[]).event_buffer(2).start().await.expect("starts");
     let mut events = node.events();
     let mut others = Vec::new();
@@ -385,7 +385,7 @@ async fn no_incarnation_is_announced_before_it_is_persisted() {
     seed.set_nonblocking(true).expect("a socket");
     let heard = || seed.recv(&mut [0; 2048]).is_ok();
     let disk = tempfile::tempdir().expect("a directory");
-    let life = builder("one", &[seed.local_addr().expect("bound")]).data_dir(disk.path());
+    let starter = builder("one", &[seed.local_addr().expect("bound")]).data_dir(disk.path());
     let hung = Hung::new(disk.path());
     let (tell, told) = std::sync::mpsc::channel();
     let read = std::thread::spawn({
@@ -398,9 +398,9 @@ async fn no_incarnation_is_announced_before_it_is_persisted() {
         }
     });
     let start = std::thread::spawn({
-        let life = life.clone();
+        let starter = starter.clone();
         move || {
-            let started = tokio::runtime::Runtime::new().expect("a runtime").block_on(life.start());
+            let started = tokio::runtime::Runtime::new().expect("a runtime").block_on(starter.start());
             tell.send("has returned").expect("listens");
             started.map(drop)
         }
@@ -415,7 +415,7 @@ async fn no_incarnation_is_announced_before_it_is_persisted() {
     read.join().expect("no panic").expect("a pipe");
     drop(hung);
     std::fs::remove_file(disk.path().join("state.tmp")).expect("was there");
-    let _node = life.start().await.expect("starts");
+    let _node = starter.start().await.expect("starts");
     soon("a call", async {
         while !heard() {
             tokio::task::yield_now().await;

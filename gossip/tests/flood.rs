@@ -69,7 +69,7 @@ async fn suspicions(events: &mut [Events]) -> Vec<Event> {
 
 #[test]
 #[ignore = "ten seconds and two cores"]
-fn a_flood_of_garbage_costs_nobody_trust_and_nothing_memory() {
+fn a_flood_of_garbage_causes_no_suspicion_and_uses_no_memory() {
     // The nodes run on one thread and the flood on another, so that only the nodes' allocations are counted.
     let runtime: Runtime =
         tokio::runtime::Builder::new_current_thread().enable_all().build().expect("starts");

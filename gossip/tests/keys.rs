@@ -129,7 +129,7 @@ async fn a_stranger_is_refused_and_reported() {
     })
     .await;
     assert_eq!(stranger.members().await.expect("runs").len(), 1);
-    assert_eq!(stranger.counters().await.expect("runs").received, 0, "nobody answers it");
+    assert_eq!(stranger.counters().await.expect("runs").received, 0, "no node answers it");
     assert_eq!(cluster.nodes[0].members().await.expect("runs").len(), 3);
     assert!(stranger.keys().await.expect("runs").is_none());
     let refused = stranger.reload_keys().await;

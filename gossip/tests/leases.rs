@@ -88,7 +88,7 @@ async fn said(node: &Node, what: &str, mut pick: impl FnMut(&Event) -> bool) {
 async fn three_nodes_bootstrap_and_grant_leases_with_growing_tokens() {
     let trio = Trio::new();
     let nodes = trio.start().await;
-    let genesis = soon("a history", nodes[1].genesis()).await.expect("runs");
+    let genesis = soon("a cluster id", nodes[1].genesis()).await.expect("runs");
     let first = soon("a grant", nodes[0].acquire("db")).await.expect("granted");
     assert_eq!(first.genesis(), genesis);
     let permit = first.check().expect("held");
@@ -169,7 +169,7 @@ async fn a_node_that_loses_the_majority_loses_the_lease_by_its_own_clock() {
 
 /// I1: initial voters that restart with the same names continue the cluster that is on their disks.
 #[tokio::test]
-async fn a_restart_never_founds_again() {
+async fn a_restart_never_bootstraps_again() {
     let trio = Trio::new();
     let nodes = trio.start().await;
     let lease = soon("a grant", nodes[0].acquire("db")).await.expect("granted");
@@ -231,7 +231,7 @@ async fn releasing_by_name_kills_the_handle_first() {
     assert!(matches!(nodes[0].acquire("db").await, Err(NodeError::Stopped(_))));
     let alone = Node::builder("lease-test", "n4").start().await.expect("starts");
     let (waited, _) = tokio::join!(alone.genesis(), alone.shutdown());
-    assert!(waited.is_err(), "there is no history, and never will be");
+    assert!(waited.is_err(), "there is no cluster, and never will be");
 }
 
 #[tokio::test]
@@ -480,7 +480,7 @@ async fn a_voter_whose_disk_fails_says_so_and_goes_on_watching() {
     assert_eq!(storage, [StorageState::Good, StorageState::Failed, StorageState::Good]);
     drop(soon("a grant", nodes[2].acquire("other")).await.expect("granted: two are a majority of three"));
     assert_eq!(nodes[1].members().await.expect("runs").len(), 3);
-    assert!(nodes[0].members().await.expect("runs").len() == 3, "nobody has left");
+    assert!(nodes[0].members().await.expect("runs").len() == 3, "no node has left");
 }
 
 #[cfg(feature = "faults")]
@@ -544,12 +544,12 @@ mod faults {
     /// Reads events up to the first view of the incarnation after `before`, which starts with the
     /// stored view.
     async fn no_view_is_forgotten(events: &mut gossip::Events, before: gossip::Incarnation) {
-        let (mut life, mut newest) = (None, gossip::Epoch::GENESIS);
-        while life <= Some(before) {
+        let (mut started, mut newest) = (None, gossip::Epoch::GENESIS);
+        while started <= Some(before) {
             match soon("an event", events.next()).await.expect("runs") {
                 Event::Started { incarnation } => {
-                    assert!(Some(incarnation) > life);
-                    life = Some(incarnation);
+                    assert!(Some(incarnation) > started);
+                    started = Some(incarnation);
                 }
                 Event::View { view } => {
                     assert!(view.epoch >= newest, "{:?} after {newest:?}", view.epoch);

@@ -40,7 +40,7 @@ fn addr(number: u16, interface: u32) -> SocketAddr {
 fn run(nodes: &mut [Node], until: Duration, hears: impl Fn(usize, usize) -> bool) -> Vec<Vec<Event>> {
     let (mut events, mut buf) = (vec![Vec::new(); nodes.len()], [0; DATAGRAM_MAX]);
     loop {
-        let due = nodes.iter().filter_map(Node::poll_timeout).min().expect("nobody stops");
+        let due = nodes.iter().filter_map(Node::poll_timeout).min().expect("no node stops");
         if due > until {
             return events;
         }
@@ -76,7 +76,7 @@ fn a_link_local_address_is_the_same_with_and_without_its_interface() {
     for events in run(&mut nodes, 100 * INTERVAL, |_, _| true) {
         assert!(events.iter().any(|event| matches!(event, Event::Joined { .. })), "{events:?}");
         let moved = events.iter().find(|event| matches!(event, Event::AddrChanged { .. }));
-        assert_eq!(moved, None, "nobody has moved");
+        assert_eq!(moved, None, "no node has moved");
     }
 }
 

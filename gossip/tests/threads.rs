@@ -64,7 +64,7 @@ async fn keeps_its_lease(node: &Node) -> bool {
 }
 
 #[tokio::test]
-async fn who_blocks_its_runtime_keeps_its_lease_if_the_node_is_apart() {
+async fn a_program_that_blocks_its_runtime_keeps_its_lease_if_the_node_has_its_own_thread() {
     let _alone = ALONE.lock().await;
     let disks = NAMES.map(|_| tempfile::tempdir().expect("a directory"));
     let one = voter(0, &disks[0], &[]).start_on_thread().await.expect("starts");

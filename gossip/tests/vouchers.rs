@@ -217,7 +217,7 @@ fn an_acknowledgement_of_a_previous_incarnation_counts_for_nothing() {
         for readdressed in [false, true] {
             pair.restart(identity("holder", 8, incarnation, boot));
             pair.run(VOUCH_FOR);
-            let own = pair.holder.node.identity().life().tag();
+            let own = pair.holder.node.identity().instance_id().tag();
             for bytes in &late {
                 let acked = heartbeat(bytes).and_then(|beat| beat.ack).expect("an acknowledgement");
                 assert!(acked.seq.get() < 40, "this incarnation has sent such a number too");
@@ -346,7 +346,7 @@ fn a_suspended_node_is_acknowledged_without_a_voucher() {
     let mut pair = Pair::new();
     let holder = pair.holder.node.identity().clone();
     let suspended = |voter: &Host| {
-        let view = voter.node.quorum().view().expect("a history");
+        let view = voter.node.quorum().view().expect("a view");
         view.suspension(&holder.id, holder.incarnation).map(|suspension| suspension.since)
     };
     let cut_off = |pair: &mut Pair| loop {

@@ -21,7 +21,7 @@ fn nodes() -> Vec<Node> {
 fn run(nodes: &mut [Node], until: Duration) -> u32 {
     let (mut wakeups, mut buf) = (0, [0; DATAGRAM_MAX]);
     loop {
-        let due = nodes.iter().filter_map(Node::poll_timeout).min().expect("nobody stops");
+        let due = nodes.iter().filter_map(Node::poll_timeout).min().expect("no node stops");
         if due > until {
             return wakeups;
         }

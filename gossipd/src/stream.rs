@@ -19,12 +19,12 @@ const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(15);
 pub(crate) struct Out(mpsc::Sender<Bytes>);
 
 impl Out {
-    /// Sends some bytes, once those before are under way. False if nobody reads any more.
+    /// Sends some bytes, once those before are under way. False if the client no longer reads.
     pub(crate) async fn send(&self, bytes: impl Into<Bytes>) -> bool {
         self.0.send(bytes.into()).await.is_ok()
     }
 
-    /// Waits until nobody reads any more: the other side has closed the connection, or was cut off as it did not read.
+    /// Waits until the client no longer reads: the other side has closed the connection, or was cut off as it did not read.
     pub(crate) async fn closed(&self) {
         self.0.closed().await;
     }

@@ -66,7 +66,7 @@ fn each_rule_rings_when_it_must_and_is_silent_otherwise() {
     }
     for query in MANUAL.lines().filter_map(|line| line.strip_prefix("| ")?.split('`').nth(1)) {
         if query.contains("gossip_") && !RULES[0].contains(query) {
-            assert!(CASES.contains(&format!("expr: '{query}'")), "nobody has tried {query}");
+            assert!(CASES.contains(&format!("expr: '{query}'")), "no test case has {query}");
         }
     }
     let alerts = Path::new(env!("CARGO_MANIFEST_DIR")).join("alerts");
@@ -77,7 +77,7 @@ fn each_rule_rings_when_it_must_and_is_silent_otherwise() {
         Ok(output) => assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout)),
         // Not with a macro, whose output tests capture.
         Err(_) => {
-            let skipped = b"\nSKIPPED: nobody has played the alert rules. Install promtool.\n";
+            let skipped = b"\nSKIPPED: the alert rules were not tested. Install promtool.\n";
             _ = std::io::stderr().write_all(skipped);
         }
     }

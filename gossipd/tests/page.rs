@@ -20,7 +20,7 @@ impl Drop for Agent {
 async fn a_new_visitor_of_the_page_sees_earlier_events() {
     let Some(browser) = Browser::start() else { return };
     let dir = tempfile::tempdir().unwrap();
-    // The system gives these ports to nobody else so soon.
+    // The system does not reassign these ports so soon.
     let udp = UdpSocket::bind("127.0.0.1:0").unwrap().local_addr().unwrap().to_string();
     let http = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().to_string();
     let mut command = Command::new(env!("CARGO_BIN_EXE_gossipd"));
@@ -41,7 +41,7 @@ async fn a_new_visitor_of_the_page_sees_earlier_events() {
     let agent = Agent(command.spawn().unwrap());
 
     let join = async |name: &str| Node::builder("orders", name).seed(&udp).start_on_thread().await.unwrap();
-    // Who hears nobody at all suspects nobody, but itself.
+    // A node that hears no other node suspects none of them, since it may be cut off itself.
     let other = join("web-2").await;
     let doomed = join("web-1").await;
     let mut events = doomed.events();
@@ -58,7 +58,7 @@ async fn a_new_visitor_of_the_page_sees_earlier_events() {
     assert_eq!(browser.run("return document.querySelectorAll('button, input, form').length"), 0);
     assert_eq!(browser.complaints(), [""; 0]);
 
-    // Whoever stares at an old picture has to know.
+    // The page must say that its data is out of date.
     other.shutdown().await;
     drop(agent);
     browser.wait_until(&format!("{headline}.startsWith('No answer from the node')"));

@@ -86,7 +86,7 @@ fn a_crash_looping_peer_is_detected_if_learnt_state_is_restored() {
     let config = Config::new(SECOND);
     let (mut cold, mut restored) = (PhiDetector::new(config).unwrap(), PhiDetector::new(config).unwrap());
     let mut now = Duration::ZERO;
-    for _life in 0..100 {
+    for _incarnation in 0..100 {
         cold = PhiDetector::new(config).unwrap();
         restored = PhiDetector::restore(config, &restored.learnt()).unwrap();
         now += SECOND * 30;

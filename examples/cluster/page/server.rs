@@ -47,7 +47,7 @@ struct Shared {
     addr: SocketAddr,
     /// The random token with which all paths begin.
     word: String,
-    picture: Mutex<Picture>,
+    overview: Mutex<Overview>,
     /// Signalled when a new overview is published.
     changed: Condvar,
     connections: AtomicUsize,
@@ -56,7 +56,7 @@ struct Shared {
 }
 
 #[derive(Debug, Default)]
-struct Picture {
+struct Overview {
     number: u64,
     text: Arc<str>,
 }
@@ -73,7 +73,7 @@ impl Server {
         let shared = Arc::new(Shared {
             addr: listener.local_addr()?,
             word: word.iter().map(|byte| format!("{byte:02x}")).collect(),
-            picture: Mutex::default(),
+            overview: Mutex::default(),
             changed: Condvar::new(),
             connections: AtomicUsize::new(0),
             streams: AtomicUsize::new(0),
@@ -113,18 +113,18 @@ impl Server {
     }
 
     /// Sends an overview to all subscribed browsers.
-    pub(crate) fn publish(&self, picture: &str) {
-        let mut published = self.shared.picture();
+    pub(crate) fn publish(&self, overview: &str) {
+        let mut published = self.shared.overview();
         published.number += 1;
-        published.text = picture.into();
+        published.text = overview.into();
         drop(published);
         self.shared.changed.notify_all();
     }
 }
 
 impl Shared {
-    fn picture(&self) -> MutexGuard<'_, Picture> {
-        self.picture.lock().unwrap_or_else(PoisonError::into_inner)
+    fn overview(&self) -> MutexGuard<'_, Overview> {
+        self.overview.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn serve(&self, stream: &TcpStream) -> io::Result<()> {
@@ -167,11 +167,11 @@ impl Shared {
         write!(stream, "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n{}\r\n", headers())?;
         let mut seen = 0;
         loop {
-            let old = |picture: &mut Picture| picture.number == seen;
-            let waited = self.changed.wait_timeout_while(self.picture(), Duration::from_secs(1), old);
-            let (picture, timeout) = waited.unwrap_or_else(PoisonError::into_inner);
-            let (number, text) = (picture.number, picture.text.clone());
-            drop(picture);
+            let old = |overview: &mut Overview| overview.number == seen;
+            let waited = self.changed.wait_timeout_while(self.overview(), Duration::from_secs(1), old);
+            let (overview, timeout) = waited.unwrap_or_else(PoisonError::into_inner);
+            let (number, text) = (overview.number, overview.text.clone());
+            drop(overview);
             if timeout.timed_out() {
                 // An SSE comment as a keep-alive. The write fails if the browser has disconnected.
                 stream.write_all(b":\n\n")?;
@@ -228,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn only_who_knows_the_word_and_comes_from_the_page_gives_orders() {
+    fn a_command_needs_the_token_and_the_origin_of_the_page() {
         let server = Server::open(0).unwrap();
         let (addr, word) = (server.shared.addr, server.shared.word.clone());
         let get =

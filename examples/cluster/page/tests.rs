@@ -35,7 +35,7 @@ fn show() -> String {
 }
 
 #[tokio::test]
-async fn the_page_is_for_everybody_and_text_stays_text() {
+async fn the_page_needs_no_token_and_text_stays_text() {
     let Some(browser) = Browser::start() else { return };
     browser.resize(1400, 900);
     browser.open(&show());

@@ -59,7 +59,7 @@ impl Tour<'_> {
         )?;
         // A detector that has heard few heartbeats is slow to suspect. Let every detector hear some more.
         self.wait(30 * self.nodes.plan().interval)?;
-        self.nobody_else_is_suspected("no node is suspected", |_, _| false);
+        self.no_other_node_is_suspected("no node is suspected", |_, _| false);
         Ok(())
     }
 
@@ -70,7 +70,7 @@ impl Tour<'_> {
         self.model.forget(victim);
         self.until(&format!("all other nodes suspect {name}"), |tour| tour.all_others_suspect(victim))?;
         self.dead_everywhere(victim)?;
-        self.nobody_else_is_suspected("no other node was suspected", |_, target| target == victim);
+        self.no_other_node_is_suspected("no other node was suspected", |_, target| target == victim);
 
         self.chapter(&format!("restart: {name} is started again, from the same data directory"));
         let before = self.model.incarnations[victim];
@@ -85,7 +85,7 @@ impl Tour<'_> {
             after > before,
         );
         self.alive_everywhere(victim)?;
-        self.nobody_else_is_suspected("no other node was suspected", |_, target| target == victim);
+        self.no_other_node_is_suspected("no other node was suspected", |_, target| target == victim);
         self.wait(30 * self.nodes.plan().interval)?;
         Ok(())
     }
@@ -108,7 +108,7 @@ impl Tour<'_> {
             |tour| format!("{name} had {}, {}", words(token), tour.token_of(heir)),
         )?;
         self.wait(length.saturating_sub(begun.elapsed()))?;
-        self.nobody_else_is_suspected("no other node was suspected", |_, target| target == victim);
+        self.no_other_node_is_suspected("no other node was suspected", |_, target| target == victim);
 
         self.chapter(&format!("resume: {name} wakes up (SIGCONT)"));
         self.nodes.resume(victim)?;
@@ -137,7 +137,7 @@ impl Tour<'_> {
         self.alive_everywhere(victim)?;
         self.wait(20 * self.nodes.plan().interval)?;
         let others = |by, target| by != victim && target == victim;
-        self.nobody_else_is_suspected(
+        self.no_other_node_is_suspected(
             &format!("{name} suspected no other node because of its own pause"),
             others,
         );
@@ -174,7 +174,7 @@ impl Tour<'_> {
         let idle = (cut..count).all(|index| self.model.quorum[index].epoch() == before[index]);
         let (larger, smaller) = (self.standings(0..1), self.standings(cut..count));
         self.checks.check(&format!("the smaller side has decided nothing: {smaller}, while {larger}"), idle);
-        self.nobody_else_is_suspected("no node was suspected by its own side", across);
+        self.no_other_node_is_suspected("no node was suspected by its own side", across);
 
         self.chapter("heal: both sides are connected again");
         self.cut_where(across, false);
@@ -191,7 +191,7 @@ impl Tour<'_> {
             },
         )?;
         self.all_in_quorum("all nodes have stored the same view and are in quorum")?;
-        self.nobody_else_is_suspected("no node was suspected by its own side", across);
+        self.no_other_node_is_suspected("no node was suspected by its own side", across);
         Ok(())
     }
 
@@ -250,7 +250,7 @@ impl Tour<'_> {
             tour.nodes.state(leaver) == State::Down
         })?;
         self.wait(20 * self.nodes.plan().interval)?;
-        self.nobody_else_is_suspected("no node took this for a failure", |_, _| false);
+        self.no_other_node_is_suspected("no node took this for a failure", |_, _| false);
         Ok(())
     }
 }

@@ -179,7 +179,7 @@ impl Tour<'_> {
     }
 
     /// Checks that every suspicion of this chapter was expected.
-    pub(super) fn nobody_else_is_suspected(&mut self, what: &str, expected: impl Fn(usize, usize) -> bool) {
+    pub(super) fn no_other_node_is_suspected(&mut self, what: &str, expected: impl Fn(usize, usize) -> bool) {
         let surprises: Vec<String> = self
             .facts()
             .iter()

@@ -58,7 +58,7 @@ async fn a_lease_is_given_back_only_when_no_write_is_under_way() {
 }
 
 #[tokio::test]
-async fn who_does_not_read_cannot_keep_the_node_from_ending() {
+async fn a_stalled_reader_cannot_keep_the_node_from_ending() {
     let (_reader, full) = std::sync::mpsc::channel();
     let mut printer = Printer::start(Full(full));
     printer.print(Report::help(Command::HELP));

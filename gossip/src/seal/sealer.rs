@@ -33,7 +33,7 @@ use crate::{DATAGRAM_MAX, Identity};
 /// let (mut of_a, mut of_b) = (Sealer::new(&config, keys.clone(), &a), Sealer::new(&config, keys, &b));
 ///
 /// let mut plain = [0; DATAGRAM_MAX];
-/// let len = Encoder::new(&config, &mut plain, a.life(), b.life().tag(), &Head::Who).finish();
+/// let len = Encoder::new(&config, &mut plain, a.instance_id(), b.instance_id().tag(), &Head::Who).finish();
 /// let mut sent = Vec::new();
 /// of_a.seal(&plain[..len], |datagram| sent.push(datagram.to_vec()));
 /// let arrived = &mut sent[0];

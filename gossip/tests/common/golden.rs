@@ -3,13 +3,14 @@
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
-use gossip::wire::{Encoder, Head, Item, Life, Minor, Tag, reseal};
+use gossip::wire::{Encoder, Head, InstanceId, Item, Minor, Tag, reseal};
 use gossip::{Config, DATAGRAM_MAX};
 
 /// Encodes a datagram, in which all items must fit.
 pub(crate) fn encode(config: &Config, head: &Head, items: &[Item]) -> Vec<u8> {
     let mut buf = [0; DATAGRAM_MAX];
-    let mut encoder = Encoder::new(config, &mut buf, Life(0x1111_2222_3333_4444), Tag(0x5555_6666), head);
+    let mut encoder =
+        Encoder::new(config, &mut buf, InstanceId(0x1111_2222_3333_4444), Tag(0x5555_6666), head);
     for item in items {
         assert!(encoder.push(item));
     }

@@ -57,7 +57,7 @@ fn heard(of: &NodeId, disks: [u8; NAMES as usize]) -> Option<Identity> {
 }
 
 /// Has heard the first process of each name.
-const CALM: Sees<'static> = Sees { heard: &|of| heard(of, [0; NAMES as usize]), ..NOTHING };
+const NO_SUSPICIONS: Sees<'static> = Sees { heard: &|of| heard(of, [0; NAMES as usize]), ..NOTHING };
 
 #[derive(Clone)]
 struct Host {
@@ -244,13 +244,15 @@ impl Model for Genesis {
                     // The sender and the receiver are two of three.
                     *complete = true;
                 }
-                self.act(s, to, |quorum| quorum.handle_message(now, &CALM, from, &envelope));
+                self.act(s, to, |quorum| quorum.handle_message(now, &NO_SUSPICIONS, from, &envelope));
             }
             Action::Found(host, disks) => {
                 let sees = Sees { heard: &|of| heard(of, disks), ..NOTHING };
                 self.act(s, host, |quorum| quorum.handle_timeout(now, &sees));
             }
-            Action::Written(host) => self.act(s, host, |quorum| quorum.handle_written(now, &CALM, true)),
+            Action::Written(host) => {
+                self.act(s, host, |quorum| quorum.handle_written(now, &NO_SUSPICIONS, true));
+            }
             Action::Restart(host, newest) => {
                 let old = &s.hosts[usize::from(host)];
                 let found = if newest { old.quorum.writing()?.clone() } else { old.quorum.stored().clone() };
@@ -275,14 +277,14 @@ impl Model for Genesis {
         vec![
             gives_up,
             Property::always(ONE, |_, state: &State| state.begun.len() <= 1),
-            Property::sometimes("everybody has begun", |_, state: &State| {
+            Property::sometimes("all nodes have bootstrapped", |_, state: &State| {
                 state.hosts.iter().all(|host| host.quorum.view().is_some())
             }),
         ]
     }
 }
 
-const ONE: &str = "I1: one history begins";
+const ONE: &str = "I1: one cluster is bootstrapped";
 
 /// Whether an initial voter agreed to a list that became void, and now follows the others' cluster.
 fn has_given_up(host: &Host) -> bool {

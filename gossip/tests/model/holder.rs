@@ -13,8 +13,8 @@ use std::time::Duration;
 
 use fencing_gate::{FencingGate, Token};
 use gossip::core::quorum::{
-    Delta, Durable, Envelope, Epoch, Founders, Message, Moment, Output, Quorum, Recipient, Settings,
-    Standing, Start, Subjects, View, Voters, VouchFor, Wanted, Wish,
+    Delta, Durable, Envelope, Epoch, Founders, Message, Moment, Output, Quorum, Recipient, RequestKind,
+    Settings, Standing, Start, Subjects, View, Voters, VouchFor, Wanted,
 };
 use gossip::core::register::Paxos;
 use gossip::wire::Key;
@@ -143,7 +143,7 @@ impl Holders {
         while let Some(output) = quorum.poll_output() {
             if let Output::Send { message: Message::Request { number, wish, .. }, .. } = output {
                 let token = match wish {
-                    Wish::Release { token, .. } => Some(token),
+                    RequestKind::Release { token, .. } => Some(token),
                     _ => None,
                 };
                 state.requests.insert((host, number, name(LEASE).key(), token));
@@ -331,7 +331,7 @@ fn later_token(state: &State) -> Option<Epoch> {
 }
 
 const S5: &str = "S5: no two hold a lease at once";
-const T3: &str = "T3: nobody uses the resource after a later holder";
+const T3: &str = "T3: no holder uses the resource after a later holder";
 
 #[test]
 fn holders() {

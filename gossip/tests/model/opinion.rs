@@ -21,7 +21,7 @@ use gossip::{BootId, Identity, Incarnation, NodeId, Now, Opinion, StorageId};
 use stateright::{Model, Property};
 
 use super::explore::{caught, full, holds, key};
-use super::stubs::{NOTHING, Sees, Wish};
+use super::stubs::{LastProposal, NOTHING, Sees};
 
 const VOTERS: u8 = 3;
 const TICK: Duration = Duration::from_secs(1);
@@ -44,11 +44,11 @@ fn disk(of: u8) -> StorageId {
 #[derive(Clone)]
 struct State {
     ticks: u32,
-    hosts: Vec<Arc<Quorum<Wish>>>,
+    hosts: Vec<Arc<Quorum<LastProposal>>>,
     /// How many ticks ago each voter last suspected x.
     since: [Option<u32>; VOTERS as usize],
     asked: BTreeSet<u32>,
-    /// Which voter answered which question, and how.
+    /// Which voter answered which query, and how.
     answered: BTreeSet<(u8, u32, Opinion)>,
     proposed: bool,
     unfounded: bool,
@@ -77,7 +77,7 @@ impl fmt::Debug for State {
 #[derive(Debug, Clone, PartialEq)]
 enum Action {
     Tick,
-    /// A voter receives a question, and this is its opinion at that moment.
+    /// A voter receives a query, and this is its opinion at that moment.
     Ask(u8, u32, Opinion),
     Answer(u8, u32, Opinion),
 }
@@ -85,7 +85,7 @@ enum Action {
 #[derive(Debug)]
 struct Opinions {
     ticks: u32,
-    /// A mutant: an answer to an earlier question counts for the present one.
+    /// A mutant: an answer to an earlier query counts for the present one.
     remembers: bool,
     /// A mutant: an answer also counts for a voter that passes it on.
     relays: bool,
@@ -95,7 +95,7 @@ impl Opinions {
     /// For how many ticks an answer counts.
     const FRESH: u32 = 1;
 
-    fn start(host: u8) -> Quorum<Wish> {
+    fn start(host: u8) -> Quorum<LastProposal> {
         let mut voters = Voters::default();
         for n in 0..VOTERS {
             assert!(voters.insert(disk(n), name(&format!("v{n}"))));
@@ -117,14 +117,17 @@ impl Opinions {
             Identity { id: name(&format!("v{host}")), storage, incarnation, boot: BootId([host; 16]) };
         let found =
             Durable { view: Some(Arc::new(founders.view())), founders: Some(founders), ..Durable::default() };
-        Quorum::new(START.into(), Start { identity, settings, found, register: Wish::default(), rng_seed: 0 })
+        Quorum::new(
+            START.into(),
+            Start { identity, settings, found, register: LastProposal::default(), rng_seed: 0 },
+        )
     }
 
     fn act(
         state: &mut State,
         host: u8,
         opinion: Option<Opinion>,
-        act: impl FnOnce(&mut Quorum<Wish>, Now, &Sees<'_>),
+        act: impl FnOnce(&mut Quorum<LastProposal>, Now, &Sees<'_>),
     ) {
         let at = usize::from(host);
         let mut quorum = (*state.hosts[at]).clone();
@@ -229,7 +232,7 @@ impl Model for Opinions {
     }
 }
 
-const S3: &str = "S3: whoever is suspended was suspected by a majority lately";
+const S3: &str = "S3: a suspended node was suspected by a majority lately";
 
 #[test]
 fn opinions() {

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use gossip::core::quorum::{Delta, Sighting, Subject, Witness};
-use gossip::core::register::{Desk, Register, RegisterMessage};
+use gossip::core::quorum::{Delta, Observation, Observations, RegisterContext, Subject};
+use gossip::core::register::{Register, RegisterMessage};
 use gossip::wire::Key;
 use gossip::{Identity, NodeId, Opinion, StorageId};
 
@@ -20,10 +20,10 @@ pub struct Sees<'a> {
 /// Observes no node, and has heard none.
 pub const NOTHING: Sees<'static> = Sees { opinion: None, suspect: None, heard: &|_| None };
 
-impl Witness for Sees<'_> {
-    fn sight(&self, _: &Subject) -> Option<Sighting> {
+impl Observations for Sees<'_> {
+    fn sight(&self, _: &Subject) -> Option<Observation> {
         let (opinion, heard) = (self.opinion?, Duration::ZERO);
-        Some(Sighting { opinion, heard, outlived: false, deaf: false, isolated: false })
+        Some(Observation { opinion, heard, outlived: false, deaf: false, isolated: false })
     }
 
     fn suspects(&self) -> Vec<Subject> {
@@ -49,14 +49,14 @@ impl Witness for Sees<'_> {
 
 /// A register that only remembers the last proposal.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
-pub struct Wish(pub Option<Delta>);
+pub struct LastProposal(pub Option<Delta>);
 
-impl Register for Wish {
+impl Register for LastProposal {
     fn rebase(&mut self, _: Duration) {
         self.0 = None;
     }
 
-    fn propose(&mut self, _: &mut Desk<'_>, delta: Delta) -> Option<Delta> {
+    fn propose(&mut self, _: &mut RegisterContext<'_>, delta: Delta) -> Option<Delta> {
         // The models may abort a joint configuration at any moment, so they need no proposal for
         // that.
         if delta != Delta::Unseal {
@@ -65,11 +65,16 @@ impl Register for Wish {
         None
     }
 
-    fn handle_message(&mut self, _: &mut Desk<'_>, _: StorageId, _: &RegisterMessage) -> Option<Delta> {
+    fn handle_message(
+        &mut self,
+        _: &mut RegisterContext<'_>,
+        _: StorageId,
+        _: &RegisterMessage,
+    ) -> Option<Delta> {
         None
     }
 
-    fn handle_timeout(&mut self, _: &mut Desk<'_>) -> Option<Delta> {
+    fn handle_timeout(&mut self, _: &mut RegisterContext<'_>) -> Option<Delta> {
         None
     }
 

@@ -1,23 +1,23 @@
 //! What a voter promises, accepts and proposes (P1 to P5), and whose votes count (D3).
 
-use gossip::core::quorum::{Delta, Message, Output, Quorum, Recipient, Start, View, Wish};
+use gossip::core::quorum::{Delta, Message, Output, Quorum, Recipient, RequestKind, Start, View};
 use gossip::core::register::Paxos;
 use gossip::wire::{Ballot, RegisterMessage, Round};
 use gossip::{BootId, Identity, Now, Opinion};
 
 use crate::bench::{Bench, settings};
-use crate::names::{MS, disk, first_ballot, id, lease, life, subject, subjects, voters};
+use crate::names::{MS, disk, first_ballot, id, incarnation_of, lease, subject, subjects, voters};
 
 #[test]
 fn no_ballot_is_used_twice() {
     let mut voter = Bench::new("b", 2, 1);
     let round = Round::try_from(1 << 32).expect("in range");
-    let high = Ballot { round, proposer: disk(1), incarnation: life(1) };
+    let high = Ballot { round, proposer: disk(1), incarnation: incarnation_of(1) };
     voter.hear_register(RegisterMessage::Prepare { ballot: high });
     voter.write(true);
     let mut asked = Vec::new();
     for request in 0..40 {
-        let (owner, wish) = (voter.owner(), Wish::Acquire { lease: id(&format!("lease{request}")) });
+        let (owner, wish) = (voter.owner(), RequestKind::Acquire { lease: id(&format!("lease{request}")) });
         voter.hear(8, Message::Request { owner, number: request, wish });
         voter.wait(5000 * MS);
         voter.write(true);
@@ -57,7 +57,8 @@ fn what_a_voter_has_accepted_it_finishes_after_a_restart() {
     let delta = Delta::Suspend(subjects("x", 1));
     voter.hear_register(RegisterMessage::Accept { ballot: first_ballot(), delta });
     let found = voter.quorum.poll_write().cloned().expect("something to write");
-    let identity = Identity { id: id("b"), storage: disk(2), incarnation: life(2), boot: BootId([8; 16]) };
+    let identity =
+        Identity { id: id("b"), storage: disk(2), incarnation: incarnation_of(2), boot: BootId([8; 16]) };
     let start = Start { identity, settings: settings(), found, register: Paxos::new(200 * MS), rng_seed: 1 };
     voter.quorum = Quorum::new(Now::from(voter.now), start);
     let prepares = |output: &Output| {
@@ -94,7 +95,7 @@ fn promises(voter: &mut Bench, wanted: Ballot) -> bool {
 fn one_absurd_round_does_not_use_up_all_others() {
     let mut voter = Bench::new("b", 2, 1);
     let round = Round::try_from(1 << 32).expect("in range");
-    let last = Ballot { round, proposer: disk(1), incarnation: life(1) };
+    let last = Ballot { round, proposer: disk(1), incarnation: incarnation_of(1) };
     let delta = Delta::Suspend(subjects("x", 1));
     for message in [
         RegisterMessage::Prepare { ballot: last },
@@ -104,7 +105,7 @@ fn one_absurd_round_does_not_use_up_all_others() {
         voter.hear_register(message);
         assert!(!promises(&mut voter, last));
     }
-    let (owner, wish) = (voter.owner(), Wish::Acquire { lease: lease() });
+    let (owner, wish) = (voter.owner(), RequestKind::Acquire { lease: lease() });
     voter.hear(8, Message::Request { owner, number: 1, wish });
     assert!(matches!(voter.proposal(2), Some(Delta::Acquire { .. })));
 }
@@ -115,7 +116,7 @@ fn one_absurd_round_does_not_use_up_all_others() {
 fn rounds_that_have_grown_apart_meet_again() {
     let high = |round: u64| {
         let round = Round::try_from(round).expect("in range");
-        Ballot { round, proposer: disk(1), incarnation: life(1) }
+        Ballot { round, proposer: disk(1), incarnation: incarnation_of(1) }
     };
     let mut asked = Bench::new("b", 2, 1);
     let mut promised = Vec::new();
@@ -129,7 +130,7 @@ fn rounds_that_have_grown_apart_meet_again() {
     let mut rounds = Vec::new();
     for number in 0..600 {
         // A node that wants something repeats its request.
-        let (owner, wish) = (beaten.owner(), Wish::Acquire { lease: lease() });
+        let (owner, wish) = (beaten.owner(), RequestKind::Acquire { lease: lease() });
         beaten.hear(8, Message::Request { owner, number, wish });
         beaten.wait(100 * MS);
         beaten.write(true);
@@ -194,7 +195,7 @@ fn while_the_next_view_is_being_written_no_ballot_is_answered() {
     voter.hear(1, prepare(&next, next.hash()));
     assert_eq!(voter.said(), [Message::Fetch { after: Some(after.epoch), snapshot: None }]);
     voter.hear(1, prepare(&after, before.hash()));
-    assert!(!promises(&mut voter, first_ballot()), "of another history");
+    assert!(!promises(&mut voter, first_ballot()), "of another cluster");
     voter.hear(1, prepare(&after, after.hash()));
     assert!(promises(&mut voter, first_ballot()));
 }
@@ -234,7 +235,7 @@ fn what_was_accepted_in_the_highest_ballot_is_proposed_unchanged() {
         let accept = RegisterMessage::Accept { ballot: of(2), delta: ours.clone() };
         let (base, hash) = (voter.chain.epoch, voter.chain.hash());
         voter.hear(2, Message::Register { base, hash, message: accept });
-        let (owner, wish) = (voter.owner(), Wish::Acquire { lease: lease() });
+        let (owner, wish) = (voter.owner(), RequestKind::Acquire { lease: lease() });
         voter.hear(8, Message::Request { owner, number: 1, wish });
         voter.wait(400 * MS);
         let accepted = accepted.map(|ballot| (ballot, theirs.clone()));
@@ -290,7 +291,7 @@ fn a_node_that_is_suspended_or_dead_votes_and_is_counted_like_any_other() {
         assert!(after("c", 3).votes_for(1), "{decided:?}");
         assert!(after("a", 1).votes_for(3), "{decided:?}");
         let mut asking = after("a", 1);
-        let (owner, wish) = (asking.owner(), Wish::Acquire { lease: lease() });
+        let (owner, wish) = (asking.owner(), RequestKind::Acquire { lease: lease() });
         asking.hear(8, Message::Request { owner, number: 1, wish });
         assert!(matches!(asking.proposal(1), Some(Delta::Acquire { .. })), "with its promise: {decided:?}");
     }
@@ -318,7 +319,7 @@ fn until_the_change_is_stored_the_old_voters_decide() {
 }
 
 /// The first message of the ballot that this voter starts for a request.
-fn first_message(voter: &mut Bench, wish: Wish) -> Option<RegisterMessage> {
+fn first_message(voter: &mut Bench, wish: RequestKind) -> Option<RegisterMessage> {
     voter.outputs();
     voter.hear(8, Message::Request { owner: voter.owner(), number: 1, wish });
     voter.write(true);
@@ -329,7 +330,7 @@ fn first_message(voter: &mut Bench, wish: Wish) -> Option<RegisterMessage> {
 }
 
 fn skips_phase_1(voter: &mut Bench) -> bool {
-    match first_message(voter, Wish::Acquire { lease: lease() }).expect("a ballot") {
+    match first_message(voter, RequestKind::Acquire { lease: lease() }).expect("a ballot") {
         RegisterMessage::Accept { ballot, .. } => u64::from(ballot.round) == 0,
         _ => false,
     }
@@ -355,11 +356,12 @@ fn only_the_first_voter_that_is_not_down_skips_phase_1() {
 #[test]
 fn a_restarted_voter_does_not_use_round_0_again() {
     let mut voter = Bench::new("a", 1, 1);
-    let (owner, wish) = (voter.owner(), Wish::Acquire { lease: id("other") });
+    let (owner, wish) = (voter.owner(), RequestKind::Acquire { lease: id("other") });
     voter.hear(8, Message::Request { owner, number: 1, wish });
     assert_eq!(voter.said(), [], "nothing leaves before the write");
     let found = voter.quorum.poll_write().cloned().expect("its own acceptance");
-    let identity = Identity { id: id("a"), storage: disk(1), incarnation: life(2), boot: BootId([8; 16]) };
+    let identity =
+        Identity { id: id("a"), storage: disk(1), incarnation: incarnation_of(2), boot: BootId([8; 16]) };
     let start = Start { identity, settings: settings(), found, register: Paxos::new(200 * MS), rng_seed: 1 };
     voter.quorum = Quorum::new(Now::from(voter.now), start);
     assert!(!skips_phase_1(&mut voter));
@@ -372,9 +374,9 @@ fn a_voter_waits_for_a_ballot_in_progress_but_not_for_its_retransmissions() {
     for _ in 0..4 {
         voter.hear_register(RegisterMessage::Prepare { ballot: first_ballot() });
         voter.write(true);
-        assert_eq!(first_message(&mut voter, Wish::Acquire { lease: lease() }), None);
+        assert_eq!(first_message(&mut voter, RequestKind::Acquire { lease: lease() }), None);
         voter.now += 100 * MS;
     }
-    let first = first_message(&mut voter, Wish::Acquire { lease: lease() });
+    let first = first_message(&mut voter, RequestKind::Acquire { lease: lease() });
     assert!(matches!(first, Some(RegisterMessage::Prepare { .. })), "{first:?}");
 }

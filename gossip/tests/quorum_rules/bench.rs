@@ -9,7 +9,7 @@ use gossip::core::register::Paxos;
 use gossip::wire::{Ballot, RegisterMessage};
 use gossip::{BootId, Epoch, Event, Identity, Now, Opinion, Standing};
 
-use crate::names::{MS, disk, genesis, id, lease, life, subjects};
+use crate::names::{MS, disk, genesis, id, incarnation_of, lease, subjects};
 use crate::observations::Sees;
 
 pub fn settings() -> Settings {
@@ -37,7 +37,7 @@ impl Bench {
         let identity = Identity {
             id: id(name),
             storage: disk(number),
-            incarnation: life(incarnation),
+            incarnation: incarnation_of(incarnation),
             boot: BootId([9; 16]),
         };
         let now = 1000 * MS;
@@ -136,7 +136,7 @@ impl Bench {
     }
 
     pub fn owner(&self) -> Identity {
-        Identity { id: id("x"), storage: disk(8), incarnation: life(1), boot: BootId([9; 16]) }
+        Identity { id: id("x"), storage: disk(8), incarnation: incarnation_of(1), boot: BootId([9; 16]) }
     }
 
     pub fn grant(&mut self, request: u64) {

@@ -7,21 +7,22 @@ use gossip::core::register::Paxos;
 use gossip::{BootId, Event, GenesisId, Identity, Now};
 
 use crate::bench::{Bench, settings};
-use crate::names::{MS, disk, genesis, id, life, subjects, voters};
+use crate::names::{MS, disk, genesis, id, incarnation_of, subjects, voters};
 
 /// An initial voter whose first disk is lost. It starts with another disk that has this state, and
 /// with the same configuration as before.
 fn wiped_founder(found: Durable) -> Bench {
     let mut bench = Bench::new("a", 4, 1);
     let settings = Settings { founders: vec![id("a"), id("b"), id("c")], ..settings() };
-    let identity = Identity { id: id("a"), storage: disk(4), incarnation: life(1), boot: BootId([8; 16]) };
+    let identity =
+        Identity { id: id("a"), storage: disk(4), incarnation: incarnation_of(1), boot: BootId([8; 16]) };
     let start = Start { identity, settings, found, register: Paxos::new(200 * MS), rng_seed: 1 };
     bench.quorum = Quorum::new(Now::from(bench.now), start);
     bench.sees.heard = [(2, "b"), (3, "c")]
         .map(|(number, name)| Identity {
             id: id(name),
             storage: disk(number),
-            incarnation: life(1),
+            incarnation: incarnation_of(1),
             boot: BootId([number; 16]),
         })
         .into();
@@ -35,7 +36,7 @@ fn says_list(bench: &mut Bench) -> bool {
 }
 
 #[test]
-fn a_wiped_founder_does_not_found_again_what_others_have_founded() {
+fn a_wiped_initial_voter_does_not_bootstrap_an_existing_cluster_again() {
     let mut voter = wiped_founder(Durable::default());
     voter.quorum.handle_epoch(Recipient::Voter(disk(2)), Some(voter.chain.epoch));
     voter.wait(100 * MS);
@@ -115,7 +116,7 @@ fn an_initial_voter_that_missed_the_bootstrap_follows_the_cluster_it_agreed_to()
 /// I1: an initial voter that has just learnt of an existing cluster, and has not stored its view
 /// yet, agrees to no other list. Nor does it announce that all have agreed.
 #[test]
-fn a_view_on_its_way_to_the_disk_ends_the_founding() {
+fn a_view_on_its_way_to_the_disk_ends_the_bootstrap() {
     let mut voter = wiped_founder(Durable::default());
     let known = genesis();
     let whole = gossip::wire::pack(&known);
@@ -140,7 +141,7 @@ fn lists() -> (Founders, Founders) {
 
 /// The voter with the disk `by` shows this one the cluster that was bootstrapped with the other
 /// list. Returns the view that this voter has then stored.
-fn shown_history(voter: &mut Bench, by: u8) -> Option<View> {
+fn shown_cluster(voter: &mut Bench, by: u8) -> Option<View> {
     voter.chain = lists().1.view();
     let (view, hash) = (voter.chain.clone(), voter.chain.hash());
     let whole = gossip::wire::pack(&view);
@@ -158,10 +159,10 @@ fn a_list_is_void_once_a_disk_on_it_is_bound_to_another() {
     let agreed = Durable { founders: Some(ours), ..Durable::default() };
     // A message from a node that is not on the list does not make the list void: all that are on it
     // may be about to bootstrap with it.
-    assert_eq!(shown_history(&mut wiped_founder(agreed.clone()), 9), None);
+    assert_eq!(shown_cluster(&mut wiped_founder(agreed.clone()), 9), None);
     // A disk on the list makes it void: by showing the other cluster itself, or by announcing the
     // list to which it is bound.
-    assert_eq!(shown_history(&mut wiped_founder(agreed.clone()), 2), Some(theirs.view()));
+    assert_eq!(shown_cluster(&mut wiped_founder(agreed.clone()), 2), Some(theirs.view()));
     let mut voter = wiped_founder(agreed);
     voter.hear(3, Message::Founding { founders: theirs.clone(), complete: false });
     voter.outputs();
@@ -171,8 +172,8 @@ fn a_list_is_void_once_a_disk_on_it_is_bound_to_another() {
     let (hash, len) = (genesis().hash(), whole.len() as u32);
     voter.hear(9, Message::Snapshot { epoch, hash, len, at: 0, part: gossip::wire::Bytes::of(&whole) });
     voter.write(true);
-    assert_eq!(voter.quorum.view(), None, "a third history is none of its business");
-    assert_eq!(shown_history(&mut voter, 9), Some(theirs.view()));
+    assert_eq!(voter.quorum.view(), None, "it ignores a third cluster id");
+    assert_eq!(shown_cluster(&mut voter, 9), Some(theirs.view()));
     // One of the others has not heard yet that its list is complete. This voter cannot confirm
     // that, since it agreed to another list.
     voter.hear(3, Message::Founding { founders: theirs, complete: false });

@@ -7,18 +7,18 @@ use gossip::wire::Bytes;
 use gossip::{BootId, Epoch, GenesisId, Identity, Now, Standing};
 
 use crate::bench::{Bench, settings};
-use crate::names::{MS, disk, genesis, id, life, subject, subjects};
+use crate::names::{MS, disk, genesis, id, incarnation_of, subject, subjects};
 
 /// A view of the same cluster, `steps` epochs after view 0.
 fn later(steps: u64, floor: Option<u64>) -> View {
     let epoch = (0..steps).fold(Epoch::GENESIS, |epoch, _| epoch.next());
-    View { epoch, floor: floor.map(life), ..genesis() }
+    View { epoch, floor: floor.map(incarnation_of), ..genesis() }
 }
 
 /// The third incarnation of x, which starts with this view on its disk.
 fn follower(view: View) -> Bench {
     let mut node = Bench::new("x", 8, 3);
-    node.begin_with(Identity { incarnation: life(3), ..node.owner() }, view);
+    node.begin_with(Identity { incarnation: incarnation_of(3), ..node.owner() }, view);
     node
 }
 
@@ -98,7 +98,7 @@ fn a_snapshot_that_is_not_sound_is_refused_and_an_honest_one_taken() {
 /// S4: while the node was away, it may have been evicted, and its tombstone dropped to make room
 /// for later ones.
 #[test]
-fn who_slept_while_the_record_of_the_dead_filled_up_counts_itself_among_them() {
+fn a_node_that_slept_while_the_tombstones_filled_up_counts_itself_as_dead() {
     let standing_after = |floor| {
         let mut node = Bench::new("x", 8, 3);
         node.vouched();
@@ -135,12 +135,12 @@ fn an_incarnation_a_few_views_behind_is_not_ended_by_a_snapshot_at_once() {
 /// S2: the same for an incarnation that was evicted before it got any voucher. The members that
 /// would refuse it may have forgotten its name.
 #[test]
-fn who_was_never_in_quorum_and_slept_through_that_begins_above_the_floor() {
+fn a_node_that_was_never_in_quorum_and_slept_through_that_begins_above_the_floor() {
     let mut node = Bench::new("x", 8, 3);
     node.write(true);
     let view = later(100, Some(4));
     hear_part(&mut node, 1, &view, 0, 1000);
-    let told = Output::BelowFloor { floor: life(4) };
+    let told = Output::BelowFloor { floor: incarnation_of(4) };
     assert!(node.outputs().contains(&told), "{:?}", node.outputs());
     for number in 1..=3 {
         let now = Now::from(node.now).into();
@@ -156,9 +156,9 @@ fn who_was_never_in_quorum_and_slept_through_that_begins_above_the_floor() {
 /// An incarnation that started from a disk. The table of tombstones is full of diskless nodes,
 /// whose incarnations derive from the time and so are far higher.
 fn among_many_dead() -> Bench {
-    let mut view = View { floor: Some(life(1)), ..genesis() };
+    let mut view = View { floor: Some(incarnation_of(1)), ..genesis() };
     for number in 0..GONE_MAX {
-        let incarnation = life(1_700_000_000_000 + number as u64);
+        let incarnation = incarnation_of(1_700_000_000_000 + number as u64);
         let gone = Gone { incarnation, cause: Cause::Left, epoch: Epoch::GENESIS };
         assert!(view.gone.insert(id(&format!("n{number}")), gone));
     }
@@ -182,7 +182,7 @@ fn who_has_seen_its_own_end_decided_counts_itself_out_for_ever() {
             }
         }
         node.write(true);
-        assert!(!node.chain.is_gone(&id("x"), life(3)), "it has made room");
+        assert!(!node.chain.is_gone(&id("x"), incarnation_of(3)), "it has made room");
         assert_eq!(node.quorum.standing(), Standing::Evicted, "at once: {at_once}");
         let floor = node.chain.floor.expect("it has risen");
         assert!(!node.quorum.ignores_floor_refusal(floor));
@@ -217,15 +217,18 @@ fn a_stranger_a_step_ahead_does_not_end_an_incarnation_in_quorum() {
 /// that its tombstone has been dropped.
 #[test]
 fn the_floor_rises_with_each_dropped_tombstone() {
-    let mut view = View { floor: Some(life(1_700_000_000_000)), ..later(5, None) };
-    let gone =
-        |incarnation| Gone { incarnation: life(incarnation), cause: Cause::Dead, epoch: Epoch::GENESIS };
+    let mut view = View { floor: Some(incarnation_of(1_700_000_000_000)), ..later(5, None) };
+    let gone = |incarnation| Gone {
+        incarnation: incarnation_of(incarnation),
+        cause: Cause::Dead,
+        epoch: Epoch::GENESIS,
+    };
     for number in 0..GONE_MAX {
         assert!(view.gone.insert(id(&format!("n{number}")), gone(2 + number as u64)));
     }
     let next = view.after(&Delta::Leave(subject("x", 9))).expect("applicable");
     assert!(!next.gone.contains(&id("n0")) && next.gone.contains(&id("x")));
-    assert_eq!(next.floor, Some(life(1_700_000_000_001)));
+    assert_eq!(next.floor, Some(incarnation_of(1_700_000_000_001)));
 }
 
 /// S2: all nodes have to drop the same tombstones, whatever release they run: the lowest
@@ -236,7 +239,11 @@ fn which_incarnation_is_forgotten_is_the_same_in_every_release() {
         let mut all: Vec<_> = view.gone.iter().map(|(id, gone)| (gone.epoch, gone.incarnation, id)).collect();
         all.sort();
         all.truncate(all.len().div_ceil(2));
-        all.into_iter().map(|(epoch, life, id)| (life, epoch, id.clone())).min().expect("it is full").2
+        all.into_iter()
+            .map(|(epoch, incarnation, id)| (incarnation, epoch, id.clone()))
+            .min()
+            .expect("it is full")
+            .2
     };
     let mut view = genesis();
     // Few distinct incarnations, in an order that is neither that of the names nor that of the
@@ -260,13 +267,16 @@ fn which_incarnation_is_forgotten_is_the_same_in_every_release() {
 fn a_stranger_does_not_end_an_incarnation_that_has_outlived_the_floor() {
     let node = |floor: Option<u64>| follower(later(7, floor));
     let mut knows = node(Some(5));
-    assert!(!knows.quorum.outlives_floor(life(5)), "it was never in quorum: it has merely begun too low");
+    assert!(
+        !knows.quorum.outlives_floor(incarnation_of(5)),
+        "it was never in quorum: it has merely begun too low"
+    );
     knows.vouched();
-    assert!(knows.quorum.outlives_floor(life(5)));
-    assert!(!knows.quorum.outlives_floor(life(6)), "what has been dropped since, it does not know");
+    assert!(knows.quorum.outlives_floor(incarnation_of(5)));
+    assert!(!knows.quorum.outlives_floor(incarnation_of(6)), "what has been dropped since, it does not know");
     let mut behind = node(None);
     behind.vouched();
-    assert!(!behind.quorum.outlives_floor(life(5)));
+    assert!(!behind.quorum.outlives_floor(incarnation_of(5)));
 }
 
 /// L2: most nodes of a large cluster never get vouchers. One that joined above the low-water mark,
@@ -276,15 +286,18 @@ fn a_stranger_does_not_end_an_incarnation_that_nobody_vouches_for_and_that_the_f
     let full = |floor: Option<u64>| {
         let mut view = later(7, floor);
         for number in 0..GONE_MAX {
-            let gone =
-                Gone { incarnation: life(4 + number as u64), cause: Cause::Dead, epoch: Epoch::GENESIS };
+            let gone = Gone {
+                incarnation: incarnation_of(4 + number as u64),
+                cause: Cause::Dead,
+                epoch: Epoch::GENESIS,
+            };
             assert!(view.gone.insert(id(&format!("n{number}")), gone));
         }
         view
     };
     let passed = |floor: Option<u64>| {
         let mut node = follower(full(floor));
-        let unseen = node.quorum.ignores_floor_refusal(life(6));
+        let unseen = node.quorum.ignores_floor_refusal(incarnation_of(6));
         node.learn(Delta::Leave(subject("y", 600)));
         node.write(true);
         assert_eq!(node.quorum.standing(), Standing::Unvoted);
@@ -295,7 +308,10 @@ fn a_stranger_does_not_end_an_incarnation_that_nobody_vouches_for_and_that_the_f
     assert_eq!(passed(Some(3)), (false, false), "it has begun too low");
     let mut slept = follower(full(None));
     hear_part(&mut slept, 1, &later(100, Some(4)), 0, 1000);
-    assert!(!slept.quorum.outlives_floor(life(4)) && !slept.quorum.ignores_floor_refusal(life(4)));
+    assert!(
+        !slept.quorum.outlives_floor(incarnation_of(4))
+            && !slept.quorum.ignores_floor_refusal(incarnation_of(4))
+    );
 }
 
 /// S4: when an incarnation's tombstone has been dropped, other nodes no longer know that it has
@@ -307,7 +323,7 @@ fn an_incarnation_that_the_floor_has_passed_has_to_have_seen_it() {
     let who = |name: &str, incarnation| Identity {
         id: id(name),
         storage: disk(7),
-        incarnation: life(incarnation),
+        incarnation: incarnation_of(incarnation),
         boot: BootId([7; 16]),
     };
     let ends = |voter: &mut Bench, subject: Subject| {
@@ -372,7 +388,7 @@ fn a_snapshot_that_is_being_read_is_not_swapped_for_another() {
         Some((first, len as u32))
     );
     let (newer, ..) = served(&mut server, None).expect("it serves");
-    assert!(newer > first, "whoever begins is given a newer one");
+    assert!(newer > first, "a node that starts is given a newer one");
 }
 
 /// L4: a node that has applied a snapshot has no deltas to send. The snapshot that it served before
@@ -422,12 +438,12 @@ fn a_whole_view_that_is_not_taken_costs_no_steps() {
 fn a_refusal_does_not_use_up_the_time_in_which_steps_are_looked_for() {
     let mut node = Bench::new("x", 8, 3);
     node.vouched();
-    assert!(node.quorum.ignores_floor_refusal(life(3)), "it may be a step ahead");
+    assert!(node.quorum.ignores_floor_refusal(incarnation_of(3)), "it may be a step ahead");
     for _ in 0..30 {
         node.wait(100 * MS);
         node.hear_vouchers();
     }
-    assert!(!node.quorum.ignores_floor_refusal(life(3)));
+    assert!(!node.quorum.ignores_floor_refusal(incarnation_of(3)));
     hear_part(&mut node, 1, &later(5, Some(3)), 0, 1000);
     assert_eq!((epoch(&node), node.quorum.standing()), (Some(Epoch::GENESIS), Standing::InQuorum));
 }
@@ -445,7 +461,7 @@ fn an_incarnation_that_was_in_quorum_once_outlives_the_floor() {
         assert_eq!(guest.quorum.standing(), Standing::Unvoted);
         guest
     };
-    assert!(guest().quorum.outlives_floor(life(5)));
+    assert!(guest().quorum.outlives_floor(incarnation_of(5)));
     let mut refused = guest();
     refused.quorum.handle_own_refusal();
     assert_eq!(refused.quorum.standing(), Standing::Evicted);
@@ -456,9 +472,9 @@ fn an_incarnation_that_was_in_quorum_once_outlives_the_floor() {
 #[test]
 fn an_incarnation_begins_above_the_floor_that_its_disk_knows() {
     let disk = |floor| Durable { view: Some(later(7, floor).into()), ..Durable::default() };
-    assert_eq!(Durable::default().begins_at(life(3)), life(3));
-    assert_eq!(disk(None).begins_at(life(3)), life(3));
-    assert_eq!(disk(Some(2)).begins_at(life(3)), life(3));
-    assert_eq!(disk(Some(3)).begins_at(life(3)), life(4));
-    assert_eq!(disk(Some(1_000)).begins_at(life(3)), life(1_001));
+    assert_eq!(Durable::default().begins_at(incarnation_of(3)), incarnation_of(3));
+    assert_eq!(disk(None).begins_at(incarnation_of(3)), incarnation_of(3));
+    assert_eq!(disk(Some(2)).begins_at(incarnation_of(3)), incarnation_of(3));
+    assert_eq!(disk(Some(3)).begins_at(incarnation_of(3)), incarnation_of(4));
+    assert_eq!(disk(Some(1_000)).begins_at(incarnation_of(3)), incarnation_of(1_001));
 }

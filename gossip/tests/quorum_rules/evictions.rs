@@ -103,7 +103,7 @@ fn certifies(voter: &mut Bench) -> bool {
 
 /// D7: a suspended node gets no vouchers, but may still be heard.
 #[test]
-fn nobody_is_certified_who_was_heard_less_than_a_promise_ago() {
+fn no_death_is_certified_within_a_lease_length_of_a_heartbeat() {
     let mut voter = Bench::new("a", 1, 1);
     voter.sees.whom = Some((subject("x", 1), Opinion::Suspect));
     voter.wait(2000 * MS);
@@ -119,19 +119,19 @@ fn nobody_is_certified_who_was_heard_less_than_a_promise_ago() {
 /// Lets ten milliseconds pass for a voter that does not observe the node. The node's one observer
 /// gives this reply, or none. Returns whether the voter has certified, and the id of the probe that
 /// it has sent to the node.
-fn step(voter: &mut Bench, testimony: Option<(Opinion, u32)>) -> (bool, Option<u32>) {
-    step_among(voter, &|_| testimony)
+fn step(voter: &mut Bench, poll_reply: Option<(Opinion, u32)>) -> (bool, Option<u32>) {
+    step_among(voter, &|_| poll_reply)
 }
 
 /// The same with several observers, each with its own reply.
-fn step_among(voter: &mut Bench, testimony: &dyn Fn(Key) -> Option<(Opinion, u32)>) -> (bool, Option<u32>) {
+fn step_among(voter: &mut Bench, poll_reply: &dyn Fn(Key) -> Option<(Opinion, u32)>) -> (bool, Option<u32>) {
     let (mut certified, mut called) = (false, None);
     voter.wait(10 * MS);
     while let Some(output) = voter.quorum.poll_output() {
         match output {
             Output::Send { to, message: Message::Inquire { question, .. } } => {
                 let Recipient::Member(observer) = to else { continue };
-                let Some((opinion, silent_ms)) = testimony(observer) else { continue };
+                let Some((opinion, silent_ms)) = poll_reply(observer) else { continue };
                 let message = Message::Testimony { question, opinion, silent_ms };
                 let envelope = Envelope { genesis: voter.chain.genesis, from: disk(9), message };
                 voter.quorum.handle_message(Now::from(voter.now), &voter.sees, to, &envelope);
@@ -159,7 +159,7 @@ fn asking() -> Bench {
 
 /// D7: a node to which this voter has given no voucher gets as much time.
 #[test]
-fn nobody_is_certified_on_evidence_whose_silence_is_younger_than_a_promise() {
+fn no_death_is_certified_on_reported_silence_shorter_than_a_lease_length() {
     let mut voter = asking();
     // The observer's clock is 5 ms late.
     let after = (1..200).find(|&n| step(&mut voter, Some((Opinion::Suspect, 300 + 10 * n - 5))).0);
@@ -169,7 +169,7 @@ fn nobody_is_certified_on_evidence_whose_silence_is_younger_than_a_promise() {
 
 /// D7: of all observers that suspect the node, the one that heard it last counts.
 #[test]
-fn a_silence_that_somebody_has_broken_begins_anew() {
+fn a_silence_that_was_interrupted_starts_over() {
     let mut voter = asking();
     let broken = |n: u32| if n <= 60 { 300 + 10 * n } else { 10 * (n - 60) };
     let after = (1..300).find(|&n| step(&mut voter, Some((Opinion::Suspect, broken(n)))).0);

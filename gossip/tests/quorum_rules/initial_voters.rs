@@ -7,7 +7,7 @@ use gossip::core::register::Paxos;
 use gossip::{BootId, Epoch, Event, Identity, Now, StorageId};
 
 use crate::bench::{Bench, settings};
-use crate::names::{MS, disk, id, lease, life};
+use crate::names::{MS, disk, id, incarnation_of, lease};
 use crate::observations::Sees;
 
 /// Three initial voters that hear each other, with working disks.
@@ -27,7 +27,7 @@ impl Three {
         let identity = |number: u8, name: &str| Identity {
             id: id(name),
             storage: disk(number),
-            incarnation: life(1),
+            incarnation: incarnation_of(1),
             boot: BootId([number; 16]),
         };
         let heard = disks.each_ref().map(|(number, _)| *number).into_iter().zip(["a", "b", "c"]);
@@ -108,7 +108,7 @@ fn blank() -> [(u8, Durable); 3] {
 }
 
 #[test]
-fn founders_that_were_told_the_same_found() {
+fn initial_voters_with_the_same_settings_bootstrap() {
     let mut three = Three::new([(ALL, 1000 * MS); 3], blank());
     three.run();
     assert_eq!(three.founded(), [Some(VouchFor::clamped(1000 * MS)); 3]);
@@ -123,7 +123,7 @@ fn founders_that_are_missing_are_named() {
     let start = |voter: &mut Bench, founders: &[&str]| {
         let settings = Settings { founders: founders.iter().map(|name| id(name)).collect(), ..settings() };
         let identity =
-            Identity { id: id("a"), storage: disk(1), incarnation: life(1), boot: BootId([1; 16]) };
+            Identity { id: id("a"), storage: disk(1), incarnation: incarnation_of(1), boot: BootId([1; 16]) };
         let (found, register) = (Durable::default(), Paxos::new(200 * MS));
         voter.quorum =
             Quorum::new(Now::from(voter.now), Start { identity, settings, found, register, rng_seed: 1 });
@@ -143,7 +143,7 @@ fn founders_that_are_missing_are_named() {
     let heard = |number: u8, name: &str| Identity {
         id: id(name),
         storage: disk(number),
-        incarnation: life(1),
+        incarnation: incarnation_of(1),
         boot: BootId([number; 16]),
     };
     start(&mut voter, ALL);
@@ -227,7 +227,8 @@ fn only_new_disks_everywhere_free_founders_that_are_bound_to_different_lists() {
 fn a_view_that_no_node_sends_is_fetched() {
     let mut voter = Bench::new("a", 1, 1);
     let settings = Settings { founders: ALL.iter().map(|name| id(name)).collect(), ..settings() };
-    let identity = Identity { id: id("a"), storage: disk(1), incarnation: life(1), boot: BootId([1; 16]) };
+    let identity =
+        Identity { id: id("a"), storage: disk(1), incarnation: incarnation_of(1), boot: BootId([1; 16]) };
     let (found, register) = (Durable::default(), Paxos::new(200 * MS));
     voter.quorum =
         Quorum::new(Now::from(voter.now), Start { identity, settings, found, register, rng_seed: 1 });

@@ -1,16 +1,16 @@
 //! The order of grants when many nodes want one lease.
 
-use gossip::core::quorum::{Delta, Message, Output, Recipient, Wish};
+use gossip::core::quorum::{Delta, Message, Output, Recipient, RequestKind};
 use gossip::{BootId, Identity, NodeId};
 
 use crate::bench::{Bench, settings};
-use crate::names::{MS, disk, id, lease, life};
+use crate::names::{MS, disk, id, incarnation_of, lease};
 
 fn contender(number: u8) -> Identity {
     Identity {
         id: id(&format!("m{number}")),
         storage: disk(number),
-        incarnation: life(1),
+        incarnation: incarnation_of(1),
         boot: BootId([number; 16]),
     }
 }
@@ -20,7 +20,7 @@ fn ask(voter: &mut Bench, number: u8) {
 }
 
 fn request(voter: &mut Bench, node: u8, number: u64) {
-    let wish = Wish::Acquire { lease: lease() };
+    let wish = RequestKind::Acquire { lease: lease() };
     voter.hear(node, Message::Request { owner: contender(node), number, wish });
 }
 

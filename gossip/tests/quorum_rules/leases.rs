@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use gossip::core::quorum::{Delta, Message, Output, Wanted, Wish, lease_of};
+use gossip::core::quorum::{Delta, Message, Output, RequestKind, Wanted, lease_of};
 use gossip::{Event, LeaseState, Standing};
 
 use crate::bench::{Bench, settings};
@@ -27,7 +27,10 @@ fn a_late_grant_does_not_swallow_the_request_that_is_pending() {
 fn a_lease_is_asked_for_once_it_can_be_held() {
     let mut owner = Bench::new("x", 8, 1);
     let asks = |output: &Output| {
-        matches!(output, Output::Send { message: Message::Request { wish: Wish::Acquire { .. }, .. }, .. })
+        matches!(
+            output,
+            Output::Send { message: Message::Request { wish: RequestKind::Acquire { .. }, .. }, .. }
+        )
     };
     assert!(owner.quorum.acquire(&lease()));
     owner.wait(MS);
@@ -59,7 +62,7 @@ fn a_grant_that_comes_too_late_is_given_back_and_asked_for_anew() {
     owner.grant(request);
     let said: Vec<Event> =
         owner.events().into_iter().filter(|event| matches!(event, Event::Lease { .. })).collect();
-    assert!(said.is_empty(), "nobody has ever held it: {said:?}");
+    assert!(said.is_empty(), "no node has ever held it: {said:?}");
     let token = owner.chain.epoch;
     assert_eq!(wanted(&owner), Some(Wanted::Return { token, again: true }));
     assert_eq!(owner.quorum.holds(&lease()), None);

@@ -1,10 +1,10 @@
 //! For which nodes the voters can decide a graceful leave (`Leave`), and for which they cannot.
 
-use gossip::core::quorum::{Delta, Denial, Inapplicable, Message, View, Wish};
+use gossip::core::quorum::{Delta, Denial, Inapplicable, Message, RequestKind, View};
 use gossip::{BootId, Event, Identity};
 
 use crate::bench::Bench;
-use crate::names::{genesis, id, lease, life, subject, subjects, voters};
+use crate::names::{genesis, id, incarnation_of, lease, subject, subjects, voters};
 
 fn leave(name: &str, incarnation: u64) -> Delta {
     Delta::Leave(subject(name, incarnation))
@@ -28,7 +28,7 @@ fn no_node_leaves_while_its_previous_incarnation_owns_a_lease() {
     assert_eq!(view.after(&leave("x", 2)).err(), Some(Inapplicable::EarlierLife));
     assert_eq!(view.after(&leave("y", 2)).err(), None, "it is another's");
     let left = view.after(&leave("x", 1)).expect("its own handles are dead");
-    assert!(left.leases.is_empty() && left.is_gone(&id("x"), life(1)));
+    assert!(left.leases.is_empty() && left.is_gone(&id("x"), incarnation_of(1)));
     let over = after(&[owned(), Delta::Suspend(subjects("x", 1)), Delta::Evict(subjects("x", 1))]);
     assert_eq!(over.after(&leave("x", 2)).err(), None);
 }
@@ -50,9 +50,13 @@ fn nobody_ends_what_another_process_of_its_name_owns() {
             voter.outputs();
             assert_eq!(voter.chain.outranks(&other), Some(&voter.owner()));
             assert_eq!(voter.chain.outranks(&voter.owner()), None, "it is itself");
-            assert_eq!(voter.chain.outranks(&Identity { incarnation: life(2), ..other.clone() }), None, "I4");
+            assert_eq!(
+                voter.chain.outranks(&Identity { incarnation: incarnation_of(2), ..other.clone() }),
+                None,
+                "I4"
+            );
         }
-        voter.hear(8, Message::Request { owner: other.clone(), number: 7, wish: Wish::Leave });
+        voter.hear(8, Message::Request { owner: other.clone(), number: 7, wish: RequestKind::Leave });
         if granted_first {
             assert!(matches!(voter.said()[..], [Message::Snapshot { .. }]), "it is shown the view");
         } else {
@@ -76,7 +80,7 @@ fn a_voter_does_not_leave_and_neither_does_one_to_come() {
 
 /// Sends a leave request to the first voter. Returns its denials, and what it then proposes.
 fn on_leave_notice(voter: &mut Bench, owner: Identity) -> (Vec<Message>, Option<Delta>) {
-    voter.hear(8, Message::Request { owner, number: 7, wish: Wish::Leave });
+    voter.hear(8, Message::Request { owner, number: 7, wish: RequestKind::Leave });
     let denied =
         voter.said().into_iter().filter(|message| matches!(message, Message::Denied { .. })).collect();
     (denied, voter.proposal(1))
@@ -89,7 +93,7 @@ fn a_node_that_may_not_leave_is_denied_it() {
     let mut voter = Bench::new("a", 1, 1);
     voter.learn(owned());
     voter.write(true);
-    let next = Identity { incarnation: life(2), ..voter.owner() };
+    let next = Identity { incarnation: incarnation_of(2), ..voter.owner() };
     assert_eq!(
         on_leave_notice(&mut voter, next.clone()),
         (vec![Message::Denied { number: 7, reason }], None)
@@ -99,7 +103,7 @@ fn a_node_that_may_not_leave_is_denied_it() {
         voter.write(true);
         voter.outputs();
     }
-    voter.hear(8, Message::Request { owner: next, number: 8, wish: Wish::Leave });
+    voter.hear(8, Message::Request { owner: next, number: 8, wish: RequestKind::Leave });
     assert_eq!(voter.proposal(1), Some(leave("x", 2)));
 
     let mut voter = Bench::new("a", 1, 1);
@@ -113,10 +117,10 @@ fn a_node_that_may_not_leave_is_denied_it() {
     let mut owner = Bench::new("x", 8, 2);
     owner.quorum.leave(true);
     let number = owner.said().into_iter().find_map(|message| match message {
-        Message::Request { number, wish: Wish::Leave, .. } => Some(number),
+        Message::Request { number, wish: RequestKind::Leave, .. } => Some(number),
         _ => None,
     });
     owner.hear(1, Message::Denied { number: number.expect("it asks"), reason });
     assert!(owner.events().contains(&Event::RequestDenied { reason }));
-    assert!(owner.quorum.is_idle(), "it says farewell without");
+    assert!(owner.quorum.is_idle(), "it leaves without it");
 }

@@ -16,7 +16,9 @@ pub fn disk(number: u8) -> StorageId {
     StorageId([number; 16])
 }
 
-pub fn life(number: u64) -> Incarnation {
+pub use self::incarnation_of as life;
+
+pub fn incarnation_of(number: u64) -> Incarnation {
     Incarnation::new(number).expect("in range")
 }
 
@@ -38,15 +40,19 @@ pub fn lease() -> LeaseName {
 
 /// The lowest ballot that the first voter can begin.
 pub fn first_ballot() -> Ballot {
-    Ballot { round: Round::default().next().expect("not the last"), proposer: disk(1), incarnation: life(1) }
+    Ballot {
+        round: Round::default().next().expect("not the last"),
+        proposer: disk(1),
+        incarnation: incarnation_of(1),
+    }
 }
 
 pub fn subject(name: &str, incarnation: u64) -> Subject {
-    Subject { id: id(name), incarnation: life(incarnation) }
+    Subject { id: id(name), incarnation: incarnation_of(incarnation) }
 }
 
 pub fn subjects(name: &str, incarnation: u64) -> Subjects {
     let mut subjects = Subjects::default();
-    assert!(subjects.insert(id(name), life(incarnation)));
+    assert!(subjects.insert(id(name), incarnation_of(incarnation)));
     subjects
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use gossip::core::quorum::{Sighting, Subject, Witness};
+use gossip::core::quorum::{Observation, Observations, Subject};
 use gossip::wire::Key;
 use gossip::{Identity, NodeId, Opinion, StorageId};
 
@@ -25,10 +25,10 @@ pub struct Sees {
     pub returned: BTreeMap<NodeId, Duration>,
 }
 
-impl Witness for Sees {
-    fn sight(&self, subject: &Subject) -> Option<Sighting> {
+impl Observations for Sees {
+    fn sight(&self, subject: &Subject) -> Option<Observation> {
         let (whom, opinion) = self.whom.as_ref()?;
-        (whom.id == subject.id).then_some(Sighting {
+        (whom.id == subject.id).then_some(Observation {
             opinion: *opinion,
             heard: self.heard_at,
             outlived: subject.incarnation < whom.incarnation,

@@ -7,9 +7,9 @@ use gossip::wire::{Key, Tag};
 use gossip::{GenesisId, Now, Opinion};
 
 use crate::bench::Bench;
-use crate::names::{MS, disk, id, life, subject, subjects};
+use crate::names::{MS, disk, id, incarnation_of, subject, subjects};
 
-/// The answer that a voter gives to a question about a subject, if it gives one at once.
+/// The answer that a voter gives to a query about a subject, if it gives one at once.
 pub fn answer(voter: &mut Bench, about: Subject) -> Option<Opinion> {
     answer_to(voter, 1, about)
 }
@@ -26,14 +26,14 @@ fn answer_to(voter: &mut Bench, asker: u8, about: Subject) -> Option<Opinion> {
 #[test]
 fn a_voter_knows_that_its_own_previous_incarnation_is_over() {
     let mut voter = Bench::new("b", 2, 5);
-    assert_eq!(answer(&mut voter, subject("b", 5)), Some(Opinion::Trust), "whoever answers lives");
+    assert_eq!(answer(&mut voter, subject("b", 5)), Some(Opinion::Trust), "a node that answers is alive");
     assert_eq!(answer(&mut voter, subject("b", 4)), Some(Opinion::Suspect));
 }
 
 /// D6: a voter that polls is alive. If this voter does not hear it, it may fail to hear other live
 /// nodes, too.
 #[test]
-fn a_voter_accuses_nobody_when_one_asks_that_it_has_not_heard_again() {
+fn a_voter_reports_no_suspicion_to_a_voter_that_it_has_not_heard_again() {
     let mut voter = Bench::new("b", 2, 1);
     voter.sees.whom = Some((subject("x", 1), Opinion::Suspect));
     assert_eq!(answer(&mut voter, subject("x", 1)), Some(Opinion::Suspect));
@@ -104,11 +104,11 @@ fn what_observers_do_not_hear_says_nothing_to_a_voter_that_has_just_come_back() 
         let mut voter = Bench::new("b", 2, 1);
         voter.sees.observers = vec![Key(1)];
         voter.hear(1, Message::Ask { question: 2, subject: subject("y", 1) });
-        let inquiry = voter.outputs().into_iter().find_map(|output| match output {
+        let poll = voter.outputs().into_iter().find_map(|output| match output {
             Output::Send { to, message: Message::Inquire { question, .. } } => Some((to, question)),
             _ => None,
         });
-        let (observer, question) = inquiry.expect("asks the observer");
+        let (observer, question) = poll.expect("asks the observer");
         if returned {
             voter.sees.returned.insert(id("c"), voter.now);
             voter.sees.silent_voters = vec![id("a")];
@@ -130,7 +130,7 @@ fn what_observers_do_not_hear_says_nothing_to_a_voter_that_has_just_come_back() 
 
 /// D6: nor does such a voter propose a suspension, whatever the others reply.
 #[test]
-fn a_voter_that_has_just_come_back_suspends_nobody() {
+fn a_voter_that_has_just_come_back_suspends_no_node() {
     let mut voter = reacquainting("a", 1, Opinion::Suspect, false);
     voter.wait(MS);
     assert_eq!(voter.answer_all(Opinion::Suspect), 0, "no case");
@@ -141,7 +141,7 @@ fn a_voter_that_has_just_come_back_suspends_nobody() {
 
 /// D6: the voter certifies a silence only after the time in which it can have heard the node again.
 #[test]
-fn a_voter_that_has_just_come_back_certifies_nobody_s_silence() {
+fn a_voter_that_has_just_come_back_certifies_no_silence() {
     let mut voter = Bench::new("a", 1, 1);
     voter.sees.whom = Some((subject("x", 1), Opinion::Suspect));
     voter.learn(Delta::Suspend(subjects("x", 1)));
@@ -158,7 +158,7 @@ fn a_voter_that_has_just_come_back_certifies_nobody_s_silence() {
     assert!(certifies(&mut voter));
 }
 
-/// D4: when a view suspends or restores a node, all answers to earlier questions are void, however fresh. Otherwise a
+/// D4: when a view suspends or restores a node, all answers to earlier queries are void, however fresh. Otherwise a
 /// voter that still has the old ones would suspend a node again that another voter has just had restored.
 #[test]
 fn an_answer_from_before_a_restoration_suspends_nobody() {
@@ -185,23 +185,23 @@ fn an_answer_from_before_a_restoration_suspends_nobody() {
 ///
 /// Returns the reply after one ballot timeout, whether the voter probed the node, and the reply
 /// after another timeout.
-fn answer_on_testimony(testimony: &[Opinion], answers: bool) -> (Option<Opinion>, bool, Option<Opinion>) {
-    answer_of_observers(4, testimony, answers)
+fn answer_on_poll_replies(replies: &[Opinion], answers: bool) -> (Option<Opinion>, bool, Option<Opinion>) {
+    answer_of_observers(4, replies, answers)
 }
 
 /// The same with this many observers.
 fn answer_of_observers(
     observers: u64,
-    testimony: &[Opinion],
+    replies: &[Opinion],
     answers: bool,
 ) -> (Option<Opinion>, bool, Option<Opinion>) {
     let mut voter = Bench::new("b", 2, 1);
     voter.sees.observers = (1..=observers).map(Key).collect();
     voter.hear(1, Message::Ask { question: 2, subject: subject("y", 1) });
-    let mut testimony = testimony.iter();
+    let mut replies = replies.iter();
     for output in voter.outputs() {
         if let Output::Send { to: observer, message: Message::Inquire { question, .. } } = output
-            && let Some(&opinion) = testimony.next()
+            && let Some(&opinion) = replies.next()
         {
             let message = Message::Testimony { question, opinion, silent_ms: 5000 };
             let envelope = Envelope { genesis: voter.chain.genesis, from: disk(9), message };
@@ -220,8 +220,13 @@ fn answer_of_observers(
                 Output::Call { member, question } if member == id("y").key() => {
                     called = true;
                     if answers {
-                        let life = life(1);
-                        voter.quorum.handle_probe_reply(Now::from(voter.now), question, &id("y"), life);
+                        let incarnation = incarnation_of(1);
+                        voter.quorum.handle_probe_reply(
+                            Now::from(voter.now),
+                            question,
+                            &id("y"),
+                            incarnation,
+                        );
                     }
                 }
                 _ => {}
@@ -236,7 +241,7 @@ fn answer_of_observers(
 /// D1, S3: an observer's reply from before a suspension does not count towards a certificate after
 /// it.
 #[test]
-fn testimony_from_before_a_suspension_is_not_waited_for_after_it() {
+fn a_poll_from_before_a_suspension_is_not_waited_for_after_it() {
     let mut voter = Bench::new("b", 2, 1);
     voter.sees.observers = (1..=4).map(Key).collect();
     voter.hear(1, Message::Ask { question: 2, subject: subject("y", 1) });
@@ -256,11 +261,11 @@ fn testimony_from_before_a_suspension_is_not_waited_for_after_it() {
 #[test]
 fn observers_that_do_not_answer_leave_the_count() {
     use Opinion::{Suspect, Trust};
-    assert_eq!(answer_on_testimony(&[Suspect, Suspect], false), (Some(Suspect), false, None));
-    assert_eq!(answer_on_testimony(&[Suspect], false), (None, true, Some(Suspect)));
-    assert_eq!(answer_on_testimony(&[], false), (None, true, Some(Suspect)));
-    assert_eq!(answer_on_testimony(&[Suspect], true), (None, true, Some(Trust)));
-    assert_eq!(answer_on_testimony(&[], true), (None, true, Some(Trust)));
+    assert_eq!(answer_on_poll_replies(&[Suspect, Suspect], false), (Some(Suspect), false, None));
+    assert_eq!(answer_on_poll_replies(&[Suspect], false), (None, true, Some(Suspect)));
+    assert_eq!(answer_on_poll_replies(&[], false), (None, true, Some(Suspect)));
+    assert_eq!(answer_on_poll_replies(&[Suspect], true), (None, true, Some(Trust)));
+    assert_eq!(answer_on_poll_replies(&[], true), (None, true, Some(Trust)));
 }
 
 /// E1: if observers disagree, and no more than half of all have the same opinion, they do not
@@ -274,13 +279,19 @@ fn observers_that_do_not_agree_have_the_node_called() {
         [Suspect, Suspect, Unsure, Unsure],
         [Trust, Suspect, Trust, Suspect],
     ] {
-        assert_eq!(answer_on_testimony(&divided, true), (None, true, Some(Trust)), "{divided:?}");
+        assert_eq!(answer_on_poll_replies(&divided, true), (None, true, Some(Trust)), "{divided:?}");
     }
     // One more *unsure* makes no difference as long as too few observers have a definite opinion.
     assert_eq!(answer_of_observers(6, &[Suspect, Suspect], true), (None, true, Some(Trust)));
     assert_eq!(answer_of_observers(6, &[Suspect, Suspect, Unsure], true), (None, true, Some(Trust)));
-    assert_eq!(answer_on_testimony(&[Suspect, Suspect, Trust, Unsure], false), (None, true, Some(Suspect)));
-    assert_eq!(answer_on_testimony(&[Suspect, Suspect, Unsure, Unsure], false), (None, true, Some(Suspect)));
+    assert_eq!(
+        answer_on_poll_replies(&[Suspect, Suspect, Trust, Unsure], false),
+        (None, true, Some(Suspect))
+    );
+    assert_eq!(
+        answer_on_poll_replies(&[Suspect, Suspect, Unsure, Unsure], false),
+        (None, true, Some(Suspect))
+    );
 }
 
 /// E1: where observers disagree, a single reply could decide, and one may be lost. So the voter
@@ -338,14 +349,14 @@ fn observers_that_do_not_answer_are_asked_again() {
 #[test]
 fn a_call_that_is_not_answered_does_not_outweigh_an_observer_that_hears_the_node() {
     use Opinion::{Suspect, Trust, Unsure};
-    assert_eq!(answer_on_testimony(&[Trust], false), (None, true, Some(Unsure)));
-    assert_eq!(answer_on_testimony(&[Unsure, Unsure, Unsure, Trust], false), (None, true, Some(Unsure)));
-    assert_eq!(answer_on_testimony(&[Trust, Suspect, Trust, Suspect], false), (None, true, Some(Unsure)));
-    assert_eq!(answer_on_testimony(&[Unsure; 4], false), (None, true, Some(Suspect)));
+    assert_eq!(answer_on_poll_replies(&[Trust], false), (None, true, Some(Unsure)));
+    assert_eq!(answer_on_poll_replies(&[Unsure, Unsure, Unsure, Trust], false), (None, true, Some(Unsure)));
+    assert_eq!(answer_on_poll_replies(&[Trust, Suspect, Trust, Suspect], false), (None, true, Some(Unsure)));
+    assert_eq!(answer_on_poll_replies(&[Unsure; 4], false), (None, true, Some(Suspect)));
 }
 
 /// An observer's reply to a poll about a subject.
-fn testimony(observer: &mut Bench, about: Subject) -> Option<Opinion> {
+fn poll_reply(observer: &mut Bench, about: Subject) -> Option<Opinion> {
     observer.hear(1, Message::Inquire { question: 4, subject: about });
     observer.outputs().into_iter().find_map(|output| match output {
         Output::Send { message: Message::Testimony { question: 4, opinion, .. }, .. } => Some(opinion),
@@ -360,17 +371,17 @@ fn testimony(observer: &mut Bench, about: Subject) -> Option<Opinion> {
 fn the_voters_probe_a_node_that_is_heard_but_long_isolated() {
     let mut observer = Bench::new("c", 7, 1);
     observer.sees.whom = Some((subject("y", 1), Opinion::Trust));
-    assert_eq!(testimony(&mut observer, subject("y", 1)), Some(Opinion::Trust));
+    assert_eq!(poll_reply(&mut observer, subject("y", 1)), Some(Opinion::Trust));
     observer.sees.isolated = true;
-    assert_eq!(testimony(&mut observer, subject("y", 1)), Some(Opinion::Unsure));
+    assert_eq!(poll_reply(&mut observer, subject("y", 1)), Some(Opinion::Unsure));
     observer.learn(Delta::Suspend(subjects("y", 1)));
     observer.write(true);
     observer.outputs();
-    assert_eq!(testimony(&mut observer, subject("y", 1)), Some(Opinion::Unsure));
+    assert_eq!(poll_reply(&mut observer, subject("y", 1)), Some(Opinion::Unsure));
     observer.sees.whom = Some((subject("y", 1), Opinion::Suspect));
-    assert_eq!(testimony(&mut observer, subject("y", 1)), Some(Opinion::Suspect));
-    assert_eq!(answer_on_testimony(&[Opinion::Unsure; 4], true), (None, true, Some(Opinion::Trust)));
-    assert_eq!(answer_on_testimony(&[Opinion::Unsure; 4], false), (None, true, Some(Opinion::Suspect)));
+    assert_eq!(poll_reply(&mut observer, subject("y", 1)), Some(Opinion::Suspect));
+    assert_eq!(answer_on_poll_replies(&[Opinion::Unsure; 4], true), (None, true, Some(Opinion::Trust)));
+    assert_eq!(answer_on_poll_replies(&[Opinion::Unsure; 4], false), (None, true, Some(Opinion::Suspect)));
 }
 
 /// E1: a voter probes a node several times, within one ballot timeout, before its silence counts.
@@ -393,7 +404,7 @@ fn a_node_is_not_lost_with_one_call() {
                                 Now::from(voter.now),
                                 question,
                                 &id("y"),
-                                life(1),
+                                incarnation_of(1),
                             );
                         }
                     }
@@ -410,8 +421,8 @@ fn a_node_is_not_lost_with_one_call() {
     }
 }
 
-/// D1: an observer poll does not answer a second question that arrives during it. A voter that asks
-/// again meanwhile gets a reply to its first question, and may ask a third time.
+/// D1: an observer poll does not answer a second query that arrives during it. A voter that asks
+/// again meanwhile gets a reply to its first query, and may ask a third time.
 #[test]
 fn a_later_question_is_not_answered_with_testimony_from_before_it() {
     let mut voter = Bench::new("b", 2, 1);
@@ -431,7 +442,7 @@ fn a_later_question_is_not_answered_with_testimony_from_before_it() {
 /// E1: a voter that has just started may not know a node's address. Until it has had time to learn
 /// all members, it does not suspect a node merely because it cannot probe it.
 #[test]
-fn who_could_not_be_called_is_not_suspected_by_a_voter_that_has_just_started() {
+fn a_node_that_could_not_be_probed_is_not_suspected_by_a_voter_that_has_just_started() {
     let answer_at = |age| {
         let mut voter = Bench::new("b", 2, 1);
         voter.wait(age);
@@ -460,11 +471,11 @@ fn testimony_of_who_was_not_asked_is_not_counted() {
     let mut voter = Bench::new("b", 2, 1);
     voter.sees.observers = (1..=3).map(Key).collect();
     voter.hear(1, Message::Ask { question: 2, subject: subject("y", 1) });
-    let inquired = |output| match output {
+    let polled = |output| match output {
         Output::Send { message: Message::Inquire { question, .. }, .. } => Some(question),
         _ => None,
     };
-    let question = voter.outputs().into_iter().find_map(inquired).expect("it asks");
+    let question = voter.outputs().into_iter().find_map(polled).expect("it asks");
     let answered = |voter: &mut Bench, from: Recipient| {
         let message = Message::Testimony { question, opinion: Opinion::Suspect, silent_ms: 5000 };
         let envelope = Envelope { genesis: voter.chain.genesis, from: disk(9), message };
@@ -483,15 +494,15 @@ fn testimony_of_who_was_not_asked_is_not_counted() {
 
 /// An observer that has just joined may have no view yet. Its reply still counts.
 #[test]
-fn testimony_counts_from_an_observer_that_has_no_view_yet() {
+fn a_poll_reply_counts_from_an_observer_that_has_no_view_yet() {
     let mut voter = Bench::new("b", 2, 1);
     voter.sees.observers = vec![Key(1)];
     voter.hear(1, Message::Ask { question: 2, subject: subject("y", 1) });
-    let inquired = |output| match output {
+    let polled = |output| match output {
         Output::Send { message: Message::Inquire { question, .. }, .. } => Some(question),
         _ => None,
     };
-    let question = voter.outputs().into_iter().find_map(inquired).expect("it asks");
+    let question = voter.outputs().into_iter().find_map(polled).expect("it asks");
     let message = Message::Testimony { question, opinion: Opinion::Suspect, silent_ms: 5000 };
     let envelope = Envelope { genesis: GenesisId(0), from: disk(9), message };
     voter.quorum.handle_message(Now::from(voter.now), &voter.sees, Recipient::Member(Key(1)), &envelope);

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use gossip::core::quorum::{Delta, Message, Names, Wish};
+use gossip::core::quorum::{Delta, Message, Names, RequestKind};
 use gossip::{Denial, Event};
 
 use crate::bench::Bench;
@@ -109,7 +109,7 @@ fn a_wish_for_voters_that_are_not_there_lapses() {
     let asks = |owner: &mut Bench| {
         owner.wait(500 * MS);
         let said = owner.said();
-        said.iter().any(|m| matches!(m, Message::Request { wish: Wish::Change { .. }, .. }))
+        said.iter().any(|m| matches!(m, Message::Request { wish: RequestKind::Change { .. }, .. }))
     };
     for _ in 0..100 {
         assert!(asks(&mut owner));
@@ -126,20 +126,20 @@ fn two_wishes_do_not_replace_each_other() {
     owner.quorum.change_voters(names(&["a", "b"]));
     owner.quorum.set_lease_length(1500 * MS).expect("allowed");
     owner.wait(500 * MS);
-    let wishes: Vec<Wish> = owner.said().into_iter().filter_map(wish).collect();
-    let has = |wanted: fn(&Wish) -> bool| wishes.iter().any(wanted);
-    assert!(has(|wish| matches!(wish, Wish::Change { .. })), "{wishes:?}");
-    assert!(has(|wish| matches!(wish, Wish::SetVouch { .. })), "{wishes:?}");
+    let requests: Vec<RequestKind> = owner.said().into_iter().filter_map(request_kind).collect();
+    let has = |wanted: fn(&RequestKind) -> bool| requests.iter().any(wanted);
+    assert!(has(|wish| matches!(wish, RequestKind::Change { .. })), "{requests:?}");
+    assert!(has(|wish| matches!(wish, RequestKind::SetVouch { .. })), "{requests:?}");
     owner.quorum.change_voters(names(&["a", "c"]));
     owner.wait(500 * MS);
-    let changes = owner.said().into_iter().filter_map(wish).filter_map(|wish| match wish {
-        Wish::Change { voters, .. } => Some(voters),
+    let changes = owner.said().into_iter().filter_map(request_kind).filter_map(|wish| match wish {
+        RequestKind::Change { voters, .. } => Some(voters),
         _ => None,
     });
     assert!(changes.into_iter().all(|voters| voters == names(&["a", "c"])), "the newer one counts");
 }
 
-fn wish(message: Message) -> Option<Wish> {
+fn request_kind(message: Message) -> Option<RequestKind> {
     if let Message::Request { wish, .. } = message { Some(wish) } else { None }
 }
 
@@ -147,7 +147,7 @@ fn wish(message: Message) -> Option<Wish> {
 fn a_node_that_waits_for_the_disks_of_all_names_proposes_nothing() {
     let mut voter = Bench::new("a", 1, 1);
     let (owner, voters) = (voter.owner(), names(&["a", "d"]));
-    let wish = Wish::Change { voters, since: voter.chain.electorate.since };
+    let wish = RequestKind::Change { voters, since: voter.chain.electorate.since };
     voter.hear(2, Message::Request { owner, number: 1, wish });
     voter.hear(1, Message::Enlisted { name: id("a") });
     assert_eq!(voter.proposal(1), None);

@@ -3,24 +3,24 @@
 
 use std::time::Duration;
 
-use gossip::core::quorum::{Delta, Denial, Message, Names, Output, Recipient, View, VouchFor, Wish};
+use gossip::core::quorum::{Delta, Denial, Message, Names, Output, Recipient, RequestKind, View, VouchFor};
 use gossip::{BootId, Epoch, Event, Identity, Now};
 
 use crate::bench::Bench;
-use crate::names::{MS, disk, id, lease, life, subject, voters};
+use crate::names::{MS, disk, id, incarnation_of, lease, subject, voters};
 
 /// Whether a voter that hears this request begins to enlist the next voters.
-fn begins(voter: &mut Bench, wish: Wish) -> bool {
+fn begins(voter: &mut Bench, wish: RequestKind) -> bool {
     let owner = voter.owner();
     voter.hear(2, Message::Request { owner, number: 1, wish });
     let enlists = |output: &Output| matches!(output, Output::Send { message: Message::Enlist, .. });
     voter.outputs().iter().any(enlists)
 }
 
-fn change(since: Epoch) -> Wish {
+fn change(since: Epoch) -> RequestKind {
     let mut names = Names::default();
     assert!(names.insert(id("x"), ()));
-    Wish::Change { voters: names, since }
+    RequestKind::Change { voters: names, since }
 }
 
 #[test]
@@ -52,7 +52,10 @@ fn a_change_whose_seal_was_taken_back_is_asked_for_again() {
     let asks = |owner: &mut Bench| {
         owner.wait(500 * MS);
         let request = |output: &Output| {
-            matches!(output, Output::Send { message: Message::Request { wish: Wish::Change { .. }, .. }, .. })
+            matches!(
+                output,
+                Output::Send { message: Message::Request { wish: RequestKind::Change { .. }, .. }, .. }
+            )
         };
         owner.outputs().iter().any(request)
     };
@@ -77,7 +80,7 @@ fn a_late_answer_of_a_lost_disk_makes_it_no_voter() {
     let identity = |number: u8, name: &str| Identity {
         id: id(name),
         storage: disk(number),
-        incarnation: life(1),
+        incarnation: incarnation_of(1),
         boot: BootId([number; 16]),
     };
     voter.sees.heard = vec![identity(4, "x")];
@@ -104,7 +107,7 @@ fn a_late_copy_does_not_take_back_another_seal() {
     _ = voter.outputs();
     for (since, obeyed) in [(sealed[0], false), (sealed[2], true)] {
         let owner = voter.owner();
-        voter.hear(2, Message::Request { owner, number: 1, wish: Wish::Unseal { since } });
+        voter.hear(2, Message::Request { owner, number: 1, wish: RequestKind::Unseal { since } });
         assert_eq!(voter.proposal(1) == Some(Delta::Unseal), obeyed);
     }
 }
@@ -120,14 +123,14 @@ fn a_length_of_vouchers_that_the_settings_do_not_allow_is_neither_asked_for_nor_
         let asks = |output: &Output| {
             matches!(
                 output,
-                Output::Send { message: Message::Request { wish: Wish::SetVouch { .. }, .. }, .. }
+                Output::Send { message: Message::Request { wish: RequestKind::SetVouch { .. }, .. }, .. }
             )
         };
         assert_eq!(owner.outputs().iter().any(asks), allowed, "{ms} ms");
 
         let mut voter = Bench::new("a", 1, 1);
         let owner = voter.owner();
-        voter.hear(2, Message::Request { owner, number: 1, wish: Wish::SetVouch { length } });
+        voter.hear(2, Message::Request { owner, number: 1, wish: RequestKind::SetVouch { length } });
         voter.wait(MS);
         assert_eq!(voter.proposal(1), allowed.then_some(Delta::SetVouch(length)), "{ms} ms");
     }
@@ -159,7 +162,7 @@ fn the_length_of_vouchers_that_there_is_is_not_asked_for() {
 /// The node need not wait until the voters abort the joint configuration by themselves, after 20
 /// L_v.
 #[test]
-fn a_seal_that_somebody_wants_taken_back_is_taken_back() {
+fn a_joint_configuration_is_aborted_on_request() {
     let mut owner = Bench::new("x", 8, 1);
     owner.learn(Delta::Seal(voters([(4, "d"), (5, "e"), (6, "f")])));
     owner.write(true);
@@ -168,7 +171,7 @@ fn a_seal_that_somebody_wants_taken_back_is_taken_back() {
     let since = owner.chain.electorate.since;
     let asks = |output: &Output| {
         let Output::Send { message: Message::Request { wish, .. }, .. } = output else { return false };
-        *wish == Wish::Unseal { since }
+        *wish == RequestKind::Unseal { since }
     };
     assert!(owner.outputs().iter().any(asks));
     owner.learn(Delta::Unseal);
@@ -209,7 +212,7 @@ fn who_asks_for_the_voters_that_there_are_is_told_so() {
     let mut wanted = Names::default();
     assert!(["a", "b", "c"].into_iter().all(|name| wanted.insert(id(name), ())));
     let mut voter = Bench::new("a", 1, 1);
-    assert!(begins(&mut voter, Wish::Change { voters: wanted.clone(), since: Epoch::GENESIS }));
+    assert!(begins(&mut voter, RequestKind::Change { voters: wanted.clone(), since: Epoch::GENESIS }));
     for (disk, name) in [(1, "a"), (2, "b"), (3, "c")] {
         voter.hear(disk, Message::Enlisted { name: id(name) });
     }
@@ -230,9 +233,9 @@ fn who_asks_for_the_voters_that_there_are_is_told_so() {
 
 /// A leaving voter waits for the release of its leases, and for none of its other requests.
 #[test]
-fn who_leaves_owes_nobody_what_it_asked_for() {
+fn a_leaving_node_drops_its_pending_requests() {
     let mut voter = Bench::new("a", 1, 1);
-    let Wish::Change { voters, .. } = change(Epoch::GENESIS) else { panic!("it is one") };
+    let RequestKind::Change { voters, .. } = change(Epoch::GENESIS) else { panic!("it is one") };
     voter.quorum.change_voters(voters);
     assert!(!voter.quorum.is_idle());
     voter.quorum.leave(false);
@@ -247,10 +250,10 @@ fn an_incarnation_that_the_floor_has_passed_is_granted_nothing_unless_it_is_hear
         let mut voter = Bench::new("a", 1, 1);
         let owner = voter.owner();
         voter.sees.heard = heard.then(|| owner.clone()).into_iter().collect();
-        let floor = (floor > 0).then(|| life(floor));
+        let floor = (floor > 0).then(|| incarnation_of(floor));
         let own = Identity { id: id("a"), storage: disk(1), ..owner.clone() };
         voter.begin_with(own, View { floor, ..voter.chain.clone() });
-        voter.hear(2, Message::Request { owner, number: 1, wish: Wish::Acquire { lease: lease() } });
+        voter.hear(2, Message::Request { owner, number: 1, wish: RequestKind::Acquire { lease: lease() } });
         assert_eq!(voter.proposal(1).is_some(), granted, "floor {floor:?}, heard: {heard}");
     }
 }

@@ -4,7 +4,7 @@ use gossip::core::quorum::{Delta, Voters, Wanted};
 use gossip::{Event, Identity, LeaseState, Now, Standing};
 
 use crate::bench::Bench;
-use crate::names::{MS, disk, id, lease, life, subject, subjects};
+use crate::names::{MS, disk, id, incarnation_of, lease, subject, subjects};
 
 /// The voters may not hear a node for a moment, and suspend it. Its vouchers still hold: no other
 /// node gets its lease before they have expired at a majority. If it is restored in time, it is
@@ -18,7 +18,7 @@ fn who_is_suspended_keeps_its_lease_for_as_long_as_it_was_promised() {
         let Some(Wanted::Grant { request }) = node.quorum.leases().map(|(_, wanted)| wanted).next() else {
             panic!("it is asked for");
         };
-        let owner = Identity { incarnation: life(3), ..node.owner() };
+        let owner = Identity { incarnation: incarnation_of(3), ..node.owner() };
         node.learn(Delta::Acquire { lease: lease(), owner, request });
         node.write(true);
         node.learn(Delta::Suspend(subjects("x", 3)));

@@ -14,7 +14,7 @@ const DOUBTED: usize = 512;
 const CASES: usize = 256;
 
 /// A voter in a cluster where some links between other nodes have been broken for long.
-fn crowded(name: &str, number: u8) -> Bench {
+fn in_large_cluster(name: &str, number: u8) -> Bench {
     let mut voter = Bench::new(name, number, 1);
     voter.sees.doubted = (0..DOUBTED).map(|n| subject(&format!("m{n}"), 1)).collect();
     voter
@@ -47,9 +47,9 @@ fn ask(voter: &mut Bench, intervals: u32) -> (BTreeMap<Subject, usize>, usize) {
 
 #[test]
 fn where_many_are_doubted_all_have_their_turn() {
-    // Voters of higher rank wait for the first one, before they ask and between questions.
+    // Voters of higher rank wait for the first one, before they ask and between queries.
     for (name, number, turn) in [("a", 1, 10), ("c", 3, 34)] {
-        let mut voter = crowded(name, number);
+        let mut voter = in_large_cluster(name, number);
         voter.sees.whom = Some((subject("x", 1), Opinion::Suspect));
         let (asked, _) = ask(&mut voter, 5);
         assert_eq!(asked.len(), CASES, "at once");
@@ -61,7 +61,7 @@ fn where_many_are_doubted_all_have_their_turn() {
 
 #[test]
 fn a_suspended_node_keeps_its_round_among_many() {
-    let mut voter = crowded("a", 1);
+    let mut voter = in_large_cluster("a", 1);
     ask(&mut voter, 10);
     voter.sees.whom = Some((subject("c", 1), Opinion::Suspect));
     voter.learn(Delta::Suspend(subjects("c", 1)));
@@ -76,7 +76,7 @@ fn a_suspended_node_keeps_its_round_among_many() {
 /// same order, it would never get an answer about the last ones.
 #[test]
 fn many_are_not_always_asked_about_in_the_same_order() {
-    let mut voter = crowded("a", 1);
+    let mut voter = in_large_cluster("a", 1);
     let mut among_the_first = BTreeSet::new();
     for _ in 0..40 {
         let mut burst = Vec::new();

@@ -1,6 +1,6 @@
 //! What a voter proposes first, and what waits for it (D2).
 
-use gossip::core::quorum::{Delta, Message, Names, Subject, Subjects, Wish};
+use gossip::core::quorum::{Delta, Message, Names, RequestKind, Subject, Subjects};
 use gossip::wire::RegisterMessage;
 use gossip::{Identity, Opinion};
 
@@ -37,7 +37,7 @@ impl Bench {
         }
     }
 
-    /// Both other voters answer the questions in `asked` with what `think` returns, if anything.
+    /// Both other voters answer the queries in `asked` with what `think` returns, if anything.
     fn answered(&mut self, asked: Vec<Message>, think: impl Fn(&Subject) -> Option<Opinion>) {
         for message in asked {
             let Message::Ask { question, subject } = message else { continue };
@@ -49,7 +49,7 @@ impl Bench {
         }
     }
 
-    fn request(&mut self, number: u64, wish: Wish) {
+    fn request(&mut self, number: u64, wish: RequestKind) {
         let owner = self.owner();
         self.hear(8, Message::Request { owner, number, wish });
     }
@@ -88,8 +88,8 @@ fn verdicts_go_first() {
     let since = voter.chain.electorate.since;
     let mut names = Names::default();
     assert!(names.insert(id("d"), ()));
-    voter.request(1, Wish::Acquire { lease: lease() });
-    voter.request(2, Wish::Change { voters: names, since });
+    voter.request(1, RequestKind::Acquire { lease: lease() });
+    voter.request(2, RequestKind::Change { voters: names, since });
     voter.hear(4, Message::Enlisted { name: id("d") });
     voter.answered(asked, |subject| (subject.id == id("y")).then_some(Opinion::Suspect));
     voter.certify(&subject("z", 1));
@@ -127,7 +127,7 @@ fn a_restoration_goes_before_a_suspension() {
 #[test]
 fn each_grant_waits_one_ballot_timeout_for_a_verdict_that_is_pending() {
     let mut at_once = voter(&[]);
-    at_once.request(1, Wish::Acquire { lease: lease() });
+    at_once.request(1, RequestKind::Acquire { lease: lease() });
     assert_eq!(at_once.proposal(1), Some(acquire(1, at_once.owner())));
 
     let mut voter = voter(&[subject("y", 1)]);
@@ -135,7 +135,7 @@ fn each_grant_waits_one_ballot_timeout_for_a_verdict_that_is_pending() {
     for number in [1, 2] {
         let lease = id(&format!("lease{number}"));
         let grant = Delta::Acquire { lease: lease.clone(), owner: voter.owner(), request: number };
-        voter.request(number, Wish::Acquire { lease });
+        voter.request(number, RequestKind::Acquire { lease });
         assert_eq!(voter.proposal(1), None, "of grant {number}");
         voter.wait(199 * MS);
         assert_eq!(voter.proposal(1), None, "of grant {number}");
@@ -148,11 +148,11 @@ fn each_grant_waits_one_ballot_timeout_for_a_verdict_that_is_pending() {
     voter.wait(10_000 * MS);
     let lease = id("lease3");
     let grant = Delta::Acquire { lease: lease.clone(), owner: voter.owner(), request: 3 };
-    voter.request(3, Wish::Acquire { lease });
+    voter.request(3, RequestKind::Acquire { lease });
     assert_eq!(voter.proposal(1).as_ref(), Some(&grant));
     voter.follow(&grant);
     // A release is no grant, and waits for nothing.
     let (lease, owner, token) = (id("lease3"), voter.owner(), voter.chain.epoch);
-    voter.request(0, Wish::Release { lease: lease.clone(), token });
+    voter.request(0, RequestKind::Release { lease: lease.clone(), token });
     assert_eq!(voter.proposal(1), Some(Delta::Release { lease, owner, token }));
 }

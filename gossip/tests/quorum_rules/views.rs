@@ -5,28 +5,33 @@ use std::sync::Arc;
 use gossip::core::quorum::{Cause, Delta, GONE_MAX, Gone, Inapplicable, Moment, Subjects, View, Vouching};
 use gossip::{BootId, Epoch, Identity};
 
-use crate::names::{disk, genesis, id, lease, life, subject, subjects};
+use crate::names::{disk, genesis, id, incarnation_of, lease, subject, subjects};
 
 /// How many incarnations one view can end, at most.
 const TOGETHER: usize = 8;
 
 /// The incarnations of x that are tried.
-const LIVES: [u64; 3] = [1, 2, 3];
+const INCARNATIONS: [u64; 3] = [1, 2, 3];
 
 fn owner(incarnation: u64) -> Identity {
-    Identity { id: id("x"), storage: disk(8), incarnation: life(incarnation), boot: BootId([9; 16]) }
+    Identity {
+        id: id("x"),
+        storage: disk(8),
+        incarnation: incarnation_of(incarnation),
+        boot: BootId([9; 16]),
+    }
 }
 
 /// All deltas about any of these incarnations.
 fn deltas() -> Vec<Delta> {
-    let of = |life: u64| {
-        let (subject, all, request) = (subject("x", life), subjects("x", life), 1);
-        let acquire = Delta::Acquire { lease: lease(), owner: owner(life), request };
+    let of = |number: u64| {
+        let (subject, all, request) = (subject("x", number), subjects("x", number), 1);
+        let acquire = Delta::Acquire { lease: lease(), owner: owner(number), request };
         [Delta::Suspend(all.clone()), Delta::Restore(subject.clone()), Delta::Evict(all)]
             .into_iter()
             .chain([Delta::Leave(subject), acquire])
     };
-    LIVES.into_iter().flat_map(of).collect()
+    INCARNATIONS.into_iter().flat_map(of).collect()
 }
 
 /// Calls `seen` with each step that can be reached from a view in at most `depth` decisions.
@@ -51,11 +56,11 @@ fn vouches(view: &View, incarnation: u64) -> bool {
 fn a_tombstone_or_suspension_covers_all_previous_incarnations() {
     let (mut gone, mut suspended) = (0, 0);
     explore(&genesis(), &deltas(), 5, &mut |before, delta, view| {
-        let is_gone = |view: &View, i: u64| view.is_gone(&id("x"), life(i));
-        let is_good = |i: u64| view.is_good(&id("x"), life(i));
-        for higher in LIVES {
+        let is_gone = |view: &View, i: u64| view.is_gone(&id("x"), incarnation_of(i));
+        let is_good = |i: u64| view.is_good(&id("x"), incarnation_of(i));
+        for higher in INCARNATIONS {
             let what = format!("x@{higher} after {delta:?}: {:?}, {:?}", view.gone, view.suspended);
-            assert!(!is_gone(before, higher) || is_gone(view, higher), "it lives again: {what}");
+            assert!(!is_gone(before, higher) || is_gone(view, higher), "it is alive again: {what}");
             assert_eq!(vouches(view, higher), is_good(higher), "{what}");
             for lower in 1..=higher {
                 assert!(!is_gone(view, higher) || is_gone(view, lower), "x@{lower}: {what}");
@@ -70,7 +75,7 @@ fn a_tombstone_or_suspension_covers_all_previous_incarnations() {
         }
         let of_the_dead =
             |i: u64| is_gone(view, i) && view.leases.iter().any(|(_, grant)| grant.owner == owner(i));
-        assert!(!LIVES.into_iter().any(of_the_dead), "{view:?}");
+        assert!(!INCARNATIONS.into_iter().any(of_the_dead), "{view:?}");
     });
     assert!(gone > 1000 && suspended > 1000, "{gone} gone, {suspended} suspended");
 }
@@ -82,8 +87,11 @@ fn a_tombstone_or_suspension_covers_all_previous_incarnations() {
 fn those_who_end_together_are_all_on_record_in_that_view() {
     let mut view = View { epoch: Epoch::GENESIS.next(), ..genesis() };
     for number in 0..GONE_MAX {
-        let gone =
-            Gone { incarnation: life(1000 + number as u64), cause: Cause::Left, epoch: Epoch::GENESIS };
+        let gone = Gone {
+            incarnation: incarnation_of(1000 + number as u64),
+            cause: Cause::Left,
+            epoch: Epoch::GENESIS,
+        };
         assert!(view.gone.insert(id(&format!("n{number}")), gone));
     }
     // These incarnations are below all tombstones. By name, the lowest comes first or last.
@@ -91,14 +99,17 @@ fn those_who_end_together_are_all_on_record_in_that_view() {
         let mut all = Subjects::default();
         for number in 0..TOGETHER {
             let incarnation = if rising { 10 + number } else { 10 - number } as u64;
-            assert!(all.insert(id(&format!("x{number}")), life(incarnation)));
+            assert!(all.insert(id(&format!("x{number}")), incarnation_of(incarnation)));
         }
         let suspended = view.after(&Delta::Suspend(all.clone())).expect("all are well");
         let ended = suspended.after(&Delta::Evict(all.clone())).expect("all are suspended");
         for (id, incarnation) in all.iter() {
             assert!(ended.is_gone(id, *incarnation), "{id} in {:?}", ended.gone);
         }
-        assert_eq!((ended.gone.len(), ended.floor), (GONE_MAX, Some(life(1000 + TOGETHER as u64 - 1))));
+        assert_eq!(
+            (ended.gone.len(), ended.floor),
+            (GONE_MAX, Some(incarnation_of(1000 + TOGETHER as u64 - 1)))
+        );
     }
 }
 
@@ -108,12 +119,13 @@ fn those_who_end_together_are_all_on_record_in_that_view() {
 #[test]
 fn the_newer_half_of_the_record_of_the_dead_is_kept() {
     let mut view = Arc::new(View { epoch: Epoch::GENESIS.next(), ..genesis() });
-    let lives = |number: u64| 1 + number.wrapping_mul(0x9e37_79b9_7f4a_7c15) % 2000;
+    let scattered = |number: u64| 1 + number.wrapping_mul(0x9e37_79b9_7f4a_7c15) % 2000;
     let name = |number: u64| id(&format!("n{number}"));
     let mut forgotten = 0;
     for number in 0..4 * GONE_MAX as u64 {
         let floor = view.floor;
-        view = view.after(&Delta::Leave(subject(&format!("n{number}"), lives(number)))).expect("it is well");
+        view =
+            view.after(&Delta::Leave(subject(&format!("n{number}"), scattered(number)))).expect("it is well");
         let newest = number.saturating_sub(GONE_MAX as u64 / 2 - 1)..=number;
         assert!(newest.clone().all(|number| view.gone.contains(&name(number))), "{newest:?}");
         let dropped = number + 1 - view.gone.len() as u64;
@@ -122,5 +134,9 @@ fn the_newer_half_of_the_record_of_the_dead_is_kept() {
         forgotten = dropped;
     }
     let lost = (0..4 * GONE_MAX as u64).filter(|&number| !view.gone.contains(&name(number)));
-    assert!(lost.map(|number| Some(life(lives(number)))).all(|life| life <= view.floor), "{:?}", view.floor);
+    assert!(
+        lost.map(|number| Some(incarnation_of(scattered(number)))).all(|dropped| dropped <= view.floor),
+        "{:?}",
+        view.floor
+    );
 }

@@ -1,6 +1,6 @@
 //! Writes that fail, or hang.
 
-use gossip::core::quorum::{Delta, Message, Output, VouchFor, Wish};
+use gossip::core::quorum::{Delta, Message, Output, RequestKind, VouchFor};
 use gossip::wire::{Key, RegisterMessage};
 use gossip::{Event, Now, Opinion, Standing, StorageState};
 
@@ -32,7 +32,7 @@ fn after_a_write(good: bool) -> Bench {
 /// What the voter had to remember of its vouchers, promises and certificates is not on the disk, and the next write would
 /// do no better.
 #[test]
-fn after_a_failed_write_nobody_is_vouched_for() {
+fn after_a_failed_write_no_voucher_is_given() {
     for good in [true, false] {
         let mut voter = after_a_write(good);
         let (whom, now) = (voter.owner(), Now::from(voter.now).into());
@@ -46,7 +46,7 @@ fn after_a_failed_write_nobody_is_vouched_for() {
 }
 
 #[test]
-fn after_a_failed_write_no_question_of_a_voter_is_answered() {
+fn after_a_failed_write_no_query_of_a_voter_is_answered() {
     for good in [true, false] {
         let mut voter = after_a_write(good);
         assert_eq!(answer(&mut voter, subject("b", 1)), good.then_some(Opinion::Trust));
@@ -82,7 +82,7 @@ fn after_a_failed_write_nothing_is_promised_accepted_or_proposed() {
         let ballot = first_ballot();
         voter.hear_register(RegisterMessage::Prepare { ballot });
         voter.hear_register(RegisterMessage::Accept { ballot, delta: Delta::Suspend(subjects("x", 1)) });
-        let (owner, wish) = (voter.owner(), Wish::Acquire { lease: lease() });
+        let (owner, wish) = (voter.owner(), RequestKind::Acquire { lease: lease() });
         voter.hear(8, Message::Request { owner, number: 1, wish });
         voter.pass(1000 * MS);
         voter.write(true);
@@ -99,7 +99,7 @@ fn after_a_failed_write_nothing_is_promised_accepted_or_proposed() {
 /// A reconfiguration relies on both messages: that a voter has stored the joint configuration, and
 /// which storage id a new voter has.
 #[test]
-fn after_a_failed_write_no_seal_is_certified_and_nobody_enlists() {
+fn after_a_failed_write_no_joint_configuration_is_certified_and_no_node_enlists() {
     for good in [true, false] {
         let mut voter = after_a_write(good);
         voter.hear(1, Message::Enlist);

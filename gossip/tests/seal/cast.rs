@@ -1,7 +1,7 @@
 //! Test nodes that only encrypt and decrypt.
 
 use gossip::seal::{Keys, Sealer};
-use gossip::wire::{Encoder, Head, Life, Tag};
+use gossip::wire::{Encoder, Head, InstanceId, Tag};
 use gossip::{BootId, Config, DATAGRAM_MAX, Identity, Incarnation, NodeId, StorageId};
 
 /// Four keys.
@@ -35,7 +35,7 @@ pub(crate) fn sealer(number: u8, lines: &[&str]) -> Sealer {
 }
 
 /// A plain datagram as the core writes it.
-pub(crate) fn plain(from: Life, to: Tag, head: &Head) -> Vec<u8> {
+pub(crate) fn plain(from: InstanceId, to: Tag, head: &Head) -> Vec<u8> {
     let mut buf = [0; DATAGRAM_MAX];
     let len = Encoder::new(&config(), &mut buf, from, to, head).finish();
     buf[..len].to_vec()

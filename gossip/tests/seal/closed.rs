@@ -9,8 +9,11 @@ use crate::cast::{KEYS, PLAIN, config, identity, keys, plain, sealed, sealer};
 
 /// A datagram from n1 to the first incarnation of n2.
 fn said(by: &mut Sealer) -> Vec<u8> {
-    let said =
-        plain(identity(1, 1).life(), identity(2, 1).life().tag(), &Head::LeaveAck { version: version() });
+    let said = plain(
+        identity(1, 1).instance_id(),
+        identity(2, 1).instance_id().tag(),
+        &Head::LeaveAck { version: version() },
+    );
     let sent = sealed(by, &said);
     assert_eq!(sent.len(), 1);
     sent.into_iter().next().expect("one")
@@ -66,7 +69,7 @@ fn each_reason_is_told_from_the_others() {
     assert_eq!(opened(&changed(30, !good[30])), Err(Reject::Checksum));
     // The minor version is authenticated as well.
     assert_eq!(opened(&changed(2, good[2] + 1)), Err(Reject::Checksum));
-    let clear = plain(identity(1, 1).life(), identity(2, 1).life().tag(), &Head::Who);
+    let clear = plain(identity(1, 1).instance_id(), identity(2, 1).instance_id().tag(), &Head::Who);
     assert_eq!(opened(&clear), Err(Reject::Key));
     assert!(opened(&good).is_ok());
     assert_eq!(opened(&good), Err(Reject::Replay));
@@ -92,13 +95,17 @@ fn clusters_that_share_a_key_by_mistake_stay_apart() {
 #[test]
 fn an_answer_to_a_copy_is_no_longer_than_the_copy() {
     let mut caller = sealer(1, &KEYS[..1]);
-    let call = plain(identity(1, 1).life(), Tag::default(), &Head::Hello { reply: true });
+    let call = plain(identity(1, 1).instance_id(), Tag::default(), &Head::Hello { reply: true });
     let recorded = sealed(&mut caller, &call);
     // This node has a newer key, so it would name it to a member.
     let mut b = sealer(2, &[KEYS[1], KEYS[0], PLAIN]);
     for copy in &recorded {
         b.open(&mut copy.clone()).expect("a call is answered");
-        let answer = plain(identity(2, 1).life(), identity(1, 1).life().tag(), &Head::Hello { reply: true });
+        let answer = plain(
+            identity(2, 1).instance_id(),
+            identity(1, 1).instance_id().tag(),
+            &Head::Hello { reply: true },
+        );
         let sent: usize = sealed(&mut b, &answer).iter().map(Vec::len).sum();
         assert_eq!(sent, copy.len());
         b.answered();
@@ -143,7 +150,7 @@ fn nonsense_is_refused() {
         // Plain text can be forged. It may contain anything, as long as the node does not panic.
         if bytes.len() > 8 {
             bytes[3] = 2 * rng.index(2) as u8;
-            bytes[4..8].copy_from_slice(&plain(identity(1, 1).life(), Tag(0), &Head::Who)[4..8]);
+            bytes[4..8].copy_from_slice(&plain(identity(1, 1).instance_id(), Tag(0), &Head::Who)[4..8]);
             reseal(&config(), &mut bytes);
             _ = b.open(&mut bytes);
             b.answered();

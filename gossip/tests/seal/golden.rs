@@ -1,7 +1,7 @@
 //! The bytes that other releases and other implementations rely on.
 
 use gossip::seal::{Entry, Sealer};
-use gossip::wire::{Head, Life, Tag, decode, looks_like_heartbeat, reseal};
+use gossip::wire::{Head, InstanceId, Tag, decode, looks_like_heartbeat, reseal};
 
 use crate::cast::{KEYS, config, keys, plain, sealed, sealer};
 
@@ -13,7 +13,7 @@ fn hex(bytes: &[u8]) -> String {
 /// incarnation.
 #[test]
 fn a_sealed_datagram_is_what_it_always_was() {
-    let mut who = plain(Life(0x1111_2222_3333_4444), Tag(0x5555_6666), &Head::Who);
+    let mut who = plain(InstanceId(0x1111_2222_3333_4444), Tag(0x5555_6666), &Head::Who);
     // The minor version that 0.2.0 announces.
     who[2] = 0x11;
     reseal(&config(), &mut who);
@@ -30,9 +30,11 @@ fn a_sealed_datagram_is_what_it_always_was() {
 #[test]
 fn a_name_of_a_key_is_skipped() {
     let (mut a, mut b) = (sealer(1, &[KEYS[0], "plain"]), sealer(2, &["plain"]));
-    let life = |number| crate::cast::identity(number, 1).life();
-    let (from_b, from_a) =
-        (plain(life(2), life(1).tag(), &Head::Who), plain(life(1), life(2).tag(), &Head::Who));
+    let instance = |number| crate::cast::identity(number, 1).instance_id();
+    let (from_b, from_a) = (
+        plain(instance(2), instance(1).tag(), &Head::Who),
+        plain(instance(1), instance(2).tag(), &Head::Who),
+    );
     for mut datagram in sealed(&mut b, &from_b) {
         a.open(&mut datagram).expect("in plain text");
     }

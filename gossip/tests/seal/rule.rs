@@ -19,7 +19,7 @@ type Sent = (usize, Vec<Vec<u8>>);
 struct Net {
     step: usize,
     nodes: Vec<Option<Sealer>>,
-    lives: Vec<u64>,
+    incarnations: Vec<u64>,
     delays: Vec<Vec<usize>>,
     links: Vec<Vec<VecDeque<Sent>>>,
     /// Messages of which no copy could be decrypted.
@@ -32,7 +32,7 @@ impl Net {
         let mut net = Self {
             step: 0,
             nodes: vec![None; NODES],
-            lives: vec![0; NODES],
+            incarnations: vec![0; NODES],
             delays: (0..NODES).map(|_| row(&mut || rng.index(4))).collect(),
             links: vec![vec![VecDeque::new(); NODES]; NODES],
             lost: Vec::new(),
@@ -42,12 +42,12 @@ impl Net {
     }
 
     fn start(&mut self, node: usize, lines: &[&str]) {
-        self.lives[node] += 1;
+        self.incarnations[node] += 1;
         self.nodes[node] = Some(Sealer::new(&config(), keys(lines), &self.identity(node)));
     }
 
     fn identity(&self, node: usize) -> gossip::Identity {
-        identity(node as u8, self.lives[node])
+        identity(node as u8, self.incarnations[node])
     }
 
     fn list(&mut self, node: usize, lines: &[&str]) {
@@ -60,7 +60,11 @@ impl Net {
             for from in 0..NODES {
                 for to in (0..NODES).filter(|&to| to != from) {
                     self.arrive(from, to);
-                    let said = plain(self.identity(from).life(), self.identity(to).life().tag(), &Head::Who);
+                    let said = plain(
+                        self.identity(from).instance_id(),
+                        self.identity(to).instance_id().tag(),
+                        &Head::Who,
+                    );
                     if let Some(sealer) = &mut self.nodes[from] {
                         let due = self.step + self.delays[from][to];
                         self.links[from][to].push_back((due, sealed(sealer, &said)));
@@ -84,8 +88,8 @@ impl Net {
     /// The entries that the other nodes use towards this node.
     fn heard(&self, node: usize) -> Vec<Entry> {
         let sealer = self.nodes[node].as_ref().expect("it runs");
-        let present = |life| (0..NODES).any(|other| self.identity(other).life() == life);
-        sealer.heard().filter(|&(life, _)| present(life)).map(|(_, entry)| entry).collect()
+        let present = |instance| (0..NODES).any(|other| self.identity(other).instance_id() == instance);
+        sealer.heard().filter(|&(instance, _)| present(instance)).map(|(_, entry)| entry).collect()
     }
 
     /// Whether all nodes use the newest entry of this list towards all others.
@@ -181,13 +185,13 @@ fn a_key_can_be_taken_back() {
 
 /// A 0.1.0 node reads only plain text, and no key names.
 #[test]
-fn who_cannot_read_it_is_not_spoken_to_in_a_key() {
+fn a_key_is_not_used_towards_a_node_that_cannot_read_it() {
     let mut new = Sealer::new(&config(), keys(&[KEYS[0], PLAIN]), &identity(1, 1));
     let old = identity(2, 1);
-    let mut said = plain(old.life(), identity(1, 1).life().tag(), &Head::Who);
+    let mut said = plain(old.instance_id(), identity(1, 1).instance_id().tag(), &Head::Who);
     said[2] = 0x10;
     gossip::wire::reseal(&config(), &mut said);
     new.open(&mut said).expect("plain text is on the list");
-    let answer = plain(identity(1, 1).life(), old.life().tag(), &Head::Who);
+    let answer = plain(identity(1, 1).instance_id(), old.instance_id().tag(), &Head::Who);
     assert_eq!(sealed(&mut new, &answer), [answer]);
 }

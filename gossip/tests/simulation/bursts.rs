@@ -32,5 +32,5 @@ fn nobody_is_dead_because_links_lose_in_long_bursts() {
         }
         dead += gone;
     }
-    assert_eq!(dead, 0, "nobody has crashed");
+    assert_eq!(dead, 0, "no node has crashed");
 }

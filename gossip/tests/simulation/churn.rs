@@ -334,7 +334,7 @@ fn a_leave_during_a_partition_reaches_the_other_side_afterwards() {
     assert!(world.hosts[1].left);
 }
 
-/// A node that hears nothing finds everybody unreachable. Neither while that lasts nor afterwards do the others lose each other.
+/// A node that hears nothing finds all others unreachable. Neither while that lasts nor afterwards do the others lose each other.
 #[test]
 fn what_a_cut_off_node_concludes_takes_no_other_member_out_of_service() {
     let cuts = [

@@ -79,7 +79,7 @@ fn the_time_in_the_socket_counts_by_the_slower_clock() {
 
 /// In this schedule, the clock of one of two voters is set while the other is stopped.
 #[test]
-fn a_voter_whose_clock_was_set_believes_no_older_news_of_the_time() {
+fn a_voter_whose_clock_was_set_ignores_older_reports_of_the_time() {
     assert_eq!(check(&scenario(328), &|_| {}).err(), None);
 }
 

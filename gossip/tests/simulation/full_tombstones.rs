@@ -15,7 +15,7 @@ const VOTERS: usize = 5;
 /// A run with no faults except those that the test adds. The table is full of incarnations that are
 /// higher than those of all hosts here.
 fn calm(seed: u64, hosts: usize) -> Scenario {
-    let record = Some(Record { room: 0, life: 1_000 });
+    let record = Some(Record { room: 0, lowest: 1_000 });
     Scenario { record, ..Scenario::calm(seed, hosts, 100).voters(VOTERS) }
 }
 
@@ -38,9 +38,12 @@ fn who_is_evicted_together_with_others_does_not_go_on_as_before() {
         // tombstone would be evicted once more.
         let apart = Fault::Net(Rule::Partition(Vec::from_iter(VOTERS..hosts)));
         let scenario = calm(seed, hosts).with(50, 68, apart);
-        let lives = incarnations_after(&scenario);
-        assert!(lives[VOTERS..].iter().filter(|&&life| life > 1).count() > 1, "seed {seed}: {lives:?}");
-        assert_eq!(lives[..VOTERS], [1; VOTERS], "seed {seed}");
+        let incarnations = incarnations_after(&scenario);
+        assert!(
+            incarnations[VOTERS..].iter().filter(|&&incarnation| incarnation > 1).count() > 1,
+            "seed {seed}: {incarnations:?}"
+        );
+        assert_eq!(incarnations[..VOTERS], [1; VOTERS], "seed {seed}");
     }
 }
 
@@ -52,8 +55,8 @@ fn a_restart_does_not_end_neighbours_that_the_floor_has_passed() {
     scenario = scenario.with(100, 110, Fault::Crash { host: restarted, disk: true });
     scenario.full_mesh_max = 8;
     scenario.end = 20_000 * MS;
-    let lives = incarnations_after(&scenario);
-    let over: Vec<usize> = (0..hosts).filter(|&host| lives[host] > 1).collect();
+    let incarnations = incarnations_after(&scenario);
+    let over: Vec<usize> = (0..hosts).filter(|&host| incarnations[host] > 1).collect();
     assert_eq!(over, [restarted]);
 }
 
@@ -98,6 +101,6 @@ fn those_who_all_restart_at_once_and_those_who_do_not_meet_again() {
         // Looking up the seeds' names gives no other addresses.
         run.world.lookups = false;
         run.finish().unwrap_or_else(|failure| panic!("seed {seed}: {}", failure.what));
-        assert_eq!(run.world.hosts[3].stored, 1, "seed {seed}: it lives on");
+        assert_eq!(run.world.hosts[3].stored, 1, "seed {seed}: it keeps its incarnation");
     }
 }

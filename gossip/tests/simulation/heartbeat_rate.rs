@@ -47,7 +47,7 @@ fn victims(world: &World) -> impl Iterator<Item = (World, usize)> {
 }
 
 #[test]
-fn who_only_watches_sends_a_quarter_of_its_heartbeats_and_all_on_bad_links() {
+fn a_node_that_only_watches_sends_a_quarter_of_its_heartbeats_and_all_on_bad_links() {
     let (mut world, all) = (cluster(4 * INTERVAL), sent(&mut cluster(INTERVAL), 10));
     assert!(sent(&mut world, 10) <= all * 28 / 100);
     world.network.rules.push((0, Rule::Loss(0.2)));
@@ -141,7 +141,7 @@ fn heartbeats_that_were_left_out_are_no_silence() {
         world.run_for(Duration::from_millis(820));
         world.unpause(victim);
         world.run_for(20 * INTERVAL);
-        let view = world.view(0).expect("a history");
+        let view = world.view(0).expect("a view");
         assert!(view.gone.is_empty() && view.suspended.is_empty(), "{view:?}");
     }
 }

@@ -171,7 +171,7 @@ fn the_lease_of_an_owner_that_begins_anew_while_nobody_remembers_it_passes_on() 
 /// E4: an announced pause does not count as silence, even for voters that have started since and
 /// never heard the node.
 #[test]
-fn who_has_announced_a_pause_is_not_declared_dead_by_voters_that_start_meanwhile() {
+fn a_node_that_has_announced_a_pause_is_not_declared_dead_by_voters_that_start_meanwhile() {
     for seed in 1..11 {
         let owner = 4;
         let scenario = Scenario::calm(seed, 5, 100).voters(3).with(20, 160, Fault::Lease(owner, 0)).with(
@@ -211,7 +211,7 @@ fn the_lease_of_a_process_that_crashes_again_and_again_becomes_free() {
             world.run_for(std::time::Duration::from_secs(2));
         }
         let granted = |world: &World| {
-            let view = world.view(0).expect("a history");
+            let view = world.view(0).expect("a view");
             view.leases.iter().next().map(|(_, grant)| grant.owner.id.to_string())
         };
         assert_eq!(granted(&world).as_deref(), Some("n5"));

@@ -71,7 +71,7 @@ fn readmitted(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
     lose_disks(&mut world, &lost, &mut rng);
     world.run_for(Duration::from_secs(30));
     all_say(&world, &BTreeSet::new())?;
-    let view = world.view(0).expect("a history");
+    let view = world.view(0).expect("a view");
     let votes = |&host: &usize| view.electorate.votes(&world.hosts[host].disk);
     if (0..voters).all(|host| votes(&host)) { Ok(()) } else { Err(format!("{:?}", view.electorate)) }
 }
@@ -102,7 +102,7 @@ fn voters_that_stay_without_a_vote_are_caught() {
 
 /// A voter that crashes or leaves is silent. No node reports its disk as lost.
 #[test]
-fn who_stops_is_silent_and_its_disk_is_well() {
+fn a_stopped_voter_is_reported_as_silent_and_its_disk_as_intact() {
     for (hosts, leaves) in [(5, false), (5, true), (14, false), (14, true)] {
         let config = config(100).full_mesh_max(8).voters(["n0", "n1", "n2", "n3"]);
         let mut world = cluster(&config, hosts, 1);
@@ -116,7 +116,7 @@ fn who_stops_is_silent_and_its_disk_is_well() {
         for step in 0..100 {
             world.run_for(Duration::from_millis(50));
             for host in (0..hosts).filter(|host| *host != 1) {
-                let votes = world.hosts[host].node.as_ref().and_then(|node| node.votes()).expect("a history");
+                let votes = world.hosts[host].node.as_ref().and_then(|node| node.votes()).expect("a view");
                 let said = |wanted| votes.voters.iter().filter(|(_, condition)| *condition == wanted).count();
                 assert_eq!(
                     said(VoterCondition::DiskFailed),
@@ -147,7 +147,7 @@ fn given_up(seed: u64, left_out: &[usize]) -> Result<(), String> {
     lose_disks(&mut world, &lost, &mut rng);
     world.run_for(Duration::from_secs(20));
     all_say(&world, &lost)?;
-    let votes = world.hosts[3].node.as_ref().and_then(|node| node.votes()).ok_or("no history")?;
+    let votes = world.hosts[3].node.as_ref().and_then(|node| node.votes()).ok_or("no view")?;
     if !votes.is_lost() || votes.may_fail().is_some() || gets_lease(&mut world, 3) {
         return Err(format!("nothing can be decided, and {votes}"));
     }
@@ -167,9 +167,9 @@ fn given_up(seed: u64, left_out: &[usize]) -> Result<(), String> {
         world.config = present;
     }
     world.run_for(Duration::from_secs(15));
-    let view = world.view(3).ok_or("no history begins")?;
+    let view = world.view(3).ok_or("no cluster is bootstrapped")?;
     if view.genesis == votes.genesis || !gets_lease(&mut world, 3) {
-        return Err("it is the old history".to_owned());
+        return Err("it is the old cluster".to_owned());
     }
     all_say(&world, &BTreeSet::new())
 }

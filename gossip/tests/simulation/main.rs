@@ -122,7 +122,7 @@ fn voters_evict_a_dead_node() {
 /// A node that started after an observer's crash has never heard that observer, and so does not
 /// suspect it. Even so, the observer's last opinions do not count.
 #[test]
-fn what_a_dead_node_said_last_counts_for_nobody_who_never_heard_it() {
+fn a_dead_node_s_last_opinions_do_not_count_at_nodes_that_never_heard_it() {
     let restarts = |host| Fault::Crash { host, disk: false };
     let scenario = Scenario::calm(1, 5, 100)
         .with(40, 70, Fault::Net(Rule::Partition(vec![2, 3])))
@@ -204,7 +204,7 @@ fn a_suspension_that_no_observer_can_explain_is_caught() {
     let mut world = run.world;
     let newest = newest_view(&world).epoch;
     let told = (0..24).find(|&host| world.view(host).is_some_and(|view| view.epoch == newest));
-    let told = told.expect("somebody has it");
+    let told = told.expect("some host has it");
     let judged = |world: &World, suspects: Option<Opinion>| {
         let mut checker = SuspectedByObservers::default();
         let (observer, target) = (world.hosts[3].id.clone(), world.hosts[20].id.clone());
@@ -349,7 +349,7 @@ fn broken_quorums_are_caught_by_the_checker_they_are_meant_for() {
         (&decisive(3), &broken::promises_before_writing, &["S9"], "promises before writing"),
         (&rivals, &broken::accepts_everything, &["S1", "S9"], "accepts everything"),
         (&holder_cut_off(3), &broken::stretches_vouchers, &["S4"], "stretches vouchers"),
-        (&one_bad_link, &broken::suspects_everybody, &["S3"], "suspects everybody"),
+        (&one_bad_link, &broken::suspects_everybody, &["S3"], "suspects all nodes"),
         (&contended(3), &broken::invents_decisions, &["S1", "S9"], "invents decisions"),
         (&killed, &broken::certifies_nothing, &["L1, L2"], "certifies nothing"),
         (&asking, &broken::asks_for_nothing, &["L3"], "asks for nothing"),
@@ -374,7 +374,7 @@ fn a_voter_whose_clocks_were_read_too_early_waits_for_the_silence() {
 
 /// The newest view that any host has.
 fn newest_view(world: &World) -> std::sync::Arc<gossip::View> {
-    newest_view_if_any(world).expect("a history has begun")
+    newest_view_if_any(world).expect("the cluster is bootstrapped")
 }
 
 fn newest_view_if_any(world: &World) -> Option<std::sync::Arc<gossip::View>> {
@@ -429,7 +429,7 @@ fn a_voter_that_hears_little_of_its_guests_is_not_silent_to_them() {
 /// While every node is isolated, there is no majority. When the partition heals, no node has been
 /// evicted.
 #[test]
-fn after_everybody_was_alone_nobody_is_dead() {
+fn no_node_is_dead_after_all_were_cut_off_from_each_other() {
     for seed in 1..6 {
         let apart = (0..4).fold(Scenario::calm(seed, 5, 100).voters(5), |scenario, host| {
             scenario.with(100, 180, Fault::Net(Rule::Partition(vec![host])))
@@ -479,7 +479,7 @@ fn who_dies_together_with_all_observers_is_found() {
 /// V1: voters acknowledge a suspended node's heartbeats, only without a voucher. So the node does not look deaf, and is
 /// restored.
 #[test]
-fn who_is_suspended_by_mistake_is_restored() {
+fn a_node_that_is_suspended_by_mistake_is_restored() {
     let mut restored = 0;
     for seed in 1..21 {
         let world = run(&silenced(seed), false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));

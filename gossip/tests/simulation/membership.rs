@@ -58,7 +58,7 @@ fn command<T>(
 }
 
 #[test]
-fn the_first_node_is_ready_alone_and_others_once_they_know_everybody() {
+fn the_first_node_is_ready_alone_and_others_once_they_know_all_members() {
     let mut world = World::new(config(100).build().expect("valid"), 3, 1);
     world.hosts[0].start(0, &world.config.clone(), Vec::new(), 1, &mut Rng::new(1));
     let first = Event::Started { incarnation: gossip::Incarnation::FIRST };
@@ -75,7 +75,7 @@ fn the_first_node_is_ready_alone_and_others_once_they_know_everybody() {
 }
 
 #[test]
-fn a_seed_that_does_not_answer_is_called_for_ever_and_reported() {
+fn a_seed_that_does_not_answer_is_retried_for_ever_and_reported() {
     let mut world = World::new(config(100).build().expect("valid"), 3, 2);
     world.start(1, 1);
     world.drain(1);
@@ -138,7 +138,7 @@ fn electorate(voters: [&str; 3], seed: u64) -> World {
 
 /// The voters record the leave in a view, and no node sends to it any more.
 #[test]
-fn who_does_not_vote_leaves_at_once_and_is_told_nothing_else() {
+fn a_node_that_does_not_vote_leaves_at_once_and_is_told_nothing_else() {
     for seed in 0..10 {
         let mut world = electorate(["n0", "n1", "n2"], seed);
         world.hosts[4].leaving = true;
@@ -155,7 +155,7 @@ fn who_does_not_vote_leaves_at_once_and_is_told_nothing_else() {
 
 /// All its seeds are gone for good. The other voters remember where it was.
 #[test]
-fn a_voter_that_comes_back_and_knows_nobody_is_called_soon() {
+fn a_restarted_voter_that_knows_no_member_is_contacted_soon() {
     for seed in 0..10 {
         let mut world = electorate(["n0", "n3", "n4"], seed);
         (0..3).for_each(|host| world.crash(host));
@@ -180,7 +180,7 @@ fn evicted_nodes_are_contacted_at_their_last_address() {
     world.network.rules.push((0, Rule::Partition(vec![3, 4])));
     world.run_for(Duration::from_secs(20));
     for host in [3, 4] {
-        assert!(world.view(0).expect("a history").gone.contains(&world.hosts[host].id), "n{host} is dead");
+        assert!(world.view(0).expect("a view").gone.contains(&world.hosts[host].id), "n{host} is dead");
     }
     for host in 0..3 {
         world.relocate(host, SocketAddr::from(([10, 9, 0, host as u8], 7000)));
@@ -222,7 +222,7 @@ fn a_disk_that_goes_back_in_time_is_another_disk() {
         world.crash(4);
         world.run_for(if buried { Duration::from_secs(30) } else { Duration::from_millis(100) });
         let gone = |host: usize, world: &World| {
-            let view = world.view(host).expect("a history").clone();
+            let view = world.view(host).expect("a view").clone();
             view.gone.get(&world.hosts[4].id).map(|gone| gone.incarnation.get())
         };
         assert_eq!(gone(0, &world), Some(if buried { 3 } else { 2 }));
@@ -254,15 +254,15 @@ fn a_disk_that_goes_back_in_time_is_another_disk() {
         world.run_for(Duration::from_secs(10));
         let identity = world.hosts[4].node.as_ref().expect("it runs").identity().clone();
         assert!(identity.incarnation.get() > 3 && identity.storage != backup.2, "{identity:?}");
-        assert!(!world.view(0).expect("a history").electorate.votes(&identity.storage));
+        assert!(!world.view(0).expect("a view").electorate.votes(&identity.storage));
         assert_well(&world);
     }
 }
 
 /// How many datagrams a host sends in reply when another host sends it this record.
 fn answers(world: &mut World, host: usize, by: usize, record: &Record) -> usize {
-    let to = world.hosts[host].node.as_ref().expect("it runs").identity().life().tag();
-    let from = world.hosts[by].node.as_ref().expect("it runs").identity().life();
+    let to = world.hosts[host].node.as_ref().expect("it runs").identity().instance_id().tag();
+    let from = world.hosts[by].node.as_ref().expect("it runs").identity().instance_id();
     let frame = Frame { from, to, reads: Minor::OURS, head: Head::Delta };
     let bytes = encoded(&world.config, &frame, &[Item::Record(Arc::new(record.clone()))]);
     let addr = world.hosts[by].addr;
@@ -278,14 +278,14 @@ fn answers(world: &mut World, host: usize, by: usize, record: &Record) -> usize 
 /// Otherwise two nodes that both know that an incarnation has ended would reply to each other for
 /// ever.
 #[test]
-fn who_believes_in_a_node_that_left_is_told_and_who_does_not_is_not() {
+fn only_nodes_that_still_list_a_member_are_told_of_its_leave() {
     let mut world = cluster(3, 5);
     let mut record = Record::clone(world.hosts[1].node.as_ref().expect("it runs").record());
     command(&mut world, 1, |node, now| node.leave(now)).expect("it runs");
     world.run_for(Duration::from_secs(1));
     assert_eq!(answers(&mut world, 0, 2, &record), 1, "an old record");
     record.status = Status::Left;
-    assert_eq!(answers(&mut world, 0, 2, &record), 0, "an old farewell");
+    assert_eq!(answers(&mut world, 0, 2, &record), 0, "an old leave message");
 }
 
 #[test]
@@ -371,7 +371,7 @@ fn a_node_that_moves_is_followed_whether_it_says_so_or_not() {
 }
 
 #[test]
-fn metadata_reaches_everybody_and_its_limits_are_clear() {
+fn metadata_reaches_all_nodes_and_its_limits_are_clear() {
     let mut world = cluster(12, 8);
     assert_eq!(command(&mut world, 5, |node, now| node.set_metadata(now, "role", "db")), Ok(true));
     assert_eq!(command(&mut world, 5, |node, now| node.set_metadata(now, "role", "db")), Ok(false));
@@ -452,7 +452,7 @@ fn the_first_node_learns_its_address_too() {
 }
 
 #[test]
-fn everybody_may_restart_at_once() {
+fn all_nodes_may_restart_at_once() {
     let mut world = cluster(12, 14);
     for host in 0..12 {
         world.crash(host);

@@ -51,5 +51,5 @@ fn nobody_is_dead_because_those_who_watched_it_were_cut_off_for_a_moment() {
             suspensions += usize::from(decided);
         }
     }
-    assert!(suspensions > 25, "{suspensions}: in most of the partitions somebody was suspended");
+    assert!(suspensions > 25, "{suspensions}: in most of the partitions a node was suspended");
 }

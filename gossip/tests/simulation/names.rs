@@ -42,13 +42,13 @@ fn copied(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
     let mut world = cluster(&mut rng);
     mutation(&mut world);
     let (copy, victim) = (world.hosts.len() - 1, rng.index(world.hosts.len() - 1));
-    let (id, life) = (world.hosts[victim].id.clone(), world.hosts[victim].starts);
+    let (id, starts) = (world.hosts[victim].id.clone(), world.hosts[victim].starts);
     world.hosts[copy].id = id.clone();
     let boot = world.hosts[victim].node.as_ref().map(|node| node.identity().boot);
     world.start(copy, 1 + rng.between(0, 3));
     world.drain(copy);
     let said = events(&mut world, 40 * SECOND);
-    if !world.hosts[victim].is_up() || world.hosts[victim].starts != life {
+    if !world.hosts[victim].is_up() || world.hosts[victim].starts != starts {
         return Err(format!("the running {id} has not gone on as it was"));
     }
     for host in (0..copy).filter(|&host| world.hosts[host].is_up()) {
@@ -170,7 +170,7 @@ fn two_clusters(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
     }
     world.run_for(Duration::from_secs(15));
     let genesis = |world: &World, host: usize| world.view(host).map(|view| view.genesis);
-    assert!(genesis(&world, 0).is_some() && genesis(&world, both - 1).is_some(), "both have a history");
+    assert!(genesis(&world, 0).is_some() && genesis(&world, both - 1).is_some(), "both have a cluster id");
     mutation(&mut world);
     // Some nodes are given the other cluster's seeds.
     for _ in 0..1 + rng.index(3) {

@@ -43,14 +43,14 @@ fn nobody_is_dead_because_three_parts_meet_again() {
         }
         dead += gone;
     }
-    assert_eq!(dead, 0, "nobody has crashed");
+    assert_eq!(dead, 0, "no node has crashed");
 }
 
 /// A node that was often suspected lately has to deliver up to 32 heartbeats before it is trusted,
 /// which takes longer than ten intervals. But it is heard, so no voter counts it as silent
 /// meanwhile (D4).
 #[test]
-fn nobody_is_suspended_because_three_parts_meet_for_the_eighth_time() {
+fn no_node_is_suspended_because_three_parts_meet_for_the_eighth_time() {
     for seed in 1..=apart_seeds() {
         let often = (0..8).fold(Scenario::calm(seed, 20, 100).voters(5), |scenario, time| {
             three_parts(scenario, 60 + 90 * time, 90 + 90 * time)
@@ -62,7 +62,7 @@ fn nobody_is_suspended_because_three_parts_meet_for_the_eighth_time() {
             let at_ms = run.world.now * 1000 / SECOND;
             assert!(view.suspended.is_empty(), "seed {seed}: {:?} at {at_ms} ms", view.suspended);
         }
-        assert_eq!(crate::newest_view(&run.world).gone.len(), 0, "seed {seed}: nobody has crashed");
+        assert_eq!(crate::newest_view(&run.world).gone.len(), 0, "seed {seed}: no node has crashed");
     }
 }
 
@@ -84,7 +84,7 @@ fn nobody_is_dead_because_one_that_meets_the_others_is_new() {
             let view = crate::newest_view(&run_until(&scenario, 130 * SECOND).world);
             let killed = gossip::NodeId::new("n4").expect("a name");
             let others = view.gone.iter().filter(|(node, _)| **node != killed).count();
-            assert_eq!(others, 0, "seed {seed}, restarts: {restarts}: nobody else has crashed");
+            assert_eq!(others, 0, "seed {seed}, restarts: {restarts}: no other node has crashed");
         }
     }
 }
@@ -93,7 +93,7 @@ fn nobody_is_dead_because_one_that_meets_the_others_is_new() {
 /// eviction follows soon after the link recovers, even if it has recovered before and does not stay
 /// up for long.
 #[test]
-fn who_crashed_is_dead_soon_after_the_others_meet_though_not_for_long() {
+fn a_node_that_crashed_is_dead_soon_after_the_others_meet_though_not_for_long() {
     for seed in 1..=10 {
         let cut = |scenario: Scenario, outage: u64| {
             let (from, until) = (100 + 90 * outage, 160 + 90 * outage);

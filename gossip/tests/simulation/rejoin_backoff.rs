@@ -20,7 +20,7 @@ fn cluster(hosts: usize, large: bool, waits: bool, seed: u64) -> World {
 
 /// For an hour, one node hears the others but is hardly heard itself. Returns how many incarnations
 /// it has had, and whether it is healthy five minutes after the fault ends.
-fn lives(seed: u64, large: bool, waits: bool) -> (u64, bool) {
+fn incarnations(seed: u64, large: bool, waits: bool) -> (u64, bool) {
     let mut rng = Rng::new(seed);
     let hosts = if large { 12 } else { 5 + rng.index(3) };
     let mut world = cluster(hosts, large, waits, seed);
@@ -30,18 +30,21 @@ fn lives(seed: u64, large: bool, waits: bool) -> (u64, bool) {
     let deaf = (0..hosts).filter(|&host| host != lonely && host != hears && (large || host < 3));
     world.network.rules.push((0, Rule::OneWay(vec![lonely], deaf.collect())));
     world.run_for(Duration::from_secs(3600));
-    let lives = world.hosts[lonely].starts;
+    let incarnations = world.hosts[lonely].starts;
     world.network.rules.clear();
     world.run_for(Duration::from_secs(310));
-    (lives, gossip_sim::check::converged(&world).is_ok())
+    (incarnations, gossip_sim::check::converged(&world).is_ok())
 }
 
 #[test]
 fn a_node_that_hardly_anybody_hears_does_not_come_and_go_all_the_time() {
     for (seed, large) in [(1, false), (2, false), (3, false), (1, true), (2, true)] {
-        let (waiting, well) = lives(seed, large, true);
-        println!("{waiting} lives in an hour");
-        assert!(waiting <= 25 && well, "seed {seed}: {waiting} lives, and well again: {well}");
+        let (waiting, recovered) = incarnations(seed, large, true);
+        println!("{waiting} incarnations in an hour");
+        assert!(
+            waiting <= 25 && recovered,
+            "seed {seed}: {waiting} incarnations, and recovered again: {recovered}"
+        );
     }
 }
 
@@ -49,8 +52,8 @@ fn a_node_that_hardly_anybody_hears_does_not_come_and_go_all_the_time() {
 #[test]
 fn a_node_that_comes_back_at_once_is_caught() {
     for (seed, large) in [(1, false), (2, true)] {
-        let (hasty, _) = lives(seed, large, false);
-        assert!(hasty > 100, "{hasty} lives");
+        let (hasty, _) = incarnations(seed, large, false);
+        assert!(hasty > 100, "{hasty} incarnations");
     }
 }
 

@@ -33,7 +33,7 @@ fn restore_snapshot(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
     let before = world.hosts[host].starts;
     let said = world.restore_snapshot(snapshot);
     let ended = |event: &Event| matches!(event, Event::Refused { reason: Refusal::Rewound { .. }, .. });
-    assert!(!said.iter().any(ended), "nobody has spoken to it yet");
+    assert!(!said.iter().any(ended), "no node has sent it anything yet");
     world.run_for(Duration::from_secs(20));
 
     let own = world.hosts[host].node.as_ref().map(|node| node.identity().clone());
@@ -43,8 +43,8 @@ fn restore_snapshot(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
     for other in (0..hosts).filter(|&other| other != host) {
         let node = world.hosts[other].node.as_ref().ok_or(format!("n{other} has ended"))?;
         let known = node.member(&world.hosts[host].id);
-        let life = known.as_ref().map(|member| member.record.identity.clone());
-        if life != own || known.and_then(|member| member.opinion) != Some(Opinion::Trust) {
+        let identity = known.as_ref().map(|member| member.record.identity.clone());
+        if identity != own || known.and_then(|member| member.opinion) != Some(Opinion::Trust) {
             return Err(format!("n{other} does not trust n{host}"));
         }
     }

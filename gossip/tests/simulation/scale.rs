@@ -120,14 +120,14 @@ fn when_half_of_a_hundred_crash_together_the_others_hold_together() {
 /// replace them have never heard the crashed nodes, and cannot suspect them. But they report that,
 /// which is enough for the voters to start a suspicion round and probe those nodes themselves.
 #[test]
-fn who_dies_with_its_neighbourhood_is_put_on_record() {
+fn a_node_that_dies_with_its_neighbours_gets_a_tombstone() {
     let mut world = acquainted_by(config(100).full_mesh_max(8).rings(2), 120, 1, &mut |_, _| ());
     world.run_for(Duration::from_secs(20));
     for index in (0..120).filter(|index| index % 6 != 0 && *index > 4) {
         world.crash(index);
     }
     world.run_for(Duration::from_secs(60));
-    let view = world.view(0).expect("a history");
+    let view = world.view(0).expect("a view");
     let dead = world.hosts[..120].iter().filter(|host| host.node.is_none());
     let listed: Vec<&NodeId> = dead.map(|host| &host.id).filter(|id| view.gone.get(id).is_none()).collect();
     assert!(listed.is_empty(), "not on record: {listed:?}");

@@ -140,8 +140,14 @@ fn state_does_not_push_other_datagrams_out_of_the_replay_window() {
         sealed
     };
     let mut buf = [0; DATAGRAM_MAX];
-    let len = gossip::wire::Encoder::new(&world.config, &mut buf, from.life(), to.life().tag(), &Head::Who)
-        .finish();
+    let len = gossip::wire::Encoder::new(
+        &world.config,
+        &mut buf,
+        from.instance_id(),
+        to.instance_id().tag(),
+        &Head::Who,
+    )
+    .finish();
     let mut delayed = seal(&buf[..len]);
     for mut bulk in (0..1100).map(|_| seal(&pull)) {
         assert!(receiver.open(&mut bulk.clone()).is_ok());

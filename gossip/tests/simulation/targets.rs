@@ -153,7 +153,7 @@ fn random_loss_makes_no_lasting_suspicion() {
 }
 
 #[test]
-fn a_node_stopped_for_five_seconds_accuses_nobody() {
+fn a_node_stopped_for_five_seconds_suspects_no_other() {
     for seed in 0..10 {
         let mut world = cluster(200 + seed, 10);
         world.pause(3);
@@ -168,7 +168,7 @@ fn a_node_stopped_for_five_seconds_accuses_nobody() {
 }
 
 #[test]
-fn a_node_that_dies_in_a_storm_nobody_had_seen_is_suspected_in_bounded_time() {
+fn a_node_that_dies_in_an_unprecedented_storm_is_suspected_in_bounded_time() {
     let mut world = cluster(300, 20);
     world.network.rules.push((0, Rule::Jitter(200 * MS)));
     world.run_for(Duration::from_secs(2));
@@ -211,7 +211,7 @@ fn the_economy_profile_notices_within_three_seconds_and_spends_little() {
 }
 
 #[test]
-fn the_economy_profile_declares_nobody_dead_under_loss() {
+fn the_economy_profile_declares_no_node_dead_under_loss() {
     for seed in 0..5 {
         let mut world = thrifty(200 + seed);
         world.network.rules.push((0, Rule::Loss(0.3)));

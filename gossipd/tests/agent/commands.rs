@@ -46,7 +46,7 @@ fn three_agents_are_asked_changed_and_left() {
     assert_eq!(n3.ask(&["leave"]), "n3 has left\n");
     assert!(n3.process.wait().expect("it ends").success());
     n1.ask(&["wait", "gone", "n3", "--timeout", "60s"]);
-    // Its farewell may be here before the decision.
+    // Its leave message may arrive before the decision.
     assert!(lines.any(|line| line.contains("n3, incarnation 1: left (view")));
     assert!(n1.ask(&["why", "n3"]).starts_with("n3 is left, as the voters have decided in view"));
     let pid = rustix::process::Pid::from_child(&n1.process);
@@ -90,7 +90,7 @@ fn scripts_can_tell_what_went_wrong_by_the_status() {
         gossipd().args(["--socket", "/nonexistent", "members"]).output().expect("gossipd can be started");
     assert_eq!(nobody.status.code(), Some(69));
     assert!(String::from_utf8_lossy(&nobody.stderr).contains("no agent answers at /nonexistent: start one"));
-    // Whoever reads only the first line gets no complaint.
+    // A reader that stops after the first line causes no error message.
     let mut watch = agent.command(&["watch", "--all"]);
     let mut watch =
         watch.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("gossipd can be started");

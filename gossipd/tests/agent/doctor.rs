@@ -38,9 +38,8 @@ fn the_doctor_tells_why_a_seed_does_not_help() {
     let first = Agent::start("n1", None, &["--voters", "n1"]);
     let sealed = Agent::start("n1", None, &keys);
     let silent = UdpSocket::bind("127.0.0.1:0").expect("a socket");
-    let closed = UdpSocket::bind("127.0.0.1:0")
-        .and_then(|socket| socket.local_addr())
-        .expect("a port that nobody has");
+    let closed =
+        UdpSocket::bind("127.0.0.1:0").and_then(|socket| socket.local_addr()).expect("an unused port");
     let other = Agent::launch("elsewhere", None, &["--cluster", "other"]);
     other.ask(&["wait", "ready", "--timeout", "60s"]);
     let silent_addr = silent.local_addr().expect("an address");
@@ -58,7 +57,7 @@ fn the_doctor_tells_why_a_seed_does_not_help() {
     assert!(says("wrong", &closed.to_string(), "nobody listens"), "{seeds:?}");
     assert!(says("wrong", &sealed.addr(), "does not answer"), "{seeds:?}");
     assert!(says("wrong", &other.addr(), "belongs to a cluster with another name"), "{seeds:?}");
-    assert_eq!(first.get("/v1/members")["members"].as_array().map(Vec::len), Some(2), "nobody was let in");
+    assert_eq!(first.get("/v1/members")["members"].as_array().map(Vec::len), Some(2), "no node was admitted");
     let voters = found.about("voters");
     assert!(voters.len() == 1 && voters[0].starts_with("note: there is one only"), "{voters:?}");
 

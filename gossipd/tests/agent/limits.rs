@@ -1,4 +1,4 @@
-//! Requests that go too far are refused at once, and say what was wrong. A hundred readers hold up nobody.
+//! Requests that go too far are refused at once, and say what was wrong. A hundred readers do not delay other requests.
 
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::TcpStream;

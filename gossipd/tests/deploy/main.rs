@@ -55,15 +55,15 @@ fn pods(Pods { names, service, container, .. }: &Pods, dir: &Path, ring: &Path) 
     names.iter().map(pod).collect()
 }
 
-/// The histories that these pods follow, once all are in quorum.
-fn histories(net: &Net, pods: &[Pod]) -> BTreeSet<String> {
-    let history = |pod: &Pod| {
+/// The cluster ids of these pods, once all are in quorum.
+fn cluster_ids(net: &Net, pods: &[Pod]) -> BTreeSet<String> {
+    let cluster_id = |pod: &Pod| {
         pod.ask(&["wait", "quorum", "--timeout", "20s"]);
         let metrics = pod.get(net, "/metrics");
         let line = metrics.lines().find(|line| line.starts_with("gossip_view_info"));
-        line.unwrap_or_else(|| panic!("{} knows no history: {metrics}", pod.name)).to_owned()
+        line.unwrap_or_else(|| panic!("{} knows no cluster id: {metrics}", pod.name)).to_owned()
     };
-    pods.iter().map(history).collect()
+    pods.iter().map(cluster_id).collect()
 }
 
 /// A command that works under a lease, in the service next to a member.
@@ -96,7 +96,7 @@ impl Drop for Worker {
     }
 }
 
-/// Starts the voters in any order, and a member beside a service. Then everybody dies and comes back with another address.
+/// Starts the voters in any order, and a member beside a service. Then all of them are killed and restart with another address.
 fn found_and_move(net: &mut Net, dir: &Path, ring: &Path) -> (Vec<Pod>, Vec<Pod>) {
     let (voters, sidecar) = (manifest::kubernetes(VOTERS), manifest::kubernetes(SIDECAR));
     let (mut voters, mut web) = (pods(&voters, dir, ring), pods(&sidecar, dir, ring));
@@ -111,17 +111,17 @@ fn found_and_move(net: &mut Net, dir: &Path, ring: &Path) -> (Vec<Pod>, Vec<Pod>
     for pod in voters.iter().chain(&web) {
         pod.await_ready(net);
     }
-    let history = histories(net, &voters);
-    assert_eq!(history.len(), 1);
-    assert_eq!(histories(net, &web), history);
+    let first = cluster_ids(net, &voters);
+    assert_eq!(first.len(), 1);
+    assert_eq!(cluster_ids(net, &web), first);
 
     let mut all: Vec<&mut Pod> = voters.iter_mut().chain(&mut web).collect();
     all.iter_mut().for_each(|pod| pod.kill());
     all.iter_mut().for_each(|pod| pod.place(net));
     all.iter_mut().for_each(|pod| pod.start(net));
     all.iter_mut().for_each(|pod| pod.await_ready(net));
-    assert_eq!(histories(net, &voters), history, "a second history was founded");
-    assert_eq!(histories(net, &web), history);
+    assert_eq!(cluster_ids(net, &voters), first, "a second cluster was bootstrapped");
+    assert_eq!(cluster_ids(net, &web), first);
     (voters, web)
 }
 
@@ -187,7 +187,7 @@ fn systemd_finds_nothing_wrong_with_the_unit() {
     for check in [&["verify"][..], &["security", "--offline=true", "--threshold=20"]] {
         let Ok(output) = Command::new("systemd-analyze").args(check).arg(&unit).output() else {
             // Not with a macro, whose output tests capture.
-            _ = std::io::stderr().write_all(b"\nSKIPPED: nobody has checked the unit. Install systemd.\n");
+            _ = std::io::stderr().write_all(b"\nSKIPPED: the unit was not checked. Install systemd.\n");
             return;
         };
         assert!(output.status.success() && output.stderr.is_empty(), "{check:?}: {output:?}");

@@ -43,7 +43,7 @@ impl Net {
         Self { prefix: Some(prefix), part: [10, 77, 1], last: 0, names: BTreeMap::new() }
     }
 
-    /// Gives a pod an address that nobody has had, and has these names lead there. Its old one is gone.
+    /// Gives a pod an unused address, and makes these names resolve to it. Its old one is gone.
     pub(crate) fn place(&mut self, pod: &str, old: Option<IpAddr>, names: &[String]) -> IpAddr {
         self.last += 1;
         let [a, b, c] = self.part;

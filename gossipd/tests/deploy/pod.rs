@@ -13,7 +13,7 @@ use crate::manifest::{Container, Source};
 use crate::net::Net;
 
 /// How long anything may take, on a busy machine.
-const PATIENCE: Duration = Duration::from_secs(40);
+const TIMEOUT: Duration = Duration::from_secs(40);
 pub(crate) const PROGRAM: &str = env!("CARGO_BIN_EXE_gossipd");
 
 #[derive(Debug)]
@@ -125,14 +125,9 @@ impl Pod {
 
     /// Waits until its engine would take it for ready: Kubernetes by its probe, Docker by its check.
     pub(crate) fn await_ready(&self, net: &Net) {
-        let until = Instant::now() + PATIENCE;
+        let until = Instant::now() + TIMEOUT;
         while !self.is_ready(net) {
-            assert!(
-                Instant::now() < until,
-                "{} is not ready within {PATIENCE:?}:\n{}",
-                self.name,
-                self.log()
-            );
+            assert!(Instant::now() < until, "{} is not ready within {TIMEOUT:?}:\n{}", self.name, self.log());
             sleep(Duration::from_millis(50));
         }
     }
@@ -145,7 +140,7 @@ impl Pod {
         self.exec(&check).stderr(Stdio::null()).stdout(Stdio::null()).status().unwrap().success()
     }
 
-    /// What it answers over HTTP, to somebody where it is. Nothing if nobody listens.
+    /// Its HTTP response to a client in its own network namespace. Nothing if it does not listen.
     pub(crate) fn get(&self, net: &Net, path: &str) -> String {
         let addr = self.addr.expect("it has a place");
         let script = format!(
@@ -159,7 +154,7 @@ impl Pod {
     /// Ends it as an engine does, and waits until it has gone.
     pub(crate) fn stop(&mut self) {
         self.signal(Signal::TERM);
-        let (process, until) = (self.process.as_mut().unwrap(), Instant::now() + PATIENCE);
+        let (process, until) = (self.process.as_mut().unwrap(), Instant::now() + TIMEOUT);
         while process.try_wait().unwrap().is_none() {
             assert!(Instant::now() < until, "{} does not end", self.name);
             sleep(Duration::from_millis(20));

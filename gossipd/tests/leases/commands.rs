@@ -102,7 +102,7 @@ async fn programs_of_one_host_take_turns_and_give_a_lease_back_when_asked() {
 }
 
 #[tokio::test]
-async fn who_waits_for_a_lease_survives_a_new_start_of_the_agent() {
+async fn a_command_that_waits_for_a_lease_survives_a_restart_of_the_agent() {
     let mut agent = Agent::start().await;
     let holder = Process::start(&mut agent.lease(&["hold", "a", "--", "sleep", "60"]));
     soon("the grant", async || (status(&run(&mut agent.lease(&["check", "a"]))) == 0).then_some(())).await;

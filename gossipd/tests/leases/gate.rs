@@ -54,7 +54,7 @@ impl Storage {
     fn serve(&self, writer: &UnixStream) {
         for line in BufReader::new(writer).lines().map_while(Result::ok) {
             let (genesis, token) = line.split_once(' ').expect("two words");
-            let genesis = u64::from_str_radix(genesis, 16).expect("a history");
+            let genesis = u64::from_str_radix(genesis, 16).expect("a cluster id");
             self.write(genesis, token.parse().expect("a token"));
             if (&*writer).write_all(b"\n").is_err() {
                 return;
@@ -72,6 +72,6 @@ impl Storage {
     }
 
     pub(crate) fn seen(&self) -> MutexGuard<'_, Seen> {
-        self.seen.lock().expect("nobody has panicked")
+        self.seen.lock().expect("no thread has panicked")
     }
 }

@@ -59,7 +59,7 @@ async fn a_lease_lasts_as_long_as_its_connection_and_what_was_promised() {
     assert!(lease["good_for"].as_f64().is_some_and(|good_for| good_for > 0.0 && good_for <= 1.0), "{lease}");
     assert_eq!(read(socket, "POST /v1/leases/orders/leader?wait=0").1["error"], "late");
 
-    // A word that somebody else has made up gives nothing back.
+    // An id that another client has guessed releases nothing.
     assert_eq!(read(socket, "DELETE /v1/leases/orders/leader?id=another").0, 200);
     assert_eq!(read(socket, "GET /v1/leases/orders/leader").1["token"], grant["token"]);
     // Who wants it back has to ask.

@@ -32,7 +32,7 @@ fn is_there(program: &str) -> bool {
     let found = Command::new("which").arg(program).stdout(Stdio::null()).stderr(Stdio::null()).status();
     let found = found.expect("`which` is there").success();
     if !found {
-        // Past the test's own output, or nobody would see it.
+        // The test harness would hide `eprintln!`.
         _ = writeln!(
             std::io::stderr(),
             "\nSKIPPED: there is no {program}, so the leader in its language was not tried\n"

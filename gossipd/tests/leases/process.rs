@@ -16,7 +16,7 @@ use crate::cluster::soon;
 pub(crate) struct Process(Child);
 
 impl Process {
-    /// Starts a process whose output nobody reads.
+    /// Starts a process whose output is not read.
     pub(crate) fn start(command: &mut Command) -> Self {
         let command = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
         Self(command.spawn().expect("it can be started"))

@@ -88,7 +88,7 @@ impl Failure {
 }
 
 /// Plays a round, and returns how long the old holder had been silent when the next one was granted the lease. `None` if it was not
-/// silent, as nobody was left who could end it.
+/// silent, because no process was left that could end it.
 #[tokio::main(flavor = "current_thread")]
 pub(crate) async fn play(failure: Failure) -> Option<Duration> {
     let mut cluster = Cluster::start(1).await;
@@ -96,7 +96,7 @@ pub(crate) async fn play(failure: Failure) -> Option<Duration> {
     let genesis = next.genesis().await.expect("it runs").0;
     let storage = Storage::open(cluster.dir.path(), genesis);
 
-    // If both guards are killed in the same moment, the kernel ends the command, and nobody what it has started.
+    // If both guards are killed in the same moment, the kernel ends the command, but not the processes that it has started.
     let alone = failure == Failure::BothGuardsKilled;
     let hold = || {
         let mut guard = gossipd(&socket);
@@ -108,7 +108,7 @@ pub(crate) async fn play(failure: Failure) -> Option<Duration> {
     let writers = if alone { 1 } else { 2 };
     soon("the first writes", async || {
         if guard.has_ended() {
-            // A host that is busy enough loses the lease before anybody writes.
+            // A host that is busy enough loses the lease before any command writes.
             guard = hold();
         }
         let seen = storage.seen();

@@ -29,7 +29,7 @@ fn on_terminal(mut command: Command) -> (File, Child) {
 #[tokio::test]
 async fn a_command_reads_from_its_terminal_and_is_interrupted_once() {
     let agent = Agent::start().await;
-    // The tests themselves may run where nobody can be interrupted.
+    // The tests themselves may run with SIGINT ignored.
     let mut command = Command::new("env");
     command.args([
         "--default-signal=INT",

@@ -7,12 +7,12 @@ use std::time::Duration;
 use serde_json::Value;
 
 /// Starting a browser may take a while.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Asks the driver at this port of 127.0.0.1.
 pub(crate) fn call(port: u16, method: &str, path: &str, body: &Value) -> Value {
     let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).expect("chromedriver runs");
-    stream.set_read_timeout(Some(PATIENCE)).expect("a socket has a time-out");
+    stream.set_read_timeout(Some(TIMEOUT)).expect("a socket has a timeout");
     let body = if body.is_null() { String::new() } else { body.to_string() };
     let length = body.len();
     let head = format!(

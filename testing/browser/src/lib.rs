@@ -14,7 +14,7 @@ use base64ct::{Base64, Encoding as _};
 use serde_json::{Value, json};
 
 /// How long a page may take to show something, on a busy machine.
-const PATIENCE: Duration = Duration::from_secs(30);
+const TIMEOUT: Duration = Duration::from_secs(30);
 const LOOK_EVERY: Duration = Duration::from_millis(50);
 
 /// The key that moves the focus on.
@@ -91,10 +91,10 @@ impl Browser {
 
     /// Waits until an expression is true in the page.
     pub fn wait_until(&self, expression: &str) {
-        let until = Instant::now() + PATIENCE;
+        let until = Instant::now() + TIMEOUT;
         while self.run(&format!("return Boolean({expression})")) != true {
             let text = || self.run("return document.body.innerText");
-            assert!(Instant::now() < until, "not within {PATIENCE:?}: {expression}\nThe page:\n{}", text());
+            assert!(Instant::now() < until, "not within {TIMEOUT:?}: {expression}\nThe page:\n{}", text());
             thread::sleep(LOOK_EVERY);
         }
     }

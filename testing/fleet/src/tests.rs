@@ -43,7 +43,7 @@ fn a_process_is_told_and_heard_until_it_ends() {
 }
 
 #[test]
-fn a_paused_process_says_nothing_and_holds_up_nobody_who_tells_it_much() {
+fn a_paused_process_writes_nothing_and_does_not_block_its_caller() {
     let mut fleet = Fleet::new(1);
     fleet.start(0, shell("while read a; do echo $a; done")).unwrap();
     fleet.pause(0).unwrap();
@@ -59,7 +59,7 @@ fn a_paused_process_says_nothing_and_holds_up_nobody_who_tells_it_much() {
 }
 
 #[test]
-fn who_is_killed_is_not_taken_for_its_successor() {
+fn a_process_that_is_killed_is_not_taken_for_its_successor() {
     let mut fleet = Fleet::new(1);
     fleet.start(0, shell("echo one; echo two; exec sleep 1000")).unwrap();
     assert_eq!(next(&mut fleet), (0, line("one")));
@@ -84,7 +84,7 @@ fn none_is_left_behind() {
 }
 
 #[test]
-fn who_does_not_end_in_time_is_killed() {
+fn a_process_that_does_not_end_in_time_is_killed() {
     let mut fleet = Fleet::new(2);
     fleet.start(0, shell("read a")).unwrap();
     fleet.start(1, shell("exec sleep 1000")).unwrap();

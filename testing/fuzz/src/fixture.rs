@@ -9,7 +9,7 @@ use gossip::core::quorum::{
 };
 use gossip::core::register::Ballots;
 use gossip::core::{Node, Setup};
-use gossip::wire::{Ballot, Life, Round};
+use gossip::wire::{Ballot, InstanceId, Round};
 use gossip::{
     BootId, Config, Identity, Incarnation, Metadata, NodeId, Now, Record, Status, StorageId, Version,
 };
@@ -62,8 +62,8 @@ pub fn record(number: u8) -> Arc<Record> {
     })
 }
 
-pub fn life(number: u8) -> Life {
-    record(number).identity.life()
+pub fn life(number: u8) -> InstanceId {
+    record(number).identity.instance_id()
 }
 
 /// The nodes below this number are the initial voters.

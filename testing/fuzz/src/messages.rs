@@ -7,7 +7,7 @@ use std::fmt::Debug;
 use std::iter;
 use std::time::Duration;
 
-use gossip::core::quorum::{Delta, Denial, Envelope, Epoch, Message, Names, Subject, VouchFor, Wish};
+use gossip::core::quorum::{Delta, Denial, Envelope, Epoch, Message, Names, RequestKind, Subject, VouchFor};
 use gossip::wire::{Bytes, RegisterMessage};
 use gossip::{Incarnation, Opinion};
 
@@ -76,8 +76,8 @@ pub fn after(message: &Message) -> Option<Message> {
             let (len, part) = (whole.len() as u32, Bytes::of(&whole));
             Message::Snapshot { epoch: view.epoch, hash: view.hash(), len, at: 0, part }
         }
-        Message::Snapshot { .. } => requested(Wish::Acquire { lease: id(1) }),
-        Message::Request { wish, .. } => match after_wish(wish) {
+        Message::Snapshot { .. } => requested(RequestKind::Acquire { lease: id(1) }),
+        Message::Request { wish, .. } => match after_request_kind(wish) {
             Some(wish) => requested(wish),
             None => Message::Denied { number: 3, reason: Denial::Full },
         },
@@ -123,14 +123,18 @@ pub fn after_delta(delta: &Delta) -> Option<Delta> {
     })
 }
 
-pub fn after_wish(wish: &Wish) -> Option<Wish> {
+pub fn after_request_kind(wish: &RequestKind) -> Option<RequestKind> {
     Some(match wish {
-        Wish::Acquire { lease } => Wish::Release { lease: lease.clone(), token: Epoch::GENESIS.next() },
-        Wish::Release { .. } => Wish::Leave,
-        Wish::Leave => Wish::Change { voters: names(), since: Epoch::GENESIS },
-        Wish::Change { .. } => Wish::SetVouch { length: VouchFor::clamped(Duration::from_secs(2)) },
-        Wish::SetVouch { .. } => Wish::Unseal { since: Epoch::GENESIS },
-        Wish::Unseal { .. } => return None,
+        RequestKind::Acquire { lease } => {
+            RequestKind::Release { lease: lease.clone(), token: Epoch::GENESIS.next() }
+        }
+        RequestKind::Release { .. } => RequestKind::Leave,
+        RequestKind::Leave => RequestKind::Change { voters: names(), since: Epoch::GENESIS },
+        RequestKind::Change { .. } => {
+            RequestKind::SetVouch { length: VouchFor::clamped(Duration::from_secs(2)) }
+        }
+        RequestKind::SetVouch { .. } => RequestKind::Unseal { since: Epoch::GENESIS },
+        RequestKind::Unseal { .. } => return None,
     })
 }
 
@@ -151,7 +155,7 @@ pub fn registered(message: RegisterMessage) -> Message {
     Message::Register { base: view.epoch, hash: view.hash(), message }
 }
 
-pub fn requested(wish: Wish) -> Message {
+pub fn requested(wish: RequestKind) -> Message {
     Message::Request { owner: owner(), number: 3, wish }
 }
 

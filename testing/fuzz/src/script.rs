@@ -11,7 +11,7 @@ use allocation_counter::measure;
 use gossip::core::Node;
 use gossip::core::quorum::{Load, Message, View};
 use gossip::state::Batch;
-use gossip::wire::{self, Head, Life, Tag, reseal};
+use gossip::wire::{self, Head, InstanceId, Tag, reseal};
 use gossip::{Counters, DATAGRAM_MAX, NodeId, Now};
 
 use super::fixture::{self, Disk, EVENTS_MAX, MEMBERS_MAX, addr, config};
@@ -198,9 +198,9 @@ impl Driver {
 
     /// Corrects the checksum and the receiver, since a node without storage has a different instance id than in the samples.
     fn deliver(&mut self, now: Now, sender: u8, mut datagram: Vec<u8>) {
-        let tag = |life: Life| life.tag().0.to_le_bytes();
+        let tag = |instance: InstanceId| instance.tag().0.to_le_bytes();
         if let Some(to) = datagram.get_mut(16..20).filter(|to| **to == tag(fixture::life(0))) {
-            to.copy_from_slice(&tag(self.node.identity().life()));
+            to.copy_from_slice(&tag(self.node.identity().instance_id()));
         }
         reseal(&config(), &mut datagram);
         self.node.handle_datagram(now, addr(sender), &datagram);

@@ -30,7 +30,7 @@ pub struct OwnerWrites {
 
 #[derive(Debug, Clone)]
 struct Seen {
-    life: u64,
+    starts: u64,
     revision: u64,
     records: BTreeMap<NodeId, Arc<Record>>,
 }
@@ -38,9 +38,9 @@ struct Seen {
 impl Check for OwnerWrites {
     fn after(&mut self, world: &World, host: usize, _: &[Event]) -> Result<(), String> {
         let Some(node) = &world.hosts[host].node else { return Ok(()) };
-        let life = world.hosts[host].starts;
+        let starts = world.hosts[host].starts;
         let key = |r: &Record| (r.identity.clone(), r.version);
-        let fresh = || Seen { life, revision: u64::MAX, records: BTreeMap::new() };
+        let fresh = || Seen { starts, revision: u64::MAX, records: BTreeMap::new() };
         if self.seen.len() <= host {
             self.seen.resize_with(host + 1, || None);
         }
@@ -48,7 +48,7 @@ impl Check for OwnerWrites {
         // The previous incarnation may have written and sent a last record that this checker has
         // not seen on the host.
         let mut last = None;
-        if seen.life != life {
+        if seen.starts != starts {
             *seen = fresh();
             last = world.hosts[host].last_record.as_ref();
         }

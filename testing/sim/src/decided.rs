@@ -25,10 +25,10 @@ pub struct OneViewChain {
 impl Check for OneViewChain {
     fn after(&mut self, world: &World, host: usize, _: &[Event]) -> Result<(), String> {
         let Some(view) = world.view(host) else { return Ok(()) };
-        let life = world.hosts[host].starts;
-        match self.seen.insert(host, (life, view.epoch)) {
-            Some((before, epoch)) if before == life && epoch == view.epoch => return Ok(()),
-            Some((before, epoch)) if before == life && epoch > view.epoch => {
+        let starts = world.hosts[host].starts;
+        match self.seen.insert(host, (starts, view.epoch)) {
+            Some((before, epoch)) if before == starts && epoch == view.epoch => return Ok(()),
+            Some((before, epoch)) if before == starts && epoch > view.epoch => {
                 return Err(format!("S1: n{host} went back from view {epoch} to {}", view.epoch));
             }
             _ => {}
@@ -364,7 +364,7 @@ impl World {
 
 /// L1–L4: what must hold long enough after the last fault, if a majority of the voters is up.
 pub fn settled(world: &World) -> Result<(), String> {
-    if let Some(why) = unfounded(world) {
+    if let Some(why) = why_not_bootstrapped(world) {
         return Err(why);
     }
     if !world.can_decide() {
@@ -400,7 +400,7 @@ pub fn settled(world: &World) -> Result<(), String> {
 
 /// Reports a bootstrap that has not completed although all initial voters run with their original,
 /// working disks.
-fn unfounded(world: &World) -> Option<String> {
+fn why_not_bootstrapped(world: &World) -> Option<String> {
     let founders = world.config.voters();
     let well = |id: &NodeId| {
         let host = world.hosts.iter().find(|host| host.id == *id);

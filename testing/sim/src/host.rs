@@ -5,9 +5,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use gossip::core::quorum::Durable;
-use gossip::core::{Comebacks, Node, Setup};
+use gossip::core::{Node, RejoinBackoff, Setup};
 use gossip::seal::Sealer;
-use gossip::wire::{Life, Minor, Tag};
+use gossip::wire::{InstanceId, Minor, Tag};
 use gossip::{Config, Identity, Incarnation, Metadata, NodeId, Now, Record, StorageId, View};
 
 use super::rng::Rng;
@@ -44,9 +44,9 @@ impl Packet {
     }
 
     /// Whether this is addressed to another incarnation than the given one.
-    pub fn is_for_another(&self, life: Life) -> bool {
+    pub fn is_for_another(&self, instance: InstanceId) -> bool {
         let to = self.message().get(..4).and_then(|tag| tag.try_into().ok()).map_or(0, u32::from_le_bytes);
-        to != 0 && Tag(to) != life.tag()
+        to != 0 && Tag(to) != instance.tag()
     }
 }
 
@@ -152,7 +152,7 @@ pub struct Host {
     pub learns_addr: bool,
     /// The rejoin backoff after an eviction, and the run (`incarnation`) in which the host is waiting to
     /// rejoin.
-    pub rejoin_backoff: Comebacks,
+    pub rejoin_backoff: RejoinBackoff,
     pub waits_in: Option<u64>,
     /// The metadata that its node starts with.
     pub metadata: Metadata,
@@ -205,7 +205,7 @@ impl Host {
             was_known: false,
             raw,
             learns_addr: false,
-            rejoin_backoff: Comebacks::default(),
+            rejoin_backoff: RejoinBackoff::default(),
             waits_in: None,
             metadata: Metadata::default(),
             has_store: false,

@@ -54,7 +54,7 @@ impl World {
             let arrived = now.boot.saturating_sub(ago.unwrap_or_default()).max(looked);
             if let Some(node) = &mut host.node {
                 node.handle_arrived(now, arrived, packet.from, &packet.bytes[..len]);
-                let excused = packet.damaged || packet.is_for_another(node.identity().life());
+                let excused = packet.damaged || packet.is_for_another(node.identity().instance_id());
                 host.excused += u64::from(excused);
             }
         }

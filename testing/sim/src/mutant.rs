@@ -175,7 +175,7 @@ impl World {
         let mut known =
             self.hosts.iter().filter_map(|other| other.node.as_ref()?.member(&self.hosts[host].id));
         if let (&Head::Ping { nonce, origin }, Some(dead)) = (&frame.head, known.next()) {
-            let (from, to) = (dead.record.identity.life(), frame.from.tag());
+            let (from, to) = (dead.record.identity.instance_id(), frame.from.tag());
             let answer =
                 encoded(&self.config, &Frame { from, to, head: Head::Pong { nonce, origin }, ..frame }, &[]);
             self.send(host, packet.from, &answer);

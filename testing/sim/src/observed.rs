@@ -49,10 +49,10 @@ impl SuspectedByObservers {
 
     fn was_suspected(&self, world: &World, target: &NodeId, since: Nanos) -> bool {
         let of_target = (target.clone(), 0, 0)..=(target.clone(), usize::MAX, u64::MAX);
-        let lives = |host: usize, life| world.hosts[host].starts == life && world.hosts[host].is_up();
+        let runs = |host: usize, starts| world.hosts[host].starts == starts && world.hosts[host].is_up();
         self.suspected
             .range(of_target)
-            .any(|(&(_, host, life), &until)| until >= since && (until < Nanos::MAX || lives(host, life)))
+            .any(|(&(_, host, starts), &until)| until >= since && (until < Nanos::MAX || runs(host, starts)))
     }
 }
 

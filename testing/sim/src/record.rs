@@ -13,12 +13,12 @@ pub struct Record {
     pub room: usize,
     /// The lowest incarnation in the table. It is at least the hosts' first incarnation, so that
     /// the low-water mark passes theirs when it rises.
-    pub life: u64,
+    pub lowest: u64,
 }
 
 impl Record {
     pub fn random(rng: &mut Rng) -> Self {
-        Self { room: rng.index(4), life: [1, 2, 1_000][rng.index(3)] }
+        Self { room: rng.index(4), lowest: [1, 2, 1_000][rng.index(3)] }
     }
 
     /// Writes this cluster state to all disks.
@@ -31,7 +31,7 @@ impl Record {
         let mut view = View::genesis(GenesisId(7), first, vouch_for);
         for number in 0..GONE_MAX - self.room {
             let name = NodeId::new(format!("gone{number}")).expect("a name");
-            let incarnation = Incarnation::new(self.life + number as u64).expect("in range");
+            let incarnation = Incarnation::new(self.lowest + number as u64).expect("in range");
             assert!(view.gone.insert(name, Gone { incarnation, cause: Cause::Dead, epoch: Epoch::GENESIS }));
         }
         for host in &mut world.hosts {

@@ -338,10 +338,10 @@ impl World {
             Next::Wake(index) => self.wake(index, at),
             Next::Look(index) => self.look(index, at),
             Next::Dispatch(machine) => self.dispatch(machine),
-            Next::Written(index, life) => self.written(index, life),
+            Next::Written(index, starts) => self.written(index, starts),
             Next::Restart(index) => self.restart(index),
-            Next::Rejoin(index, life, incarnation) => {
-                if self.hosts[index].starts != life || !self.hosts[index].is_up() {
+            Next::Rejoin(index, starts, incarnation) => {
+                if self.hosts[index].starts != starts || !self.hosts[index].is_up() {
                     return Some(Step::Nothing);
                 }
                 self.start(index, incarnation);
@@ -399,7 +399,10 @@ impl World {
         }
         if self.notes_heard
             && packet.is_heartbeat()
-            && !self.hosts[to].node.as_ref().is_some_and(|node| packet.is_for_another(node.identity().life()))
+            && !self.hosts[to]
+                .node
+                .as_ref()
+                .is_some_and(|node| packet.is_for_another(node.identity().instance_id()))
             && let Some(&from) = self.addrs.get(&packet.from)
         {
             let hosts = self.hosts.len();
@@ -561,8 +564,8 @@ impl World {
         let why = host.node.as_ref().and_then(|node| node.over()).map(|over| over.why);
         if let Some(why) = why.filter(|_| host.waits_in != Some(host.starts)) {
             host.waits_in = Some(host.starts);
-            let (wait, life) = (host.rejoin_backoff.wait(why), host.starts);
-            self.schedule(self.now + wait.as_nanos() as Nanos, Next::Rejoin(index, life, incarnation));
+            let (wait, starts) = (host.rejoin_backoff.wait(why), host.starts);
+            self.schedule(self.now + wait.as_nanos() as Nanos, Next::Rejoin(index, starts, incarnation));
         }
     }
 

@@ -86,7 +86,7 @@ impl Detection {
         unwanted.map(|(peer, _)| peer.published = false).count() > 0
     }
 
-    /// Forms the opinion that follows from a failed check of a neighbour. A node that hears nobody may be cut off itself.
+    /// Forms the opinion that follows from a failed check of a neighbour. A node that hears no other may be cut off itself.
     pub(crate) fn give_up_on(&mut self, cx: &mut Context, key: Key) {
         let Some(at) =
             self.peers.iter().position(|peer| peer.key == key && peer.neighbour && peer.heard.is_some())

@@ -94,13 +94,13 @@ impl Node {
         let (config, has_store) = (&self.cx.config, self.quorum.store().is_some());
         // A voter with a disk may come back with it. One without is replaced after its eviction and the next grant, which a
         // joint configuration would delay.
-        let patience = if has_store {
+        let delay = if has_store {
             view.vouch_for.get() + 2 * config.ballot_timeout
         } else {
             config.replace_voter_after
         };
         let unhealthy = &self.auto_voters.unhealthy;
-        if unhealthy.iter().any(|(_, since)| self.cx.now.boot < *since + patience) {
+        if unhealthy.iter().any(|(_, since)| self.cx.now.boot < *since + delay) {
             // A change needs a reply from every voter that stays.
             return None;
         }

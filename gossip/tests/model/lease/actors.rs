@@ -11,9 +11,9 @@ use gossip::{BootId, Identity, Now, Opinion, StorageId};
 
 use super::bounds::Scope;
 use super::mutants::Mutant;
-use super::names::{disk, length, life, name, voters};
+use super::names::{disk, incarnation_of, length, name, voters};
 use super::state::{Host, Link, Said, State};
-use crate::machines::stubs::{NOTHING, Sees, Wish};
+use crate::machines::stubs::{LastProposal, NOTHING, Sees};
 
 /// Always suspects every node. Runs in which a voter does not certify are covered by those in which
 /// its certificate is lost.
@@ -84,16 +84,16 @@ impl Leases {
                 (name(n), StorageId::default(), *incarnation)
             }
         };
-        Identity { id, storage, incarnation: life(incarnation), boot: BootId([host; 16]) }
+        Identity { id, storage, incarnation: incarnation_of(incarnation), boot: BootId([host; 16]) }
     }
 
-    pub fn start(&self, host: u8, now: Now, found: Durable) -> Quorum<Wish> {
+    pub fn start(&self, host: u8, now: Now, found: Durable) -> Quorum<LastProposal> {
         let settings = self.settings(self.is_holder(host));
         let start = Start {
             identity: self.identity(host).clone(),
             settings,
             found,
-            register: Wish::default(),
+            register: LastProposal::default(),
             rng_seed: 0,
         };
         Quorum::new(now, start)
@@ -148,7 +148,7 @@ impl Leases {
     }
 
     /// Lets a host act, and collects its outputs.
-    pub fn act(&self, state: &mut State, host: u8, act: impl FnOnce(&mut Quorum<Wish>)) {
+    pub fn act(&self, state: &mut State, host: u8, act: impl FnOnce(&mut Quorum<LastProposal>)) {
         let at = usize::from(host);
         let epoch = state.hosts[at].epoch();
         let said = &mut state.said;

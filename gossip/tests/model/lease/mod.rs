@@ -108,11 +108,11 @@ fn lease_together() {
 
 #[test]
 fn lease_is_valid() {
-    let lives = Scope { suspects: vec![("x", 2)], ..two() };
-    check("lease, an earlier incarnation than the one suspected", lives.clone());
-    mutant(Mutant::OldLifeForgotten, lives.clone());
+    let earlier = Scope { suspects: vec![("x", 2)], ..two() };
+    check("lease, an earlier incarnation than the one suspected", earlier.clone());
+    mutant(Mutant::OldLifeForgotten, earlier.clone());
     if full() {
-        check("lease, two lives of a name", Scope { holders: vec![("x", 1), ("x", 2)], ..lives });
+        check("lease, two incarnations of a name", Scope { holders: vec![("x", 1), ("x", 2)], ..earlier });
     }
 }
 

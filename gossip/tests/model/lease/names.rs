@@ -12,7 +12,7 @@ pub fn name(of: &str) -> NodeId {
     NodeId::new(of).unwrap()
 }
 
-pub fn life(of: u64) -> Incarnation {
+pub fn incarnation_of(of: u64) -> Incarnation {
     Incarnation::new(of).unwrap()
 }
 

@@ -7,7 +7,7 @@ use super::actors::Leases;
 use super::names::voters;
 use super::state::State;
 
-pub const S4: &str = "S4: whoever is evicted is not in quorum";
+pub const S4: &str = "S4: an evicted node is not in quorum";
 
 impl Leases {
     pub fn claims(&self) -> Vec<Property<Self>> {
@@ -27,11 +27,11 @@ impl Leases {
                     before.gone.iter().all(|(id, gone)| after.is_gone(id, gone.incarnation))
                 })
             }),
-            Property::sometimes("somebody is in quorum", |model: &Self, state: &State| {
+            Property::sometimes("a node is in quorum", |model: &Self, state: &State| {
                 let mut holders = (0_u8..).zip(&state.hosts).filter(|(host, _)| model.is_holder(*host));
                 holders.any(|(_, it)| it.quorum.standing() == Standing::InQuorum)
             }),
-            Property::sometimes("somebody is evicted", |_, state: &State| !state.tip().view.gone.is_empty()),
+            Property::sometimes("a node is evicted", |_, state: &State| !state.tip().view.gone.is_empty()),
         ];
         properties.extend(self.claims_of_holders());
         if !self.scope.seals.is_empty() {

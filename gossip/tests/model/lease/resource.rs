@@ -14,13 +14,13 @@ use stateright::Property;
 
 use super::actors::Leases;
 use super::mutants::Mutant;
-use super::names::{life, name};
+use super::names::{incarnation_of, name};
 use super::state::State;
 
-pub const T3: &str = "T3: nobody uses the resource after a later holder";
+pub const T3: &str = "T3: no holder uses the resource after a later holder";
 /// The gate refuses a new holder only if its token is not above all earlier ones.
-const TOKENS: &str = "S5: the gate lets in whoever is granted the lease";
-pub const S5: &str = "S5: whoever is granted it is the only one that holds it";
+const TOKENS: &str = "S5: the gate admits the node that is granted the lease";
+pub const S5: &str = "S5: the node that is granted the lease is its only holder";
 const LEASE: &str = "lease";
 
 fn lease() -> LeaseName {
@@ -29,7 +29,12 @@ fn lease() -> LeaseName {
 
 /// The node that asks for the lease as soon as it is free.
 fn heir() -> Identity {
-    Identity { id: name("y"), storage: StorageId::default(), incarnation: life(1), boot: BootId([255; 16]) }
+    Identity {
+        id: name("y"),
+        storage: StorageId::default(),
+        incarnation: incarnation_of(1),
+        boot: BootId([255; 16]),
+    }
 }
 
 /// The resource, and how it is used.
@@ -122,7 +127,7 @@ impl Leases {
     }
 
     /// The first holder's release, if it has requested one.
-    pub fn wish(&self, state: &State) -> Option<Delta> {
+    pub fn requested_release(&self, state: &State) -> Option<Delta> {
         state.resource.as_ref()?;
         let Wanted::Return { token, .. } = self.wanted(state)? else { return None };
         let owner = self.identity(self.first_holder()).clone();

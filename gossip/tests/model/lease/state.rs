@@ -10,11 +10,11 @@ use gossip::core::quorum::{Delta, Durable, Epoch, Quorum, Subject, View, VouchFo
 
 use super::resource::Resource;
 use crate::machines::explore::key;
-use crate::machines::stubs::Wish;
+use crate::machines::stubs::LastProposal;
 
 #[derive(Clone)]
 pub struct Host {
-    pub quorum: Arc<Quorum<Wish>>,
+    pub quorum: Arc<Quorum<LastProposal>>,
     /// What a crash leaves on the disk, if that differs from what the voter believes.
     pub lost: Option<Arc<Durable>>,
     pub now: Now,
@@ -22,13 +22,13 @@ pub struct Host {
 }
 
 impl Host {
-    pub fn with(&self, act: impl FnOnce(&mut Quorum<Wish>)) -> Self {
+    pub fn with(&self, act: impl FnOnce(&mut Quorum<LastProposal>)) -> Self {
         let mut quorum = (*self.quorum).clone();
         act(&mut quorum);
         Self::of(quorum, self.lost.clone(), self.now)
     }
 
-    pub fn of(quorum: Quorum<Wish>, lost: Option<Arc<Durable>>, now: Now) -> Self {
+    pub fn of(quorum: Quorum<LastProposal>, lost: Option<Arc<Durable>>, now: Now) -> Self {
         let key = key(|into| {
             quorum.gist(into);
             lost.hash(into);

@@ -10,7 +10,7 @@ use super::actions::Action;
 use super::actors::{Leases, SUSPICIOUS};
 use super::bounds::ANY;
 use super::mutants::Mutant;
-use super::names::{length, life, name, voters};
+use super::names::{incarnation_of, length, name, voters};
 use super::state::{Host, Link, State};
 
 impl Leases {
@@ -150,10 +150,10 @@ impl Leases {
         let mut deltas = Vec::new();
         for (n, i) in &scope.suspects {
             let mut subjects = Subjects::default();
-            assert!(subjects.insert(name(n), life(*i)));
+            assert!(subjects.insert(name(n), incarnation_of(*i)));
             deltas.push(Delta::Suspend(subjects));
             if scope.restores {
-                deltas.push(Delta::Restore(Subject { id: name(n), incarnation: life(*i) }));
+                deltas.push(Delta::Restore(Subject { id: name(n), incarnation: incarnation_of(*i) }));
             }
         }
         deltas.extend(scope.seals.iter().map(|seal| Delta::Seal(voters(seal))));
@@ -163,7 +163,7 @@ impl Leases {
         if scope.vouch_for.len() > 1 {
             deltas.extend(scope.vouch_for.iter().map(|&units| Delta::SetVouch(length(units))));
         }
-        deltas.extend(self.wish(state));
+        deltas.extend(self.requested_release(state));
         if scope.mutant == Some(Mutant::ChangeAtOnce) {
             deltas.push(Delta::Change);
         }

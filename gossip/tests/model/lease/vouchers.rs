@@ -6,7 +6,7 @@ use gossip::core::quorum::{Epoch, Moment};
 
 use super::actors::{Leases, SUSPICIOUS};
 use super::mutants::Mutant;
-use super::names::{UNIT, later, life, name};
+use super::names::{UNIT, incarnation_of, later, name};
 use super::state::{Parcel, State};
 
 impl Leases {
@@ -19,7 +19,11 @@ impl Leases {
         }
         let mut given = None;
         let forgets = self.scope.mutant == Some(Mutant::OldLifeForgotten)
-            && self.scope.suspects.iter().any(|(n, i)| whom.id == name(n) && whom.incarnation < life(*i));
+            && self
+                .scope
+                .suspects
+                .iter()
+                .any(|(n, i)| whom.id == name(n) && whom.incarnation < incarnation_of(*i));
         if forgets {
             given = (*state.hosts[usize::from(voter)].quorum).clone().vouch(whom, receipt);
         } else {

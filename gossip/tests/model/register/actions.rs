@@ -8,7 +8,7 @@ use gossip::wire::Tag;
 use stateright::{Model, Property};
 
 use super::actors::Epochs;
-use super::names::{CALM, NOW, VOTERS, addr};
+use super::names::{NO_SUSPICIONS, NOW, VOTERS, addr};
 use super::state::{Host, Packet, State};
 
 #[derive(Clone, PartialEq)]
@@ -92,7 +92,7 @@ impl Model for Epochs {
             Action::Deliver(packet) => {
                 let from = Recipient::Sender(addr(packet.from), Tag::default());
                 self.act(s, packet.to, |quorum| {
-                    quorum.handle_message(NOW.into(), &CALM, from, &packet.envelope);
+                    quorum.handle_message(NOW.into(), &NO_SUSPICIONS, from, &packet.envelope);
                 });
             }
             Action::Written(host) => {
@@ -102,10 +102,10 @@ impl Model for Epochs {
                     *it = Host::on(Some((given.clone(), given)), quorum, it.incarnation, it.storage);
                     return Some(state);
                 }
-                self.act(s, host, |quorum| quorum.handle_written(NOW.into(), &CALM, true));
+                self.act(s, host, |quorum| quorum.handle_written(NOW.into(), &NO_SUSPICIONS, true));
             }
             Action::Timeout(host) => {
-                self.act(s, host, |quorum| quorum.handle_timeout(NOW.into(), &CALM));
+                self.act(s, host, |quorum| quorum.handle_timeout(NOW.into(), &NO_SUSPICIONS));
             }
             Action::Crash(host, newest) => self.crash(s, host, newest)?,
             Action::Wipe(host) => {

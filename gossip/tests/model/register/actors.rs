@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use gossip::core::quorum::{
-    Durable, Envelope, Founders, Message, Quorum, Recipient, Settings, Start, Voters, VouchFor, Wish,
+    Durable, Envelope, Founders, Message, Quorum, Recipient, RequestKind, Settings, Start, Voters, VouchFor,
 };
 use gossip::core::register::{Ballots, Paxos};
 use gossip::wire::Tag;
@@ -11,7 +11,7 @@ use gossip::{BootId, Identity, Incarnation, StorageId};
 
 use super::bounds::Scope;
 use super::mutants::Mutant;
-use super::names::{CALM, NOW, VOTERS, addr, name, owner};
+use super::names::{NO_SUSPICIONS, NOW, VOTERS, addr, name, owner};
 use super::state::{Host, State};
 
 #[derive(Debug)]
@@ -52,12 +52,17 @@ impl Epochs {
     /// gets it.
     pub fn ask(&self, state: &mut State, host: u8, who: &str) {
         let id = name(who);
-        let wish = Wish::Acquire { lease: name(if self.0.epochs == 1 { "lease" } else { who }) };
+        let wish = RequestKind::Acquire { lease: name(if self.0.epochs == 1 { "lease" } else { who }) };
         let genesis = Self::founders().id();
         let message = Message::Request { owner: owner(id), number: 1, wish };
         let envelope = Envelope { genesis, from: StorageId::default(), message };
         self.act(state, host, |quorum| {
-            quorum.handle_message(NOW.into(), &CALM, Recipient::Sender(addr(90), Tag::default()), &envelope);
+            quorum.handle_message(
+                NOW.into(),
+                &NO_SUSPICIONS,
+                Recipient::Sender(addr(90), Tag::default()),
+                &envelope,
+            );
         });
     }
 

@@ -18,7 +18,7 @@ pub fn addr(of: u8) -> SocketAddr {
 }
 
 /// Has heard every node, and has no opinion of any.
-pub const CALM: Sees<'static> = Sees { heard: &|of| Some(owner(of.clone())), ..NOTHING };
+pub const NO_SUSPICIONS: Sees<'static> = Sees { heard: &|of| Some(owner(of.clone())), ..NOTHING };
 
 pub fn owner(id: NodeId) -> Identity {
     Identity { id, storage: StorageId::default(), incarnation: Incarnation::FIRST, boot: BootId([9; 16]) }

@@ -21,14 +21,14 @@ impl Epochs {
             Property::sometimes("all that may be is decided", |model: &Self, state: &State| {
                 state.decided.len() as u64 == model.0.epochs
             }),
-            Property::sometimes("everybody knows", |model: &Self, state: &State| {
+            Property::sometimes("all nodes know", |model: &Self, state: &State| {
                 let known = |host: &Host| host.quorum.view().map(|v| v.epoch.get()) == Some(model.0.epochs);
                 state.hosts.iter().filter(|host| known(host)).count() >= 3
             }),
         ];
         if self.0.wipes {
             properties.push(Property::always(
-                "S7: whoever lost its disk says nothing",
+                "S7: a voter that lost its disk sends nothing",
                 |_, state: &State| {
                     let lost = StorageId([43; 16]);
                     state.net.iter().all(|packet| {

@@ -9,7 +9,7 @@ use gossip::core::register::{Paxos, RegisterMessage};
 
 use super::actors::Epochs;
 use super::mutants::Mutant;
-use super::names::{CALM, NOW, VOTERS, name, owner};
+use super::names::{NO_SUSPICIONS, NOW, VOTERS, name, owner};
 use super::state::{Disk, Host, Packet, State};
 use crate::machines::explore::key;
 
@@ -73,18 +73,18 @@ impl Epochs {
             *disk = Some((has, Arc::new(newest)));
         }
         if unwritten || !self.0.slow_disks {
-            quorum.handle_written(NOW.into(), &CALM, true);
+            quorum.handle_written(NOW.into(), &NO_SUSPICIONS, true);
         }
     }
 
     fn hear_self(&self, quorum: &mut Quorum<Paxos>, host: u8, own: StorageId, message: Message) {
         let mut envelope = quorum.envelope(message);
-        quorum.handle_message(NOW.into(), &CALM, Recipient::Voter(own), &envelope);
+        quorum.handle_message(NOW.into(), &NO_SUSPICIONS, Recipient::Voter(own), &envelope);
         let accepted =
             matches!(envelope.message, Message::Register { message: RegisterMessage::Accepted { .. }, .. });
         if accepted && self.0.mutant == Some(Mutant::Alone) {
             envelope.from = StorageId([(host + 1) % VOTERS + 1; 16]);
-            quorum.handle_message(NOW.into(), &CALM, Recipient::Voter(envelope.from), &envelope);
+            quorum.handle_message(NOW.into(), &NO_SUSPICIONS, Recipient::Voter(envelope.from), &envelope);
         }
     }
 

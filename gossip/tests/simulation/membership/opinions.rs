@@ -103,7 +103,7 @@ fn suspected_after_a_cut(world: &mut World) -> Duration {
 }
 
 #[test]
-fn who_was_suspected_often_shows_more_heartbeats_until_that_is_long_ago() {
+fn a_node_that_was_suspected_often_shows_more_heartbeats_until_that_is_long_ago() {
     let mut world = cluster(8, 13);
     let first = suspected_after_a_cut(&mut world);
     (0..5).for_each(|_| {
@@ -126,7 +126,7 @@ fn who_was_suspected_often_shows_more_heartbeats_until_that_is_long_ago() {
 }
 
 #[test]
-fn a_node_cut_off_from_everybody_doubts_itself() {
+fn a_node_cut_off_from_all_others_suspects_none_of_them() {
     let mut world = cluster(8, 11);
     world.network.rules.push((0, Rule::Partition(vec![3])));
     let all = events(&mut world, 20 * SECOND);

@@ -20,13 +20,13 @@ impl World {
     }
 
     /// A write has reached the disk. A paused process learns of it later; a process that has died never does.
-    pub(super) fn written(&mut self, index: usize, life: u64) -> Step {
+    pub(super) fn written(&mut self, index: usize, starts: u64) -> Step {
         let host = &mut self.hosts[index];
-        if host.starts != life || host.node.is_none() {
+        if host.starts != starts || host.node.is_none() {
             return Step::Nothing;
         }
         if host.paused {
-            self.schedule(self.now + MS, Next::Written(index, life));
+            self.schedule(self.now + MS, Next::Written(index, starts));
             return Step::Nothing;
         }
         let Some(durable) = host.writing.take() else { return Step::Nothing };
@@ -73,7 +73,7 @@ impl World {
             fingerprint.wrote(self.now, index, &durable);
         }
         host.writing = Some(durable);
-        let life = host.starts;
+        let starts = host.starts;
         let chosen = self.crash_at.filter(|&(at, _)| at == self.writes).map(|(_, after)| after);
         self.writes += 1;
         if let Some(after) = host.power_fails.take().or(chosen) {
@@ -91,10 +91,10 @@ impl World {
                 node.handle_written(now, true);
             }
             // Changes that the node makes meanwhile are written with the next write.
-            self.schedule(self.now + 5_000 * MS, Next::Written(index, life));
+            self.schedule(self.now + 5_000 * MS, Next::Written(index, starts));
             return;
         }
         let takes = self.rng.between(self.write_takes.0, self.write_takes.1);
-        self.schedule(self.now + takes, Next::Written(index, life));
+        self.schedule(self.now + takes, Next::Written(index, starts));
     }
 }
