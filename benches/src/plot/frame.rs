@@ -1,5 +1,7 @@
 //! Parts that all pictures share: a titled sheet with panels, and a legend beside the data, never on it.
 
+use plotters::chart::MeshStyle;
+use plotters::coord::ranged1d::ValueFormatter;
 use plotters::prelude::*;
 
 use super::style::Style;
@@ -17,6 +19,23 @@ pub(crate) fn sheet<'a>(area: &Area<'a>, title: &str, reading: &str) -> Drawn<Ar
     area.draw(&Text::new(title.to_owned(), (18, 12), (FONT, 21).into_font().style(FontStyle::Bold)))?;
     area.draw(&Text::new(reading.to_owned(), (18, 37), (FONT, 13).into_font().color(&BLACK.mix(0.7))))?;
     Ok(area.split_vertically(TITLE_HEIGHT).1)
+}
+
+/// The grid and the axes of a chart, with labels of this size. The caller names the axes and draws them.
+pub(crate) fn mesh<'a, 'b, 'svg, X, Y>(
+    chart: &'b mut ChartContext<'a, SVGBackend<'svg>, Cartesian2d<X, Y>>,
+    font_size: u32,
+) -> MeshStyle<'a, 'b, X, Y, SVGBackend<'svg>>
+where
+    X: Ranged + ValueFormatter<X::ValueType>,
+    Y: Ranged + ValueFormatter<Y::ValueType>,
+{
+    let mut mesh = chart.configure_mesh();
+    mesh.light_line_style(TRANSPARENT)
+        .bold_line_style(BLACK.mix(0.12))
+        .label_style((FONT, font_size))
+        .axis_desc_style((FONT, font_size));
+    mesh
 }
 
 /// Draws one legend entry for each line of the picture, from the top left of `area` downwards.

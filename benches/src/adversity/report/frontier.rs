@@ -7,7 +7,7 @@ use plotters::prelude::*;
 use super::beside::Figures;
 use crate::plot::Drawn;
 use crate::plot::axis::{Decades, decades};
-use crate::plot::frame::{self, FONT};
+use crate::plot::frame;
 use crate::plot::style::Style;
 
 const SIZE: (u32, u32) = (860, 470);
@@ -43,15 +43,7 @@ pub(super) fn draw(systems: &[(String, Figures)]) -> Drawn<Option<String>> {
             .x_label_area_size(42)
             .y_label_area_size(62)
             .build_cartesian_2d(costs, times)?;
-        chart
-            .configure_mesh()
-            .light_line_style(TRANSPARENT)
-            .bold_line_style(BLACK.mix(0.12))
-            .label_style((FONT, 13))
-            .axis_desc_style((FONT, 13))
-            .x_desc("sent by a node, kB/s")
-            .y_desc("seconds until all know")
-            .draw()?;
+        frame::mesh(&mut chart, 13).x_desc("sent by a node, kB/s").y_desc("seconds until all know").draw()?;
         for (system, line) in &lines {
             let style = style(system, &lines);
             let point = |choice: &Choice| (choice.cost, choice.known.0);

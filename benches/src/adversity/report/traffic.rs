@@ -5,7 +5,7 @@ use plotters::prelude::*;
 use crate::adversity::observe::Traffic;
 use crate::plot::Drawn;
 use crate::plot::axis::{Decades, decades};
-use crate::plot::frame::{self, FONT};
+use crate::plot::frame;
 use crate::plot::style::Style;
 
 const SIZE: (u32, u32) = (860, 400);
@@ -39,12 +39,7 @@ pub(super) fn draw(scenario: &str, systems: &[(&str, bool, Traffic)]) -> Drawn<S
             .x_label_area_size(42)
             .y_label_area_size(62)
             .build_cartesian_2d(first..last, Decades::plain(decades(points().map(|(_, rate)| *rate))))?;
-        chart
-            .configure_mesh()
-            .light_line_style(TRANSPARENT)
-            .bold_line_style(BLACK.mix(0.12))
-            .label_style((FONT, 13))
-            .axis_desc_style((FONT, 13))
+        frame::mesh(&mut chart, 13)
             .x_label_formatter(&|at| format!("{at:.0}"))
             .x_desc("seconds after the failure")
             .y_desc("kB/s")

@@ -116,12 +116,7 @@ fn panel(area: &Area<'_>, what: &str, lines: &[(Style, Line)], decimals: Option<
         .x_label_area_size(42)
         .y_label_area_size(62)
         .build_cartesian_2d(nodes, 0.0..highest * 1.2)?;
-    chart
-        .configure_mesh()
-        .light_line_style(TRANSPARENT)
-        .bold_line_style(BLACK.mix(0.12))
-        .label_style((FONT, 13))
-        .axis_desc_style((FONT, 13))
+    frame::mesh(&mut chart, 13)
         .y_labels(6)
         .y_label_formatter(&|value| format!("{}", (value * 1e6).round() / 1e6))
         .x_desc("nodes")

@@ -48,14 +48,9 @@ fn detector(area: &Area<'_>, study: &Study, index: usize, calibration: &Calibrat
         .x_label_area_size(36)
         .y_label_area_size(44)
         .build_cartesian_2d(0.0..PHI_MAX, 0.0..PHI_MAX)?;
-    chart
-        .configure_mesh()
+    frame::mesh(&mut chart, 12)
         .x_labels(6)
         .y_labels(6)
-        .light_line_style(TRANSPARENT)
-        .bold_line_style(BLACK.mix(0.12))
-        .label_style((FONT, 12))
-        .axis_desc_style((FONT, 12))
         .x_desc("nominal φ")
         .y_desc("observed −log₁₀ frequency")
         .draw()?;

@@ -42,12 +42,7 @@ fn promise(area: &Area<'_>, study: &Study) -> Drawn {
         .x_label_area_size(42)
         .y_label_area_size(62)
         .build_cartesian_2d(Decades::powers(ASKED), Decades::powers(RATE))?;
-    chart
-        .configure_mesh()
-        .light_line_style(TRANSPARENT)
-        .bold_line_style(BLACK.mix(0.12))
-        .label_style((FONT, 13))
-        .axis_desc_style((FONT, 13))
+    frame::mesh(&mut chart, 13)
         .x_desc("mistakes per gap asked for, and met on the first half")
         .y_desc("mistakes per gap on the second half (mean over links)")
         .draw()?;
@@ -80,12 +75,7 @@ fn price(area: &Area<'_>, study: &Study) -> Drawn {
         .x_label_area_size(42)
         .y_label_area_size(62)
         .build_cartesian_2d(Decades::plain(spanning(times, DETECTION)), Decades::powers(RATE))?;
-    chart
-        .configure_mesh()
-        .light_line_style(TRANSPARENT)
-        .bold_line_style(BLACK.mix(0.12))
-        .label_style((FONT, 13))
-        .axis_desc_style((FONT, 13))
+    frame::mesh(&mut chart, 13)
         .x_desc("mean detection time on the second half (intervals, geometric mean)")
         .y_desc("mistakes per gap on the second half (mean over links)")
         .draw()?;

@@ -52,12 +52,7 @@ fn links(area: &Area<'_>, study: &Study, nature: Nature) -> Drawn {
         .x_label_area_size(42)
         .y_label_area_size(62)
         .build_cartesian_2d(Decades::plain(spanning(times, DETECTION)), Decades::powers(RATE))?;
-    chart
-        .configure_mesh()
-        .light_line_style(TRANSPARENT)
-        .bold_line_style(BLACK.mix(0.12))
-        .label_style((FONT, 13))
-        .axis_desc_style((FONT, 13))
+    frame::mesh(&mut chart, 13)
         .x_desc("mean detection time T_D (intervals, geometric mean over links)")
         .y_desc("mistakes per gap on the worst link")
         .draw()?;

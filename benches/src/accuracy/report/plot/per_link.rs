@@ -48,12 +48,7 @@ fn link(area: &Area<'_>, study: &Study, trace: usize) -> Drawn {
         .x_label_area_size(34)
         .y_label_area_size(52)
         .build_cartesian_2d(Decades::plain(DETECTION), Decades::powers(RATE))?;
-    chart
-        .configure_mesh()
-        .light_line_style(TRANSPARENT)
-        .bold_line_style(BLACK.mix(0.12))
-        .label_style((FONT, 11))
-        .axis_desc_style((FONT, 11))
+    frame::mesh(&mut chart, 11)
         .x_desc("mean detection time T_D (intervals)")
         .y_desc("mistakes per gap λ_M")
         .draw()?;
