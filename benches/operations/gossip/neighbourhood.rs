@@ -87,7 +87,7 @@ impl Neighbourhood {
         self.now += INTERVAL / 4;
         let head = Head::Heartbeat(heartbeat((self.seq, self.own_seq), self.now));
         let to = self.own.tag();
-        self.neighbours.iter().map(|&(addr, life)| (addr, encoded(&self.config, life, to, &head))).collect()
+        self.neighbours.iter().map(|&(addr, from)| (addr, encoded(&self.config, from, to, &head))).collect()
     }
 
     pub(crate) fn handle(&mut self, datagrams: &[Datagram]) {

@@ -135,9 +135,9 @@ impl Run {
         let usual = if self.quick { NODES_QUICK } else { NODES };
         let nodes = scenario.nodes.or(self.nodes).or(scenario.default_nodes).unwrap_or(usual);
         let ours = system.is_claimed();
-        let thrifty = (scenario.economy && ours).then(|| system.in_economy());
+        let economy = (scenario.economy && ours).then(|| system.in_economy());
         let obstacle = self.obstacle(scenario, system);
-        let system = thrifty.as_ref().unwrap_or(system);
+        let system = economy.as_ref().unwrap_or(system);
         let load = fleet::load();
         let begun = Instant::now();
         let end = match obstacle {
@@ -218,16 +218,16 @@ impl Run {
         repeat: usize,
         progress: &ProgressBar,
     ) -> anyhow::Result<Log> {
-        let mut call = Launch::plain(nodes, SEEDS, VOTERS);
+        let mut launch = Launch::plain(nodes, SEEDS, VOTERS);
         let leases = system.is_ours() && system.has_verdicts();
-        call.writes = leases;
-        (scenario.call)(&mut call);
+        launch.writes = leases;
+        (scenario.launch)(&mut launch);
         // All systems get the same victims.
         let mut hasher = DefaultHasher::new();
         (self.seed, scenario.name, repeat).hash(&mut hasher);
         let seed = hasher.finish();
         let network = Network::new(self.backend(scenario), nodes, seed)?;
-        let fleet = Fleet::new(system.clone(), network, call)?;
+        let fleet = Fleet::new(system.clone(), network, launch)?;
         let contested = leases && scenario.contested;
         let setting = Setting { nodes, quick: self.quick, contested, longest: self.longest };
         let rng = SmallRng::seed_from_u64(seed);

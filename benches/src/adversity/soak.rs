@@ -43,7 +43,7 @@ pub(crate) fn scenario() -> Scenario {
         settings: false,
         peers: false,
         contested: false,
-        call: |_| {},
+        launch: |_| {},
         play,
     }
 }
@@ -64,7 +64,7 @@ fn play(stage: &mut Stage) -> anyhow::Result<()> {
         stage.settle()?;
         // Without a fault the holder would keep the lease, so make it release it.
         if let Some(held_by) = holder(stage.log()) {
-            stage.give_back_lease(held_by);
+            stage.release_lease(held_by);
         }
         stage.measure("soak");
     }
@@ -165,7 +165,7 @@ mod tests {
     use rand::SeedableRng as _;
 
     #[test]
-    fn a_partition_parts_somebody() {
+    fn a_partition_has_two_sides() {
         let mut rng = SmallRng::seed_from_u64(1);
         for _ in 0..200 {
             let sides = two_sides(&mut rng, 3, [2, 0]);

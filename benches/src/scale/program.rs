@@ -63,13 +63,13 @@ pub struct Arguments {
 pub fn run(arguments: &Arguments) -> anyhow::Result<bool> {
     let sizes =
         [&arguments.nodes, &arguments.bootstrap, &arguments.halves, &arguments.rack].map(|n| ascending(n));
-    let [nodes, strangers, halves, racks] = sizes;
-    let before = work(&nodes, Size::takes) + work(&strangers, Bootstrap::takes);
+    let [nodes, bootstraps, halves, racks] = sizes;
+    let before = work(&nodes, Size::takes) + work(&bootstraps, Bootstrap::takes);
     let mut run = Run::new(arguments, before + work(&halves, Parted::takes) + work(&racks, Parted::takes));
     // Write first, so that an unwritable directory is noticed before the long measurements.
     run.write()?;
     run.each(&nodes, "{} nodes", Size::takes, Size::measure, |results| &mut results.sizes)?;
-    run.each(&strangers, "{} strangers", Bootstrap::takes, Bootstrap::measure, |results| {
+    run.each(&bootstraps, "{} strangers", Bootstrap::takes, Bootstrap::measure, |results| {
         &mut results.bootstraps
     })?;
     run.each(&halves, "halves of {}", Parted::takes, Parted::halves, |results| &mut results.halves)?;

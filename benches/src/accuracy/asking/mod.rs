@@ -104,9 +104,9 @@ fn listen(spec: &Spec, replay: &Replay, every: u64) -> Watched {
 
 fn ask(trace: &Trace, replay: &Replay, every: u64) -> Watched {
     let link = Link::new(trace);
-    let lived = Observer::new(&link, replay).live();
+    let run = Observer::new(&link, replay).live();
     let gaps = replay.gaps().len() as f64 * every as f64;
-    let mut scores = lived.levels;
+    let mut scores = run.levels;
     let overconfident = overconfidence(&scores, replay.gaps().len());
     scores.sort_unstable_by(|a, b| b.total_cmp(a));
     // Slightly above the score of the first mistake over budget, so that rounding cannot bring that mistake back.
@@ -117,7 +117,7 @@ fn ask(trace: &Trace, replay: &Replay, every: u64) -> Watched {
         let times: Vec<f32> = noticed.iter().map(|times| times[which] as f32).collect();
         Some(Detection::of(&times).mean * every as f64)
     });
-    Watched { datagrams: 1.0 / every as f64 + lived.datagrams as f64 / gaps, detection, overconfident }
+    Watched { datagrams: 1.0 / every as f64 + run.datagrams as f64 / gaps, detection, overconfident }
 }
 
 /// The worst ratio of observed to predicted exceedances among the levels 1 to 6, for this many heartbeats.

@@ -37,17 +37,17 @@ impl<'a> Observer<'a> {
 
     /// Observes until the trace ends. Arrivals during the warm-up are learnt from, but not evaluated.
     pub(super) fn live(mut self) -> LiveRun {
-        let mut lived = LiveRun::default();
+        let mut run = LiveRun::default();
         for (index, pair) in self.replay.arrivals.windows(2).enumerate() {
             if index == self.replay.first_gap {
-                lived = LiveRun::default();
+                run = LiveRun::default();
             }
             self.hear(index);
             let next_ns = pair[1].received_ns;
-            silence(&mut self.detector, self.link, (next_ns, u64::MAX), &mut lived);
-            lived.levels.push(self.detector.phi(Duration::from_nanos(next_ns)));
+            silence(&mut self.detector, self.link, (next_ns, u64::MAX), &mut run);
+            run.levels.push(self.detector.phi(Duration::from_nanos(next_ns)));
         }
-        lived
+        run
     }
 
     /// For each crash, how long after it each threshold is reached, in intervals.
@@ -80,7 +80,7 @@ fn silence(
     detector: &mut AskingDetector,
     link: &Link<'_>,
     (until_ns, dead_ns): (u64, u64),
-    lived: &mut LiveRun,
+    run: &mut LiveRun,
 ) {
     let mut from_ns = 0;
     loop {
@@ -93,7 +93,7 @@ fn silence(
         // A crashed peer never replies, so further probes are unnecessary.
         while ask_ns < until_ns.min(answer_ns) && ask_ns < dead_ns {
             let answer = link.answer(ask_ns, dead_ns);
-            lived.datagrams += 1 + u64::from(answer.is_some());
+            run.datagrams += 1 + u64::from(answer.is_some());
             answer_ns = answer_ns.min(answer.unwrap_or(u64::MAX));
             ask_ns += link.interval_ns;
         }
@@ -101,7 +101,7 @@ fn silence(
             return;
         }
         let answered = Duration::from_nanos(answer_ns);
-        lived.levels.push(detector.phi(answered));
+        run.levels.push(detector.phi(answered));
         detector.answered(answered);
         from_ns = answer_ns;
     }

@@ -17,7 +17,7 @@ impl Claim {
 
 /// Checks that no node is suspended, declared dead, or left without a majority that vouches for it.
 fn no_node_suspended(log: &Log) -> Judgement {
-    if !log.speaks_of_verdicts() {
+    if !log.has_verdicts() {
         return Judgement::Open("nobody speaks of verdicts".into());
     }
     let suspended = log.said().find_map(|(at, by, line)| match line {

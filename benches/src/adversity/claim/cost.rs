@@ -21,7 +21,7 @@ impl Claim {
     /// The mean share of one CPU that a node takes.
     pub(crate) fn cpu_percent_within(percent: f64) -> Self {
         let text = format!("a node takes at most {percent} % of a processor");
-        Self::new(text, move |log| processor(log, percent)).about_cpu()
+        Self::new(text, move |log| cpu_within(log, percent)).about_cpu()
     }
 
     /// The mean traffic that a node sends, with all headers, as the kernel counts it.
@@ -101,7 +101,7 @@ fn quota_bites(log: &Log, share: f64) -> Judgement {
     Judgement::of(bites, format!("{} ({})", counts.join(", "), means.join("; ")))
 }
 
-fn processor(log: &Log, percent: f64) -> Judgement {
+fn cpu_within(log: &Log, percent: f64) -> Judgement {
     let shares: Vec<f64> = costs(log).iter().map(|cost| cost.cpu_percent).collect();
     judge_mean(&shares, percent, |mean, max| format!("mean {mean:.3}, highest {max:.3} %"))
 }
@@ -178,7 +178,7 @@ fn no_surprise(log: &Log) -> Judgement {
             Line::Complaint(text) if text.contains(STORAGE_FAILED) && disk_is_full(log, by, at) => {
                 return None;
             }
-            Line::Complaint(text) if text.contains(VOTES) && somebody_was_harmed(log, at) => return None,
+            Line::Complaint(text) if text.contains(VOTES) && any_node_was_harmed(log, at) => return None,
             Line::Complaint(text) if text.contains(CLOCK_OFF) => return None,
             Line::Complaint(text) => format!("says: {text}"),
             // The node was told to release a lease that it had already lost when it read the command.
@@ -198,7 +198,7 @@ fn no_surprise(log: &Log) -> Judgement {
 }
 
 /// Whether the harness had done something to any node by then. Voters that were, are to be reported.
-fn somebody_was_harmed(log: &Log, at: f64) -> bool {
+fn any_node_was_harmed(log: &Log, at: f64) -> bool {
     log.actions().take_while(|(t, _)| *t <= at).any(|(_, action)| {
         matches!(
             action,
@@ -273,7 +273,7 @@ mod tests {
     #[test]
     fn costs_above_a_limit_are_caught() {
         let log = measured();
-        assert!(!processor(&log, 0.51).is_broken() && processor(&log, 0.49).is_broken());
+        assert!(!cpu_within(&log, 0.51).is_broken() && cpu_within(&log, 0.49).is_broken());
         assert!(matches!(wire(&log, 1.0), Judgement::Open(_)), "nobody has a network namespace");
         assert!(!payload(&log, 10_001.0).is_broken() && payload(&log, 9_999.0).is_broken());
         assert!(!memory_growth(&log, 1_000).is_broken() && memory_growth(&log, 999).is_broken());

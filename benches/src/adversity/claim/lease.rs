@@ -14,8 +14,8 @@ impl Claim {
     }
 
     /// A gate that every holder passes with its token, repeatedly while it holds the lease, refuses no holder.
-    pub(crate) fn gate_refuses_nobody() -> Self {
-        Self::new("a gate refuses no holder of a lease", gate_refuses_nobody).about_verdicts()
+    pub(crate) fn gate_refuses_no_holder() -> Self {
+        Self::new("a gate refuses no holder of a lease", gate_refuses_no_holder).about_verdicts()
     }
 
     /// Judged by the storage that holders write to after checking their lease: only one node writes at a time, and the gate
@@ -130,7 +130,7 @@ pub(super) fn holds(log: &Log) -> Vec<Hold> {
             }
             // `released` is reported only once it is decided and known to the former holder. But the node may not use the lease
             // from the moment when it releases it.
-            What::GivesBack { node, lease } => close(&mut open, (*node, lease.clone()), entry.at),
+            What::Releases { node, lease } => close(&mut open, (*node, lease.clone()), entry.at),
             What::Did(
                 Action::Killed(node) | Action::Dismissed(node) | Action::Ended(node) | Action::Stopped(node),
             ) => {
@@ -176,7 +176,7 @@ const WRITE_S: f64 = 0.02;
 
 /// Simulates one gate that every holder passes with its token when it is granted the lease and then every 20 ms, until it is
 /// known that it does not hold the lease any more. All times are by the harness's clock.
-fn gate_refuses_nobody(log: &Log) -> Judgement {
+fn gate_refuses_no_holder(log: &Log) -> Judgement {
     let mut passages: BTreeMap<String, Vec<(f64, u64, usize)>> = BTreeMap::new();
     if log.lines_come_late() {
         return late();

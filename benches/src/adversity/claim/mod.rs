@@ -74,7 +74,7 @@ impl Claim {
             Self::steps_down_first(),
             Self::one_holder(),
             Self::tokens_increase(),
-            Self::gate_refuses_nobody(),
+            Self::gate_refuses_no_holder(),
             Self::writes_in_turn(),
             Self::right_clocks_trusted(),
             Self::no_surprise(),

@@ -457,7 +457,7 @@ mod tests {
     }
 
     #[test]
-    fn only_who_hears_nobody_may_doubt_itself_instead() {
+    fn only_an_isolated_node_may_be_unsure_instead() {
         for (alone, broken) in [(true, false), (false, true)] {
             let mut log = healthy(3);
             let pairs: &[(usize, usize)] = if alone { &[(2, 0), (2, 1)] } else { &[(2, 0)] };

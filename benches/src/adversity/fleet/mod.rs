@@ -101,7 +101,7 @@ impl Launch {
 pub(crate) struct Fleet {
     system: System,
     network: Network,
-    call: Launch,
+    launch: Launch,
     processes: ::fleet::Fleet,
     clocks: Option<WallClocks>,
     /// When the processes' fleet was created, by the wall clock, which all processes can read.
@@ -116,27 +116,27 @@ pub(crate) struct Fleet {
 }
 
 impl Fleet {
-    pub(crate) fn new(system: System, network: Network, call: Launch) -> anyhow::Result<Self> {
+    pub(crate) fn new(system: System, network: Network, launch: Launch) -> anyhow::Result<Self> {
         let data = tempfile::Builder::new()
             .prefix("adversity-")
             .tempdir()
             .context("cannot make a directory for the nodes' state")?;
-        let clocks = match &call.own_clocks[..] {
+        let clocks = match &launch.own_clocks[..] {
             [] => None,
             nodes => {
                 let library = find_faketime().context("libfaketime is not installed")?;
                 Some(WallClocks::new(library, data.path(), nodes)?)
             }
         };
-        let storage = call.writes.then(|| Storage::serve(data.path().join("storage"))).transpose()?;
-        let gossipd = call.exit_notices.then(find_gossipd).transpose()?;
-        let (processes, begun_wall) = (::fleet::Fleet::new(call.nodes), SystemTime::now());
+        let storage = launch.writes.then(|| Storage::serve(data.path().join("storage"))).transpose()?;
+        let gossipd = launch.exit_notices.then(find_gossipd).transpose()?;
+        let (processes, begun_wall) = (::fleet::Fleet::new(launch.nodes), SystemTime::now());
         let disk = DiskWatch::begin(data.path(), processes.begun());
         let spools = Vec::new();
         Ok(Self {
             system,
             network,
-            call,
+            launch,
             processes,
             clocks,
             begun_wall,
@@ -162,11 +162,11 @@ impl Fleet {
 
     /// The number of initial voters. These are the first nodes.
     fn voters(&self) -> usize {
-        self.call.voters.min(self.call.nodes)
+        self.launch.voters.min(self.launch.nodes)
     }
 
     pub(crate) fn launch_mut(&mut self) -> &mut Launch {
-        &mut self.call
+        &mut self.launch
     }
 
     pub(crate) fn in_state(&self, state: State) -> Vec<usize> {
@@ -179,8 +179,8 @@ impl Fleet {
 
     /// Starts a node that is down.
     pub(crate) fn start(&mut self, node: usize) -> anyhow::Result<()> {
-        let seeds: Vec<usize> = match self.call.seeds {
-            Seeds::First(count) => (0..count.min(self.call.nodes)).collect(),
+        let seeds: Vec<usize> = match self.launch.seeds {
+            Seeds::First(count) => (0..count.min(self.launch.nodes)).collect(),
             Seeds::Newest(count) => self.in_state(State::Running).into_iter().rev().take(count).collect(),
         };
         let seeds: Vec<String> = seeds
@@ -189,8 +189,8 @@ impl Fleet {
             .map(|seed| self.network.addr(seed).to_string())
             .collect();
         let mut words = self.network.enter(node);
-        if self.call.nice > 0 {
-            words.extend(["nice".into(), "-n".into(), self.call.nice.to_string()]);
+        if self.launch.nice > 0 {
+            words.extend(["nice".into(), "-n".into(), self.launch.nice.to_string()]);
         }
         words.extend(self.clocks.iter().flat_map(|clocks| clocks.enter(node)));
         if self.is_spooled(node) {
@@ -198,7 +198,7 @@ impl Fleet {
             words.extend(spool.redirect());
             self.spools.push(spool);
         }
-        let data = (self.call.disks || node < self.voters()).then(|| self.data_of(node));
+        let data = (self.launch.disks || node < self.voters()).then(|| self.data_of(node));
         words.extend(self.system.command(
             node,
             self.network.addr(node),
@@ -207,18 +207,18 @@ impl Fleet {
             self.voters(),
         ));
         if self.system.is_ours() {
-            words.extend(self.call.options.iter().map(|option| (*option).to_owned()));
+            words.extend(self.launch.options.iter().map(|option| (*option).to_owned()));
         }
         if let Some(storage) = &self.storage {
             words.extend(["--write-to".into(), storage.path().to_string_lossy().into_owned()]);
         }
-        words.extend(self.call.exit_notices.then(|| "--release-on-exit".to_owned()));
+        words.extend(self.launch.exit_notices.then(|| "--release-on-exit".to_owned()));
         self.processes.start(node, command(words))
     }
 
     /// Whether the lines of a node come from [`read_spools`](Self::read_spools), and not from [`hear`](Self::hear).
     pub(crate) fn is_spooled(&self, node: usize) -> bool {
-        node < self.call.spooled && self.system.is_ours()
+        node < self.launch.spooled && self.system.is_ours()
     }
 
     /// All lines that nodes have written to files: the node, the time by this fleet's clock, and the text.
@@ -260,14 +260,14 @@ impl Fleet {
             Some(clocks) => clocks.ahead(node, shown, self.elapsed()),
             None => Some(0),
         };
-        let (by, line) = parse_write(raw, self.call.nodes, ahead)?;
+        let (by, line) = parse_write(raw, self.launch.nodes, ahead)?;
         let Line::Wrote { ahead_s, .. } = line else { return None };
         Some((by, line, shown - ahead_s as f64, raw.to_owned()))
     }
 
     /// The data directory of a node.
     fn data_of(&self, node: usize) -> PathBuf {
-        match &self.call.data {
+        match &self.launch.data {
             Some((other, dir)) if *other == node => dir.clone(),
             _ => self.data.path().join(format!("n{}", node + 1)),
         }
@@ -275,7 +275,7 @@ impl Fleet {
 
     /// Removes directories of this machine from a process's output.
     pub(crate) fn without_paths(&self, text: &str) -> String {
-        let other = self.call.data.iter().map(|(_, dir)| dir.as_path());
+        let other = self.launch.data.iter().map(|(_, dir)| dir.as_path());
         let dirs = other.filter_map(|dir| dir.parent()).chain([self.data.path()]);
         dirs.fold(text.to_owned(), |text, dir| text.replace(&*dir.to_string_lossy(), "…"))
     }

@@ -85,8 +85,8 @@ impl Beliefs {
             Line::Started { incarnation } => return self.start_incarnation(at, by, incarnation),
             Line::Suspected(target) => (target, Held::Suspect),
             Line::Trusted(target) => {
-                let life = self.incarnations[target];
-                self.met(by, target).get_or_insert(life);
+                let known = self.incarnations[target];
+                self.met(by, target).get_or_insert(known);
                 (target, Held::Trust)
             }
             Line::Unsure(target) => (target, Held::Unsure),
@@ -102,13 +102,13 @@ impl Beliefs {
             }
             Line::Verdict { target, incarnation, ref verdict, .. } if verdict == "dead" => {
                 let met = self.met(by, target);
-                if met.is_some_and(|life| life > incarnation) {
+                if met.is_some_and(|known| known > incarnation) {
                     return;
                 }
                 *met = None;
                 match self.now(by, target) {
                     // A suspicion lasts until the observer takes it back.
-                    doubt @ (Held::Suspect | Held::Unsure) => (target, doubt),
+                    held @ (Held::Suspect | Held::Unsure) => (target, held),
                     _ => (target, Held::Nothing),
                 }
             }
@@ -144,7 +144,7 @@ impl Beliefs {
     /// What an observer thinks of a target about which it has no opinion.
     fn acquaintance(&self, observer: usize, target: usize) -> Held {
         let met = self.met[observer * self.nodes + target];
-        if met.is_some_and(|life| life >= self.incarnations[target]) { Held::Met } else { Held::Nothing }
+        if met.is_some_and(|known| known >= self.incarnations[target]) { Held::Met } else { Held::Nothing }
     }
 
     fn set(&mut self, at: f64, observer: usize, target: usize, held: Held) {
@@ -201,7 +201,7 @@ mod tests {
     use crate::adversity::observe::synthetic::healthy;
 
     #[test]
-    fn who_lives_anew_is_unknown_until_it_is_met_in_that_incarnation() {
+    fn a_restarted_node_is_unknown_until_its_new_incarnation_is_met() {
         let mut log = healthy(3);
         log.says(5.0, 1, Line::Started { incarnation: 2 });
         log.says(6.0, 0, Line::Joined { target: 1, incarnation: 1 });
@@ -235,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn who_is_not_watched_any_more_is_still_known() {
+    fn a_node_that_is_no_longer_observed_is_still_known() {
         let mut log = healthy(3);
         log.says(5.0, 0, Line::Unobserved(1));
         let beliefs = Beliefs::of(&log);
@@ -247,7 +247,7 @@ mod tests {
     }
 
     #[test]
-    fn where_lives_are_not_numbered_a_restart_is_what_others_say_it_is() {
+    fn without_incarnations_only_the_reports_of_others_show_a_restart() {
         let mut log = Log::new(2, 32);
         for (by, target) in [(0, 1), (1, 0)] {
             log.says(0.1, by, Line::Started { incarnation: 0 });

@@ -49,7 +49,7 @@ pub(crate) enum What {
         datagrams: u64,
     },
     /// A node was told to release a lease.
-    GivesBack {
+    Releases {
         node: usize,
         lease: String,
     },
@@ -267,7 +267,7 @@ impl Log {
     }
 
     /// Whether the log contains verdicts, so that claims about them can be judged.
-    pub(crate) fn speaks_of_verdicts(&self) -> bool {
+    pub(crate) fn has_verdicts(&self) -> bool {
         self.said().any(|(_, _, line)| matches!(line, Line::Verdict { .. } | Line::View(_)))
     }
 }

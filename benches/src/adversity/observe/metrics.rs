@@ -164,20 +164,20 @@ pub(crate) fn notices(log: &Log) -> Vec<Notice> {
         };
         let until = log.actions().find(|(t, d)| *t > at && **d == end).map_or(log.end(), |(t, _)| t);
         let sure_from = links_set(log, at, action);
-        let hears_nobody =
+        let is_isolated =
             |o: usize| pairs.iter().filter(|(observer, _)| *observer == o).count() + 1 == log.nodes;
         for &(observer, target) in &pairs {
             // In a large cluster, only neighbours observe a node.
             let watches = log.full_mesh || beliefs.at(observer, target, at).is_opinion();
             if watches && presence.runs_throughout(observer, at, until) {
-                let doubted = || {
+                let unsure = || {
                     let mut changes = beliefs.changes(observer, target).iter();
                     changes
                         .find(|(t, held)| (at..=until).contains(t) && *held == Held::Unsure)
                         .map(|(t, _)| *t)
                 };
                 let noticed = first_noticed(log, &beliefs, &said[observer], observer, target, at, until);
-                let noticed = noticed.or_else(|| if hears_nobody(observer) { doubted() } else { None });
+                let noticed = noticed.or_else(|| if is_isolated(observer) { unsure() } else { None });
                 let after = noticed.map(|t| t - at);
                 notices.push(Notice { observer, target, at, sure_from, lasted: until - at, after });
             }

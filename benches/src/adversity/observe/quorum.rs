@@ -43,17 +43,17 @@ impl Death {
         if !Presence::of(log).runs(self.target, self.at) {
             return false;
         }
-        let mut life = None;
+        let mut running = None;
         for entry in log.entries.iter().take_while(|entry| entry.at < self.at) {
             match &entry.what {
-                What::Did(Action::Started(node)) if *node == self.target => life = None,
+                What::Did(Action::Started(node)) if *node == self.target => running = None,
                 What::Said { by, line: Line::Started { incarnation }, .. } if *by == self.target => {
-                    life = Some(*incarnation);
+                    running = Some(*incarnation);
                 }
                 _ => {}
             }
         }
-        life.is_some_and(|life| life <= self.incarnation)
+        running.is_some_and(|running| running <= self.incarnation)
     }
 }
 

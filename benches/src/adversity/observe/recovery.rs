@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn who_goes_on_and_then_accuses_all_has_not_recovered_before_it_takes_that_back() {
+    fn a_resumed_node_has_not_recovered_until_it_withdraws_its_suspicions() {
         let mut log = healthy(3);
         log.did(5.0, Action::Stopped(2));
         log.did(7.0, Action::Continued(2));

@@ -68,7 +68,7 @@ impl Traffic {
 
 /// The seconds until all survivors had the verdicts on all victims or, without voters, suspected them. `None` if some never did.
 fn all_removed(log: &Log) -> Option<f64> {
-    let after: Vec<_> = match log.speaks_of_verdicts() {
+    let after: Vec<_> = match log.has_verdicts() {
         true => death_reports(log, 0.0).into_iter().flat_map(|reports| reports.after).collect(),
         false => detections(log).into_iter().flat_map(|detection| detection.after).collect(),
     };

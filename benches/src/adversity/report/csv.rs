@@ -60,7 +60,7 @@ pub(super) fn verdicts(outcomes: &[Outcome]) -> Vec<u8> {
     let mut rows = Vec::new();
     for outcome in outcomes {
         let End::Played { log, .. } = &outcome.end else { continue };
-        if !log.speaks_of_verdicts() {
+        if !log.has_verdicts() {
             continue;
         }
         let cell = |seconds: Option<f64>| seconds.map(|s| format!("{s:.4}")).unwrap_or_default();

@@ -36,7 +36,7 @@ pub(super) fn of(log: &Log) -> Vec<Figure> {
     push("known by all worst", known.last().copied(), "s");
     push("not detected", (!detections.is_empty()).then_some(blind as f64), "observers");
 
-    if log.speaks_of_verdicts() {
+    if log.has_verdicts() {
         let death_reports = death_reports(log, 0.0);
         let mut after: Vec<f64> =
             death_reports.iter().flat_map(|b| b.after.iter().filter_map(|(_, after)| *after)).collect();

@@ -57,7 +57,7 @@ pub(crate) fn summary(outcomes: &[Outcome], context: &Context, out: &Path) -> an
     let figures = csv::figures(outcomes);
     write(out, "figures.csv", &figures)?;
     traffic_charts(outcomes, out)?;
-    redraw::pictures(&figures, out)
+    redraw::charts(&figures, out)
 }
 
 /// Draws the first repetition of each scenario that has watched the traffic around a failure.

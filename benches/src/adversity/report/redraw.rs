@@ -20,11 +20,11 @@ pub(crate) fn redraw(report: &Path) -> anyhow::Result<()> {
     let path = report.join("figures.csv");
     let text = fs::read(&path)
         .with_context(|| format!("{}: give the directory of a report with --redraw", path.display()))?;
-    pictures(&text, report).with_context(|| path.display().to_string())
+    charts(&text, report).with_context(|| path.display().to_string())
 }
 
 /// Draws a picture for each scenario that several systems have played, from the first repetition.
-pub(super) fn pictures(figures_csv: &[u8], out: &Path) -> anyhow::Result<()> {
+pub(super) fn charts(figures_csv: &[u8], out: &Path) -> anyhow::Result<()> {
     for (scenario, systems) in by_scenario(figures_csv)? {
         if scenario == "frontier" {
             let drawn = frontier::draw(&systems).map_err(|error| anyhow!("drawing {scenario}: {error}"))?;

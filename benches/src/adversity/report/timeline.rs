@@ -20,7 +20,7 @@ const BOTTOM: i32 = 34;
 const ROW: i32 = 15;
 const BAR: i32 = 12;
 /// The most pairs of observer and target that are shown below the rows for single nodes.
-const DOUBTS_MAX: usize = 60;
+const SUSPICIONS_MAX: usize = 60;
 
 const TRUST: RGBColor = RGBColor(190, 222, 240);
 const SUSPECT: RGBColor = RGBColor(213, 94, 0);
@@ -54,10 +54,10 @@ impl Row {
 pub(super) fn draw(log: &Log, title: &str, about: &str, pairs: bool) -> Drawn<String> {
     let (beliefs, presence) = (Beliefs::of(log), Presence::of(log));
     let rows = rows(log.nodes, pairs);
-    let mut doubts = if pairs { Vec::new() } else { doubts(&beliefs, &presence) };
-    let left_out = doubts.len().saturating_sub(DOUBTS_MAX);
-    doubts.truncate(DOUBTS_MAX);
-    let lines = rows.len() + doubts.len() + usize::from(!doubts.is_empty());
+    let mut suspicions = if pairs { Vec::new() } else { suspicious_pairs(&beliefs, &presence) };
+    let left_out = suspicions.len().saturating_sub(SUSPICIONS_MAX);
+    suspicions.truncate(SUSPICIONS_MAX);
+    let lines = rows.len() + suspicions.len() + usize::from(!suspicions.is_empty());
     let height = TOP + ROW * i32::try_from(lines).unwrap_or(i32::MAX / ROW / 2) + BOTTOM;
     let mut svg = String::new();
     {
@@ -76,11 +76,11 @@ pub(super) fn draw(log: &Log, title: &str, about: &str, pairs: bool) -> Drawn<St
             Ok(y)
         };
         let mut y = draw_rows(&rows, TOP)?;
-        if !doubts.is_empty() {
-            area.draw(&Text::new(doubts_head(left_out), (8, y + 1), (FONT, 11)))?;
+        if !suspicions.is_empty() {
+            area.draw(&Text::new(suspicions_head(left_out), (8, y + 1), (FONT, 11)))?;
             let top = y + ROW;
-            y = draw_rows(&doubts, top)?;
-            for (row, top) in doubts.iter().zip((top..).step_by(ROW.unsigned_abs() as usize)) {
+            y = draw_rows(&suspicions, top)?;
+            for (row, top) in suspicions.iter().zip((top..).step_by(ROW.unsigned_abs() as usize)) {
                 moments(&area, &beliefs, row, top, scale)?;
             }
         }
@@ -108,19 +108,19 @@ fn rows(nodes: usize, pairs: bool) -> Vec<Row> {
 
 /// A row for each pair in which the observer suspected a running node or was unsure about it, ordered by when this first
 /// happened.
-fn doubts(beliefs: &Beliefs, presence: &Presence) -> Vec<Row> {
+fn suspicious_pairs(beliefs: &Beliefs, presence: &Presence) -> Vec<Row> {
     let first = |o: usize, t: usize| {
         let mut changes = beliefs.changes(o, t).iter();
-        let doubted = changes
+        let first = changes
             .find(|(at, held)| matches!(held, Held::Suspect | Held::Unsure) && presence.runs(t, *at))?;
-        Some((doubted.0, o, t))
+        Some((first.0, o, t))
     };
-    let mut doubts: Vec<(f64, usize, usize)> = beliefs.pairs().filter_map(|(o, t)| first(o, t)).collect();
-    doubts.sort_by(|a, b| a.0.total_cmp(&b.0));
-    doubts.into_iter().map(|(_, o, t)| Row::of_pair(o, t)).collect()
+    let mut suspicions: Vec<(f64, usize, usize)> = beliefs.pairs().filter_map(|(o, t)| first(o, t)).collect();
+    suspicions.sort_by(|a, b| a.0.total_cmp(&b.0));
+    suspicions.into_iter().map(|(_, o, t)| Row::of_pair(o, t)).collect()
 }
 
-fn doubts_head(left_out: usize) -> String {
+fn suspicions_head(left_out: usize) -> String {
     let more = if left_out > 0 { format!("; {left_out} more are left out") } else { String::new() };
     format!("Who suspected a node that ran, or was unsure of it, by when{more}:")
 }
@@ -282,9 +282,9 @@ mod tests {
     }
 
     #[test]
-    fn below_rows_about_all_stands_who_doubted_a_node_that_ran() {
+    fn each_pair_that_suspected_a_running_node_has_a_row() {
         let labels = |log: &Log| -> Vec<String> {
-            doubts(&Beliefs::of(log), &Presence::of(log)).into_iter().map(|row| row.label).collect()
+            suspicious_pairs(&Beliefs::of(log), &Presence::of(log)).into_iter().map(|row| row.label).collect()
         };
         let mut log = healthy(10);
         log.did(5.0, Action::Killed(1));
@@ -308,7 +308,7 @@ mod tests {
         }
         let svg = draw(&log, "title", "about", false).unwrap();
         // All doubts except those about a node that does not run.
-        assert_eq!(svg.matches(" of n").count(), 10 + DOUBTS_MAX);
+        assert_eq!(svg.matches(" of n").count(), 10 + SUSPICIONS_MAX);
         assert!(svg.contains("12 more are left out"), "of {}", labels(&log).len());
     }
 

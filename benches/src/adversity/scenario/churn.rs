@@ -28,7 +28,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         )
         .nodes(RUNNING * (ROUNDS + 1))
         .uncontested()
-        .called(|call| *call = Launch { seeds: Seeds::Newest(3), disks: false, ..Launch::plain(call.nodes, 0, 0) }),
+        .launched(|launch| *launch = Launch { seeds: Seeds::Newest(3), disks: false, ..Launch::plain(launch.nodes, 0, 0) }),
     ]
 }
 

@@ -32,7 +32,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         )
         .needs(Need::Faketime)
         .uncontested()
-        .called(|call| call.own_clocks = vec![VOTER, call.nodes - 1]),
+        .launched(|launch| launch.own_clocks = vec![VOTER, launch.nodes - 1]),
         Scenario::new(
             "clock-second",
             "the wall clock of one host after the other is set forward by a second, and back after 5 s",
@@ -43,7 +43,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         .needs(Need::Verdicts)
         .ours_only()
         .uncontested()
-        .called(|call| call.own_clocks = vec![VOTER, call.nodes - 1]),
+        .launched(|launch| launch.own_clocks = vec![VOTER, launch.nodes - 1]),
     ]
 }
 
@@ -85,7 +85,7 @@ fn hand_to(stage: &mut Stage, node: usize) -> anyhow::Result<()> {
         return Ok(());
     }
     if let Some(before) = holder(stage.log()) {
-        stage.give_back_lease(before);
+        stage.release_lease(before);
     }
     stage.want_lease(node);
     let granted = stage.wait_until(GRANTED_WITHIN_S, |stage| holder(stage.log()) == Some(node));

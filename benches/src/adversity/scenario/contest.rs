@@ -66,7 +66,7 @@ impl Contest {
     }
 
     /// From now on, every holder is told to release the lease.
-    pub(super) fn let_nobody_keep(&mut self) {
+    pub(super) fn stop_keeping(&mut self) {
         self.keeper = None;
     }
 
@@ -140,7 +140,7 @@ mod tests {
     }
 
     #[test]
-    fn who_may_keep_it_has_it_only_if_it_has_not_given_it_back() {
+    fn a_node_keeps_the_lease_only_if_it_has_not_released_it() {
         for (told, kept) in [(false, true), (true, false)] {
             let mut contest = Contest::default();
             contest.begin(5);
@@ -158,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lease_is_given_back_once_and_only_in_peace() {
+    fn a_lease_is_released_once_and_only_while_there_is_no_fault() {
         let all = [0, 1, 2, 3, 4];
         let contest = || {
             let mut contest = Contest::default();
@@ -203,7 +203,7 @@ mod tests {
         assert!(!contest.has_moved_since() && contest.due(20.0, &[4]).is_none());
         contest.granted(10.9, 4);
         assert!(!contest.has_moved_since(), "it is heard of late");
-        contest.let_nobody_keep();
+        contest.stop_keeping();
         assert_eq!(contest.due(20.0, &[4]), Some(4));
         contest.granted(20.5, 0);
         assert!(contest.has_moved_since());

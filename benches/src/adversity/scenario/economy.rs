@@ -19,7 +19,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
                 Claim::mistakes_end_within_s(12.0),
                 Claim::recovers_within_s(15.0),
             ],
-            thrift,
+            economy,
         )
         .in_economy()
         .long()
@@ -28,7 +28,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
     ]
 }
 
-fn thrift(stage: &mut Stage) -> anyhow::Result<()> {
+fn economy(stage: &mut Stage) -> anyhow::Result<()> {
     idle::idle(stage)?;
     crash::kills(stage, 10)?;
     loss::everywhere(stage, Impairment::Loss(0.3))

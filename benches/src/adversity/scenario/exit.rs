@@ -14,5 +14,5 @@ pub(super) fn scenarios() -> Vec<Scenario> {
             })
         },
     );
-    vec![scenario.ours_only().called(|call| call.exit_notices = true)]
+    vec![scenario.ours_only().launched(|launch| launch.exit_notices = true)]
 }

@@ -64,7 +64,7 @@ fn brief(stage: &mut Stage) -> anyhow::Result<()> {
         stage.wait(BRIEF_S);
         stage.heal(FAULT)?;
         stage.settle()?;
-        stage.give_back_lease(node);
+        stage.release_lease(node);
     }
     stage.settle()
 }

@@ -66,7 +66,7 @@ pub(crate) struct Scenario {
     /// Whether three nodes compete for a lease all the time, if the system has leases.
     pub(crate) contested: bool,
     /// Changes how nodes are started, if this scenario needs it.
-    pub(crate) call: fn(&mut super::fleet::Launch),
+    pub(crate) launch: fn(&mut super::fleet::Launch),
     pub(crate) play: fn(&mut Stage) -> anyhow::Result<()>,
 }
 
@@ -105,7 +105,7 @@ impl Scenario {
             economy: false,
             settings: false,
             contested: true,
-            call: |_| {},
+            launch: |_| {},
             play,
         }
     }
@@ -148,8 +148,8 @@ impl Scenario {
         self
     }
 
-    fn called(self, call: fn(&mut super::fleet::Launch)) -> Self {
-        Self { call, ..self }
+    fn launched(self, launch: fn(&mut super::fleet::Launch)) -> Self {
+        Self { launch, ..self }
     }
 
     /// All claims of the scenario, the common ones last.
@@ -201,7 +201,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lease_is_fought_over_nearly_everywhere_and_must_then_be_used() {
+    fn a_lease_is_contested_nearly_everywhere_and_must_then_be_used() {
         let all = super::all();
         let without: Vec<&str> = all.iter().filter(|s| !s.contested).map(|s| s.name).collect();
         let expected = [

@@ -28,7 +28,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         Scenario::new(
             "partition-2-2-1",
             "two fifths, two fifths and one fifth of the nodes cannot reach each other for 20 s: no majority of voters anywhere",
-            [claims(), vec![Claim::nobody_dies()]].concat(),
+            [claims(), vec![Claim::no_node_dead()]].concat(),
             |stage| split(stage, &[2, 2, 1], 20.0),
         )
         .needs(needs),
@@ -44,7 +44,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
                 Claim::noticed_within_s(5.5),
                 Claim::mistakes_end_within_s(4.0),
                 Claim::recovers_within_s(4.5),
-                Claim::nobody_dies(),
+                Claim::no_node_dead(),
             ],
             split_again,
         )

@@ -18,7 +18,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
             vec![Claim::mistakes_end_within_s(2.0), Claim::recovers_within_s(5.0)],
             starvation,
         )
-        .called(|call| call.nice = 19),
+        .launched(|launch| launch.nice = 19),
         Scenario::new(
             "flood",
             "100,000 datagrams a second of random bytes at one node for 10 s",

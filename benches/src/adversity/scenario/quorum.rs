@@ -94,7 +94,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         ))
         .uncontested()
         .nodes(MANY_VOTERS)
-        .called(|call| call.voters = MANY_VOTERS),
+        .launched(|launch| launch.voters = MANY_VOTERS),
         quorum(Scenario::new(
             "disk-full",
             "the disk of one voter is full when another node is killed; later there is room, and the voter is started again",
@@ -205,7 +205,7 @@ fn lease_kills(stage: &mut Stage) -> anyhow::Result<()> {
         }
         if now >= next_release {
             if let Some(held_by) = holder(stage.log()) {
-                stage.give_back_lease(held_by);
+                stage.release_lease(held_by);
             }
             next_release = now + stage.rng.random_range(0.5..3.0);
         }
@@ -224,7 +224,7 @@ fn lease_kills(stage: &mut Stage) -> anyhow::Result<()> {
     }
     // The current holder may have held the lease since before the last start.
     if let Some(held_by) = holder(stage.log()) {
-        stage.give_back_lease(held_by);
+        stage.release_lease(held_by);
     }
     stage.wait(5.0);
     Ok(())

@@ -41,7 +41,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         .ours_only()
         .needs(Need::Verdicts)
         .needs(Need::Network(Impairment::Delay(Duration::from_millis(DELAYS_MS[1][2]))))
-        .called(|call| call.voters = ZONES),
+        .launched(|launch| launch.voters = ZONES),
     ]
 }
 
@@ -49,13 +49,13 @@ type Script = fn(&mut Stage) -> anyhow::Result<()>;
 
 fn with_voters(name: &'static str, about: &'static str, script: Script) -> Scenario {
     let claims = [Claim::declared_dead_within_s(5.0), Claim::no_survivor_dead(), Claim::leases_kept()];
-    mass_failure(name, about, &claims, script).called(launch)
+    mass_failure(name, about, &claims, script).launched(light_launch)
 }
 
 fn without_voters(name: &'static str, about: &'static str, script: Script) -> Scenario {
-    mass_failure(name, about, &[Claim::detected_within_s(5.0, 5.0)], script).ours_only().called(|call| {
-        launch(call);
-        call.voters = 0;
+    mass_failure(name, about, &[Claim::detected_within_s(5.0, 5.0)], script).ours_only().launched(|launch| {
+        light_launch(launch);
+        launch.voters = 0;
     })
 }
 
@@ -68,14 +68,14 @@ fn mass_failure(name: &'static str, about: &'static str, claims: &[Claim], scrip
 }
 
 /// Starts the nodes so that observing them costs little: they do not print the opinions of others, and only voters have a disk.
-fn launch(call: &mut Launch) {
-    call.disks = false;
+fn light_launch(launch: &mut Launch) {
+    launch.disks = false;
     // The harness has to kill and measure on time, however busy the nodes are.
-    call.nice = 10;
+    launch.nice = 10;
     // The cluster uses the newest protocol, as one does that has run for a while.
-    call.options = &["--raise-after", "1s"];
+    launch.options = &["--raise-after", "1s"];
     // The script needs the lines of the last survivor, which takes the lease. The last node may be a victim.
-    call.spooled = call.nodes - 2;
+    launch.spooled = launch.nodes - 2;
 }
 
 fn silent_zone(stage: &mut Stage) -> anyhow::Result<()> {
@@ -87,7 +87,7 @@ fn zone(stage: &mut Stage) -> anyhow::Result<()> {
     let mut meter = stage.fleet().network().meter()?;
     stage.form_cluster()?;
     let (lost, survivors): (Vec<usize>, Vec<usize>) = (0..stage.nodes()).partition(|node| node % ZONES == 2);
-    if stage.log().speaks_of_verdicts() {
+    if stage.log().has_verdicts() {
         stage.want_lease(survivors[survivors.len() - 1]);
         stage.wait_until(GRANT_MAX_S, |stage| holder(stage.log()).is_some());
     }

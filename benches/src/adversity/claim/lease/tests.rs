@@ -25,12 +25,12 @@ fn who_has_given_it_back_holds_nothing_however_late_it_says_so() {
         let mut log = healthy(3);
         log.lease(5.0, 0, 1, Granted);
         if told {
-            log.push(6.0, What::GivesBack { node: 0, lease: "lock".into() });
+            log.push(6.0, What::Releases { node: 0, lease: "lock".into() });
         }
         log.lease(6.1, 1, 3, Granted);
         log.lease(7.5, 0, 1, Released);
         log.did(9.0, Action::Mark("end"));
-        for judgement in [one_holder(&log), gate_refuses_nobody(&log)] {
+        for judgement in [one_holder(&log), gate_refuses_no_holder(&log)] {
             assert_eq!(judgement.is_broken(), !told, "{judgement:?}");
         }
     }
@@ -61,7 +61,11 @@ fn who_was_not_run_held_nothing_meanwhile_and_must_let_go_when_it_wakes() {
         log.did(10.0, Action::Mark("end"));
         log.sort();
         assert_eq!(one_holder(&log).is_broken(), broken, "{slept} s, until {expired_at} s");
-        assert_eq!(gate_refuses_nobody(&log).is_broken(), slept < 1.0, "it had no token of its own by then");
+        assert_eq!(
+            gate_refuses_no_holder(&log).is_broken(),
+            slept < 1.0,
+            "it had no token of its own by then"
+        );
     }
 }
 
@@ -99,7 +103,7 @@ fn a_holder_that_a_gate_refuses_is_caught() {
             log.lease(expired_at, 0, 1, Expired);
         }
         log.did(9.0, Action::Mark("end"));
-        assert_eq!(gate_refuses_nobody(&log).is_broken(), broken);
+        assert_eq!(gate_refuses_no_holder(&log).is_broken(), broken);
     }
 }
 
@@ -197,7 +201,7 @@ fn where_lines_come_late_only_writes_tell_who_held_when() {
         // This line was written long before it arrived.
         log.lease(8.6, 1, 2, Granted);
         log.lease(8.7, 0, 1, Expired);
-        for judgement in [one_holder(&log), gate_refuses_nobody(&log)] {
+        for judgement in [one_holder(&log), gate_refuses_no_holder(&log)] {
             assert!(if slow { matches!(judgement, Judgement::Open(_)) } else { judgement.is_broken() });
         }
         assert_eq!(tokens_increase(&log).is_broken(), !slow);

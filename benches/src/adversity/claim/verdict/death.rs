@@ -12,17 +12,17 @@ impl Claim {
 
     /// Every survivor reports the death of a killed node at most `slack_s` after all suspect it and all its vouchers have run
     /// out, whichever is later, and in 99 of 100 cases within `p99_s`.
-    pub(crate) fn dead_soon(promise_s: f64, slack_s: f64, p99_s: f64) -> Self {
+    pub(crate) fn dead_soon(lease_s: f64, slack_s: f64, p99_s: f64) -> Self {
         let text = format!(
-            "a killed node is declared dead, to all, within {slack_s} s of the later of detection and {promise_s} s, and in 99 \
+            "a killed node is declared dead, to all, within {slack_s} s of the later of detection and {lease_s} s, and in 99 \
              of 100 cases within {p99_s} s"
         );
-        Self::new(text, move |log| dead_soon(log, promise_s, slack_s, p99_s)).about_verdicts()
+        Self::new(text, move |log| dead_soon(log, lease_s, slack_s, p99_s)).about_verdicts()
     }
 }
 
 pub(super) fn declared_dead(log: &Log, seconds: f64) -> Judgement {
-    if !log.speaks_of_verdicts() {
+    if !log.has_verdicts() {
         return Judgement::Open("nobody speaks of verdicts".into());
     }
     let death_reports = death_reports(log, seconds);
@@ -47,7 +47,7 @@ fn unheard(survivor: usize, target: usize, at: f64) -> String {
 }
 
 /// Checks how long after both detection and the end of all vouchers a death is reported, and how late it is in 99 of 100 cases.
-fn dead_soon(log: &Log, promise_s: f64, slack_s: f64, p99_s: f64) -> Judgement {
+fn dead_soon(log: &Log, lease_s: f64, slack_s: f64, p99_s: f64) -> Judgement {
     let death_reports = death_reports(log, p99_s);
     let mut all = Vec::new();
     let mut worst: f64 = f64::NEG_INFINITY;
@@ -58,7 +58,7 @@ fn dead_soon(log: &Log, promise_s: f64, slack_s: f64, p99_s: f64) -> Judgement {
             };
             all.push(*after);
             // If not all survivors suspected the node, there is no time of detection. Then only the promises count.
-            worst = worst.max(after - reports.detected.unwrap_or(0.0).max(promise_s));
+            worst = worst.max(after - reports.detected.unwrap_or(0.0).max(lease_s));
         }
     }
     let Some(middle) = median(&mut all) else {
@@ -70,7 +70,7 @@ fn dead_soon(log: &Log, promise_s: f64, slack_s: f64, p99_s: f64) -> Judgement {
         worst <= slack_s && p99 < p99_s,
         format!(
             "median {middle:.3}, p99 {p99:.3}, last {last:.3} s over {}; at worst {:+.0} ms from the later of detection and \
-             {promise_s} s",
+             {lease_s} s",
             counted(death_reports.len(), "kill"),
             worst * 1e3
         ),

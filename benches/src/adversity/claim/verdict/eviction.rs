@@ -140,7 +140,7 @@ fn evicted_return(log: &Log, seconds: f64) -> Judgement {
 
 /// Checks how often sick nodes are evicted and suspended, per started minute of the fault that made them sick.
 fn few_evictions(log: &Log, evictions: usize, suspensions: usize) -> Judgement {
-    if !log.speaks_of_verdicts() {
+    if !log.has_verdicts() {
         return Judgement::Open("nobody speaks of verdicts".into());
     }
     let mut measured = Vec::new();

@@ -20,13 +20,13 @@ impl Claim {
     }
 
     /// No verdict declares any node dead.
-    pub(crate) fn nobody_dies() -> Self {
-        Self::new("no verdict declares anybody dead", nobody_dies).about_verdicts()
+    pub(crate) fn no_node_dead() -> Self {
+        Self::new("no verdict declares anybody dead", no_node_dead).about_verdicts()
     }
 }
 
 pub(super) fn no_healthy_dead(log: &Log) -> Judgement {
-    if !log.speaks_of_verdicts() {
+    if !log.has_verdicts() {
         return Judgement::Open("nobody speaks of verdicts".into());
     }
     let (presence, quorum) = (Presence::of(log), Quorum::of(log));
@@ -54,9 +54,9 @@ pub(super) fn no_healthy_dead(log: &Log) -> Judgement {
 
 /// Checks that no node is declared dead. If no majority could communicate, this must hold both during the fault and when all meet
 /// again.
-fn nobody_dies(log: &Log) -> Judgement {
+fn no_node_dead(log: &Log) -> Judgement {
     match deaths(log).first() {
-        _ if !log.speaks_of_verdicts() => Judgement::Open("nobody speaks of verdicts".into()),
+        _ if !log.has_verdicts() => Judgement::Open("nobody speaks of verdicts".into()),
         Some(death) => Judgement::Broken(format!(
             "{} reports that {} is dead in view {} at {:.1} s",
             name(death.by),
@@ -107,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    fn who_was_not_run_for_long_may_be_declared_dead() {
+    fn a_node_that_was_not_run_for_long_may_be_declared_dead() {
         for (slept, awake, broken) in [(2.3, 8.8, false), (2.3, 7.1, true), (0.4, 8.8, true)] {
             let mut log = healthy(3);
             log.standing(1.0, 1, "in_quorum");
@@ -123,16 +123,16 @@ mod tests {
     #[test]
     fn any_death_is_one_too_many_where_nobody_may_die() {
         let mut log = healthy(3);
-        assert!(matches!(nobody_dies(&log), Judgement::Open(_)));
+        assert!(matches!(no_node_dead(&log), Judgement::Open(_)));
         log.verdict(2.0, 0, 1, "suspended", 2);
-        assert!(matches!(nobody_dies(&log), Judgement::Held(_)));
+        assert!(matches!(no_node_dead(&log), Judgement::Held(_)));
         log.did(3.0, Action::Killed(1));
         log.verdict(5.0, 0, 1, "dead", 3);
-        assert!(nobody_dies(&log).is_broken());
+        assert!(no_node_dead(&log).is_broken());
     }
 
     #[test]
-    fn whom_no_majority_of_voters_hears_may_be_evicted_and_no_other() {
+    fn only_a_node_that_no_majority_of_voters_hears_may_be_evicted() {
         for (alone, target, broken) in [
             (&[4][..], 4, false),
             (&[3, 4], 3, false),

@@ -67,7 +67,7 @@ impl Stage {
     pub(crate) fn close(mut self) -> anyhow::Result<Log> {
         if self.setting.contested {
             self.note("waiting for another holder");
-            self.contest.let_nobody_keep();
+            self.contest.stop_keeping();
             self.wait_until(TURN_MAX_S, |stage| stage.contest.has_moved_since());
             self.wait(WRITES_S);
         }

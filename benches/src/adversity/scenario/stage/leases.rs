@@ -22,8 +22,8 @@ impl Stage {
     }
 
     /// Makes a node release the lease that it holds.
-    pub(crate) fn give_back_lease(&mut self, node: usize) {
-        self.log.push(self.fleet.elapsed(), What::GivesBack { node, lease: "lock".into() });
+    pub(crate) fn release_lease(&mut self, node: usize) {
+        self.log.push(self.fleet.elapsed(), What::Releases { node, lease: "lock".into() });
         self.fleet.tell(node, "release lock");
     }
 
@@ -40,7 +40,7 @@ impl Stage {
         }
         let running = self.fleet.in_state(State::Running);
         if let Some(holder) = self.contest.due(self.fleet.elapsed(), &running) {
-            self.give_back_lease(holder);
+            self.release_lease(holder);
         }
     }
 }
