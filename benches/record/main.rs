@@ -153,7 +153,7 @@ fn send_to(to: &str, interval: Duration, until: Until) -> anyhow::Result<()> {
         send(&socket, plan, &stop, &sent, note)
     };
     if no_listener {
-        bail!("nobody listens on {to}: start `record listen` on that host first, and send to its port");
+        bail!("nothing listens on {to}: start `record listen` on that host first, and send to its port");
     }
     note(&format!("{count} heartbeats sent; the listener writes the trace"));
     Ok(())

@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::process::ExitCode;
 
-/// The exit status of a run: whether everything was as promised, or an error if that is unknown.
+/// The exit status of a run: whether everything met its target, or an error if that is unknown.
 pub fn exit_status(outcome: anyhow::Result<bool>) -> ExitCode {
     match outcome {
         Ok(true) => ExitCode::SUCCESS,

@@ -79,7 +79,7 @@ fn a_monitor_allocates_only_for_peers_that_come() {
             for peer in 0..100 {
                 monitor.heartbeat(&peer, seq, now);
             }
-            // During the long silence everybody is suspected, and trusted again after it.
+            // During the long silence every node is suspected, and trusted again after it.
             while let Some(suspicion) = monitor.poll(now + 40 * INTERVAL * u32::from(seq % 1_000 == 0)) {
                 suspected += suspicion.peer.min(1);
             }

@@ -180,7 +180,7 @@ fn a_listener_ends_when_it_has_enough_or_is_told_to() {
     let directory = scratch("limits");
     let (listener, sender) = (loopback(), loopback());
     sender.connect(listener.local_addr().unwrap()).unwrap();
-    // Waiting in the socket before anybody listens: no timing is involved.
+    // Waiting in the socket before the recorder listens: no timing is involved.
     for seq in 10..20 {
         let heartbeat = Datagram { kind: Kind::Heartbeat, session: SESSION, seq, sent_ns: seq * 1_000 };
         sender.send(&heartbeat.encode()).unwrap();

@@ -106,7 +106,7 @@ impl Neighbourhood {
     }
 }
 
-/// An ordinary heartbeat without news, with its own number and the one that it acknowledges.
+/// An ordinary heartbeat without updates, with its own number and the one that it acknowledges.
 pub(crate) fn heartbeat((seq, acked): (u64, u64), sent: Duration) -> Heartbeat {
     Heartbeat {
         seq: Count::clamped(seq),

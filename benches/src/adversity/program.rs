@@ -24,7 +24,7 @@ const LONGEST_LONG: Duration = Duration::from_secs(1200);
 /// Tests real processes under faults: starts a cluster, breaks its nodes and its network, and checks what the nodes report
 ///
 /// Without --scenario, all scenarios except the long ones are played. --list describes each scenario and its claims. Writes
-/// summary.md, claims.csv, figures.csv, verdicts.csv, pictures (SVG) and all lines of all processes (gzip) into --out.
+/// summary.md, claims.csv, figures.csv, verdicts.csv, charts (SVG) and all lines of all processes (gzip) into --out.
 ///
 /// No privileges are needed, but with them more is possible. As root, with the programs ip and nft, each node gets its own
 /// network namespace. Then the kernel's packet filter cuts links and drops datagrams, and a relay causes bursts, delays,
@@ -104,7 +104,7 @@ pub struct Arguments {
     #[arg(default_missing_value = "30", conflicts_with_all = ["scenarios", "quick", "peers", "soak", "list", "loopback"])]
     failover: Option<u16>,
 
-    /// Play nothing, but draw the comparison pictures of the report in DIR again, from its figures.csv
+    /// Play nothing, but draw the comparison charts of the report in DIR again, from its figures.csv
     #[arg(long, value_name = "DIR", conflicts_with_all = ["scenarios", "quick", "peers", "soak", "list"])]
     redraw: Option<PathBuf>,
 
@@ -419,7 +419,7 @@ mod tests {
         let text = list(&scenario::all());
         assert!(
             text.contains("crash (quick): SIGKILL")
-                && text.contains("    nobody suspects a node that leaves")
+                && text.contains("    no node suspects a node that leaves")
                 && text.contains("idle-50 (without the usual contest for a lease): ")
         );
     }

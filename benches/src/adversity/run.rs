@@ -325,11 +325,11 @@ mod tests {
     fn a_claim_of_a_scenario_s_own_must_be_judged() {
         let all = super::super::scenario::all();
         let crash = all.iter().find(|scenario| scenario.name == "crash").unwrap();
-        let open = || Judgement::Open("nobody was killed".into());
+        let open = || Judgement::Open("no node was killed".into());
         assert!(insist(crash, &crash.claims[0], open()).is_broken());
         assert_eq!(insist(crash, &Claim::steps_down_first(), open()), open());
         let soak = soak::scenario();
-        assert_eq!(insist(&soak, &soak.claims[0], open()), open(), "nobody was drawn to be killed");
+        assert_eq!(insist(&soak, &soak.claims[0], open()), open(), "no node was drawn to be killed");
     }
 
     #[test]

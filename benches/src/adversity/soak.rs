@@ -24,7 +24,7 @@ pub(crate) fn scenario() -> Scenario {
         name: NAME,
         about: "faults drawn at random, one after another, each followed by recovery",
         claims: vec![
-            // A node that could hardly hear anybody a moment ago is slow to suspect, and hears of the verdict first.
+            // A node that could hardly hear any node a moment ago is slow to suspect, and hears of the verdict first.
             Claim::declared_dead_within_s(3.0),
             Claim::wakes_without_accusing(),
             Claim::mistakes_end_within_s(6.0),

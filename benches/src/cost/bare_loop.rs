@@ -13,7 +13,7 @@ use tokio::time::{Instant, MissedTickBehavior, interval_at};
 
 /// The time between two heartbeats to all others.
 const INTERVAL: Duration = Duration::from_millis(100);
-/// The length in bytes of a heartbeat without news.
+/// The length in bytes of a heartbeat without updates.
 const HEARTBEAT_LEN: usize = 46;
 
 /// Sends to all others once per interval, and receives whatever arrives, until dropped.
@@ -36,7 +36,7 @@ pub async fn exchange(own: SocketAddr, others: &[SocketAddr]) -> io::Result<Infa
                     _ = socket.try_send_to(&[0; HEARTBEAT_LEN], to);
                 }
             }
-            // Some systems report here that nobody received an earlier datagram.
+            // Some systems report here that no socket received an earlier datagram.
             _ = socket.recv_from(&mut buf) => {}
         }
     }

@@ -60,7 +60,7 @@ impl Ranged for Decades {
     fn map(&self, value: &f64, limit: (i32, i32)) -> i32 {
         let (low, high) = (self.range.start.ln(), self.range.end.ln());
         let share = (value.max(f64::MIN_POSITIVE).ln() - low) / (high - low);
-        // A picture is a few thousand pixels wide. Nothing further out is visible.
+        // A chart is a few thousand pixels wide. Nothing further out is visible.
         limit.0 + (f64::from(limit.1 - limit.0) * share.clamp(-10.0, 10.0)).round() as i32
     }
 

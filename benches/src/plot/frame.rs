@@ -1,4 +1,4 @@
-//! Parts that all pictures share: a titled sheet with panels, and a legend beside the data, never on it.
+//! Parts that all charts share: a titled sheet with panels, and a legend beside the data, never on it.
 
 use plotters::chart::MeshStyle;
 use plotters::coord::ranged1d::ValueFormatter;
@@ -13,7 +13,7 @@ pub(crate) const TITLE_HEIGHT: u32 = 58;
 const LEGEND_ROW: usize = 21;
 const MARKERS_PER_LINE: usize = 5;
 
-/// Draws a title and a line that explains the picture, and returns the area below.
+/// Draws a title and a line that explains the chart, and returns the area below.
 pub(crate) fn sheet<'a>(area: &Area<'a>, title: &str, reading: &str) -> Drawn<Area<'a>> {
     area.fill(&WHITE)?;
     area.draw(&Text::new(title.to_owned(), (18, 12), (FONT, 21).into_font().style(FontStyle::Bold)))?;
@@ -38,7 +38,7 @@ where
     mesh
 }
 
-/// Draws one legend entry for each line of the picture, from the top left of `area` downwards.
+/// Draws one legend entry for each line of the chart, from the top left of `area` downwards.
 pub(crate) fn legend<'a>(
     area: &Area<'_>,
     columns: usize,

@@ -1,6 +1,6 @@
-//! Measures how the cost of a cluster and the speed of news depend on its size, on virtual time.
+//! Measures how the cost of a cluster and the speed of updates depend on its size, on virtual time.
 //!
-//! The simulator (`gossip_sim::scale`) measures each size, and `report` writes CSV, Markdown and pictures. The
+//! The simulator (`gossip_sim::scale`) measures each size, and `report` writes CSV, Markdown and charts. The
 //! results do not depend on the machine: the same seed gives the same figures everywhere.
 
 mod program;

@@ -14,22 +14,22 @@ use gossip_sim::scale::parted::Parted;
 use gossip_sim::scale::size::Size;
 use gossip_sim::scale::watch::Watch;
 
-/// Measures simulated clusters of different sizes: what a node costs, and how fast news reaches everybody
+/// Measures simulated clusters of different sizes: what a node costs, and how fast updates reach all nodes
 ///
 /// The nodes run the real core of `gossip`, on a calm simulated network and on virtual time, so the figures do not depend on the
-/// machine. Writes scale.csv (all figures), summary.md (tables) and up to four pictures (SVG) into --out. All files are rewritten
+/// machine. Writes scale.csv (all figures), summary.md (tables) and up to four charts (SVG) into --out. All files are rewritten
 /// after each measurement, so an interrupted run keeps what it has measured.
 ///
 /// On one core, 1,000 nodes take about 15 seconds, 10,000 nodes 2 to 6 minutes and 3 GB of memory, and 100,000 nodes 14 minutes
 /// and 8 GB. --bootstrap, --halves and --rack are more expensive, since nodes that have learnt different things share no memory:
-/// 300 strangers and halves of 200 take 10 seconds, halves of 1,000 4 minutes, a rack of 1,000 3 minutes, and 1,000 strangers 1
+/// a bootstrap of 300 and halves of 200 take 10 seconds, halves of 1,000 4 minutes, a rack of 1,000 3 minutes, and a bootstrap of 1,000 1
 /// minute.
 ///
-/// Exit status: 0 if all promises were kept, 1 if one was broken or the run failed, 2 for bad arguments.
+/// Exit status: 0 if all targets were met, 1 if one was missed or the run failed, 2 for bad arguments.
 #[derive(Debug, Parser)]
 #[command(name = "scale", version)]
 pub struct Arguments {
-    /// Measure traffic, founding, a join and a crash in a cluster of N nodes, 100 to 100,000; may be repeated
+    /// Measure traffic, the first view, a join and a crash in a cluster of N nodes, 100 to 100,000; may be repeated
     #[arg(long, value_name = "N", default_values_t = [100, 1000], value_parser = clap::value_parser!(u32).range(100..=100_000))]
     nodes: Vec<u32>,
 
@@ -55,11 +55,11 @@ pub struct Arguments {
     out: PathBuf,
 }
 
-/// Measures what the arguments ask for, from small to large, and writes the report. Returns whether all promises were kept.
+/// Measures what the arguments ask for, from small to large, and writes the report. Returns whether all targets were met.
 ///
 /// # Errors
 ///
-/// The report cannot be written, or some news never reaches every node of a cluster.
+/// The report cannot be written, or an update never reaches every node of a cluster.
 pub fn run(arguments: &Arguments) -> anyhow::Result<bool> {
     let sizes =
         [&arguments.nodes, &arguments.bootstrap, &arguments.halves, &arguments.rack].map(|n| ascending(n));
@@ -69,7 +69,7 @@ pub fn run(arguments: &Arguments) -> anyhow::Result<bool> {
     // Write first, so that an unwritable directory is noticed before the long measurements.
     run.write()?;
     run.each(&nodes, "{} nodes", Size::takes, Size::measure, |results| &mut results.sizes)?;
-    run.each(&bootstraps, "{} strangers", Bootstrap::takes, Bootstrap::measure, |results| {
+    run.each(&bootstraps, "bootstrap of {}", Bootstrap::takes, Bootstrap::measure, |results| {
         &mut results.bootstraps
     })?;
     run.each(&halves, "halves of {}", Parted::takes, Parted::halves, |results| &mut results.halves)?;
@@ -78,7 +78,7 @@ pub fn run(arguments: &Arguments) -> anyhow::Result<bool> {
     print!("{}", report::tables(&run.results));
     let broken = run.results.broken();
     for what in &broken {
-        eprintln!("not as promised: {what}");
+        eprintln!("missed: {what}");
     }
     println!("\nWritten to {}", arguments.out.display());
     Ok(broken.is_empty())

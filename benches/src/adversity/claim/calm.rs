@@ -6,19 +6,19 @@ use crate::adversity::observe::{LeaseState, Line, Log, name};
 impl Claim {
     /// No node is suspended, declared dead or isolated.
     pub(crate) fn no_node_suspended() -> Self {
-        Self::new("nobody is suspended, declared dead or isolated", no_node_suspended).about_verdicts()
+        Self::new("no node is suspended, declared dead or isolated", no_node_suspended).about_verdicts()
     }
 
     /// Every holder keeps its lease until it releases it.
     pub(crate) fn leases_kept() -> Self {
-        Self::new("who is granted a lease keeps it until it gives it back", leases_kept).about_verdicts()
+        Self::new("a holder keeps its lease until it releases it", leases_kept).about_verdicts()
     }
 }
 
 /// Checks that no node is suspended, declared dead, or left without a majority that vouches for it.
 fn no_node_suspended(log: &Log) -> Judgement {
     if !log.has_verdicts() {
-        return Judgement::Open("nobody speaks of verdicts".into());
+        return Judgement::Open("no node has reported a verdict".into());
     }
     let suspended = log.said().find_map(|(at, by, line)| match line {
         Line::Verdict { target, verdict, .. } if matches!(verdict.as_str(), "suspended" | "dead") => {
@@ -31,7 +31,7 @@ fn no_node_suspended(log: &Log) -> Judgement {
     });
     match suspended {
         Some(what) => Judgement::Broken(what),
-        None => Judgement::Held("no suspension, no death, nobody isolated".into()),
+        None => Judgement::Held("no suspension, no death, no isolated node".into()),
     }
 }
 
@@ -52,7 +52,7 @@ fn leases_kept(log: &Log) -> Judgement {
         }
     }
     match grants {
-        0 => Judgement::Open("nobody was granted a lease".into()),
+        0 => Judgement::Open("no node was granted a lease".into()),
         _ => Judgement::Held(format!("{}, none lost", super::counted(grants, "grant"))),
     }
 }

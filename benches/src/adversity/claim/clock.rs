@@ -22,7 +22,7 @@ impl Claim {
     pub(crate) fn steps_reported() -> Self {
         let text = format!(
             "a node whose wall clock is set wrong says so within {REPORTED_S:.0} s, and so do all others, or {WITNESSES} at least if \
-             not all watch all"
+             there is no full mesh"
         );
         Self::new(text, steps_reported).about_verdicts()
     }
@@ -76,7 +76,7 @@ fn right_clocks_trusted(log: &Log) -> Judgement {
             Line::ClockOff(node) => {
                 right(*node, at).then(|| format!("says that the clock of {} is wrong", name(*node)))
             }
-            Line::ClocksDisagree => Some("says that nobody knows what time it is".to_owned()),
+            Line::ClocksDisagree => Some("says that the clocks disagree".to_owned()),
             _ => continue,
         };
         if let Some(what) = wrong {

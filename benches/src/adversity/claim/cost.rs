@@ -12,15 +12,15 @@ impl Claim {
         Self::new(text, move |log| of_bare_loop(log, share)).about_cpu()
     }
 
-    /// Nodes with a quota of CPU time are held back in at least this share of all periods.
+    /// Nodes with a quota of CPU time are throttled in at least this share of all periods.
     pub(crate) fn quota_bites(share: f64) -> Self {
-        let text = format!("nodes with a quota are held back in at least {} % of all periods", share * 100.0);
+        let text = format!("nodes with a quota are throttled in at least {} % of all periods", share * 100.0);
         Self::new(text, move |log| quota_bites(log, share))
     }
 
     /// The mean share of one CPU that a node takes.
     pub(crate) fn cpu_percent_within(percent: f64) -> Self {
-        let text = format!("a node takes at most {percent} % of a processor");
+        let text = format!("a node takes at most {percent} % of a CPU core");
         Self::new(text, move |log| cpu_within(log, percent)).about_cpu()
     }
 
@@ -44,7 +44,7 @@ impl Claim {
 
     /// No process has more open descriptors at the end than before, except for this many.
     pub(crate) fn descriptor_growth(count: u64) -> Self {
-        let text = format!("no process holds more than {count} descriptors more than before");
+        let text = format!("no process gains more than {count} file descriptors");
         Self::new(text, move |log| descriptor_growth(log, count))
     }
 
@@ -64,7 +64,7 @@ impl Claim {
 
     /// No process ends by itself, prints something that is not JSON, or refuses a command.
     pub(crate) fn no_surprise() -> Self {
-        Self::new("no process ends, complains or refuses a command unasked", no_surprise)
+        Self::new("no process exits, prints an error or refuses a command unexpectedly", no_surprise)
     }
 }
 
@@ -140,8 +140,7 @@ fn judge_growth(log: &Log, limit: u64, growth: fn(&Cost) -> i64, unit: &str) -> 
     };
     let most = growth(worst);
     let longest = costs.iter().map(|cost| cost.span_s).fold(0.0, f64::max);
-    let text =
-        format!("at most {most:+} {unit} ({}); one was looked at for {longest:.0} s", name(worst.node));
+    let text = format!("at most {most:+} {unit} ({}); one was measured for {longest:.0} s", name(worst.node));
     Judgement::of(most <= limit.cast_signed(), text)
 }
 
@@ -161,7 +160,7 @@ fn overflows(log: &Log, datagrams: u64) -> Judgement {
     let text = dropped.iter().map(|(node, count)| format!("{count} of those to {}", name(*node)));
     match dropped.iter().map(|(_, count)| count).min() {
         Some(least) => Judgement::of(*least >= datagrams, text.collect::<Vec<_>>().join(", ")),
-        None => Judgement::Broken("nobody counted".into()),
+        None => Judgement::Broken("no node has reported its counters".into()),
     }
 }
 
@@ -274,7 +273,7 @@ mod tests {
     fn costs_above_a_limit_are_caught() {
         let log = measured();
         assert!(!cpu_within(&log, 0.51).is_broken() && cpu_within(&log, 0.49).is_broken());
-        assert!(matches!(wire(&log, 1.0), Judgement::Open(_)), "nobody has a network namespace");
+        assert!(matches!(wire(&log, 1.0), Judgement::Open(_)), "no node has a network namespace");
         assert!(!payload(&log, 10_001.0).is_broken() && payload(&log, 9_999.0).is_broken());
         assert!(!memory_growth(&log, 1_000).is_broken() && memory_growth(&log, 999).is_broken());
         assert!(!descriptor_growth(&log, 2).is_broken() && descriptor_growth(&log, 1).is_broken());

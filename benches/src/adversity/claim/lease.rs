@@ -21,19 +21,19 @@ impl Claim {
     /// Judged by the storage that holders write to after checking their lease: only one node writes at a time, and the gate
     /// refuses only writes of a node that was stopped after its check.
     pub(crate) fn writes_in_turn() -> Self {
-        let text =
-            "holders write one after the other, and the storage's gate refuses none that has not slept";
+        let text = "holders write one after the other, and the storage refuses only writes of a holder that was paused";
         Self::new(text, writes_in_turn).about_verdicts()
     }
 
     /// No node writes under a lease later than this after it could last reach a running majority of voters.
     pub(crate) fn writes_in_touch(seconds: f64) -> Self {
-        let text =
-            format!("nobody writes under a lease who has not reached a majority of voters for {seconds} s");
+        let text = format!(
+            "a holder stops writing within {seconds} s of losing contact with a majority of the voters"
+        );
         Self::new(text, move |log| writes_in_touch(log, seconds)).about_verdicts()
     }
 
-    /// Holders of a lease write with at least this many different tokens. A lease that nobody gets tests nothing.
+    /// Holders of a lease write with at least this many different tokens. A lease that no node gets tests nothing.
     pub(crate) fn lease_used(tokens: usize) -> Self {
         let text = format!("holders of a lease write, with {} at least", super::counted(tokens, "token"));
         Self::new(text, move |log| used(log, tokens)).about_verdicts()
@@ -76,7 +76,7 @@ pub(super) struct Hold {
 fn one_holder(log: &Log) -> Judgement {
     let holds = holds(log);
     if holds.is_empty() {
-        return Judgement::Open("nobody was granted a lease".into());
+        return Judgement::Open("no node was granted a lease".into());
     }
     if log.lines_come_late() {
         return late();
@@ -201,7 +201,7 @@ fn gate_refuses_no_holder(log: &Log) -> Judgement {
         }
     }
     match holders.len() {
-        0 => Judgement::Open("nobody was granted a lease".into()),
+        0 => Judgement::Open("no node was granted a lease".into()),
         count => Judgement::Held(format!("{admitted} passages with {}", super::counted(count, "token"))),
     }
 }
@@ -240,10 +240,10 @@ fn writes_in_turn(log: &Log) -> Judgement {
     }
     let mut tokens = super::counted(turns.len(), "token");
     if refused > 0 {
-        tokens += &format!(" (of one that had slept, {refused} refused)");
+        tokens += &format!(" (of a holder that was paused, {refused} refused)");
     }
     match least_apart(&turns) {
-        _ if turns.is_empty() => Judgement::Open("nobody has written".into()),
+        _ if turns.is_empty() => Judgement::Open("no node has written".into()),
         Err(overlap) => Judgement::Broken(overlap),
         Ok(None) => Judgement::Held(format!("{writes} writes with {tokens}, all of one node")),
         Ok(Some(least)) => Judgement::Held(format!(
@@ -306,7 +306,7 @@ fn writes_in_touch(log: &Log, seconds: f64) -> Judgement {
         }
     }
     match last.len() {
-        0 => Judgement::Open("nobody has written".into()),
+        0 => Judgement::Open("no node has written".into()),
         tokens => Judgement::Held(format!("the last writes with {}", super::counted(tokens, "token"))),
     }
 }
@@ -334,7 +334,7 @@ fn used_after_all(log: &Log) -> Judgement {
         Some((at, by, _)) => {
             Judgement::Held(format!("to {} {:.2} s after the last action", name(by), at - over))
         }
-        None => Judgement::Broken(format!("to nobody who wrote, from {over:.1} s on")),
+        None => Judgement::Broken(format!("to no node that wrote, from {over:.1} s on")),
     }
 }
 
@@ -361,7 +361,7 @@ fn tokens_increase(log: &Log) -> Judgement {
         }
     }
     match grants {
-        0 => Judgement::Open("nobody was granted a lease".into()),
+        0 => Judgement::Open("no node was granted a lease".into()),
         grants => Judgement::Held(format!("{grants} grants")),
     }
 }
@@ -383,7 +383,7 @@ fn passes(log: &Log, seconds: f64) -> Judgement {
             None => {
                 let by = name(lost.by);
                 return Judgement::Broken(format!(
-                    "nobody was granted {} after {by} was lost at {at:.1} s",
+                    "no node was granted {} after {by} was lost at {at:.1} s",
                     lost.name
                 ));
             }

@@ -6,14 +6,15 @@ use crate::adversity::observe::{Log, Offers, name};
 impl Claim {
     /// No node offers a killed one later than this after the kill, or again once it has withdrawn it.
     pub(crate) fn dead_off_offer_within_s(seconds: f64) -> Self {
-        let text =
-            format!("a dead member is off offer at every node within {seconds} s, and never offered again");
+        let text = format!(
+            "a dead member is no longer offered by any node within {seconds} s, and never offered again"
+        );
         Self::new(text, move |log| dead_off_offer(log, seconds))
     }
 
     /// No running node is missing from the offer of another for longer than this, from its start on.
     pub(crate) fn running_on_offer_within_s(seconds: f64) -> Self {
-        let text = format!("a running member is on offer at every node within {seconds} s");
+        let text = format!("a running member is offered by every node within {seconds} s");
         Self::new(text, move |log| running_on_offer(log, seconds))
     }
 }

@@ -23,10 +23,10 @@ impl Claim {
     }
 
     /// A node that cannot hear another suspects it within this time, and so does every observer of a stopped node. A fault that
-    /// nobody notices tests nothing.
+    /// no node notices tests nothing.
     pub(crate) fn noticed_within_s(seconds: f64) -> Self {
         let text = format!(
-            "whoever cannot hear a node any more suspects it within {seconds} s; where not all watch all, to be told counts"
+            "a node that no longer hears another suspects it within {seconds} s; without a full mesh, receiving a suspicion counts"
         );
         Self::new(text, move |log| noticed(log, seconds))
     }
@@ -34,7 +34,7 @@ impl Claim {
     /// No suspicion of a healthy, reachable node lasts longer than this. With 0, there is no such suspicion at all.
     pub(crate) fn mistakes_end_within_s(seconds: f64) -> Self {
         let text = match seconds {
-            0.0 => "nobody suspects a healthy node".into(),
+            0.0 => "no node suspects a healthy node".into(),
             _ => format!("no suspicion of a healthy node lasts longer than {seconds} s"),
         };
         Self::new(text, move |log| no_mistake_lasts(log, seconds))
@@ -42,12 +42,12 @@ impl Claim {
 
     /// For ten seconds after it continues, a node that was stopped suspects no running node.
     pub(crate) fn wakes_without_accusing() -> Self {
-        Self::new("a node that was stopped accuses nobody when it goes on", wakes_without_accusing)
+        Self::new("a node that was stopped suspects no node when it resumes", wakes_without_accusing)
     }
 
     /// A node that was stopped reports this once it continues, and the length of the pause to within a tenth.
     pub(crate) fn knows_of_its_pause() -> Self {
-        Self::new("a node that was stopped says so, and for how long", knows_of_its_pause)
+        Self::new("a node that was stopped reports the pause and its length", knows_of_its_pause)
     }
 
     /// Within this time after the end of each fault, and after each start, all running nodes trust each other.
@@ -58,13 +58,13 @@ impl Claim {
 
     /// Within this time after the last start, every running node has met every other.
     pub(crate) fn all_known_within_s(seconds: f64) -> Self {
-        let text = format!("everybody knows everybody within {seconds} s");
+        let text = format!("all nodes know each other within {seconds} s");
         Self::new(text, move |log| all_known(log, seconds))
     }
 
-    /// Nobody suspects a node that leaves.
+    /// No node suspects a node that leaves.
     pub(crate) fn leaves_unsuspected() -> Self {
-        Self::new("nobody suspects a node that leaves", leaves_unsuspected)
+        Self::new("no node suspects a node that leaves", leaves_unsuspected)
     }
 }
 
@@ -89,7 +89,7 @@ fn detected(log: &Log, all_s: f64, median_s: f64) -> Judgement {
         }
     }
     let Some(middle) = median(&mut seconds) else {
-        return Judgement::Open("nobody was killed while others watched".into());
+        return Judgement::Open("no node was killed while others watched".into());
     };
     // `median` has sorted the figures, and there is at least one.
     let (first, last) = (seconds[0], seconds[seconds.len() - 1]);
@@ -108,7 +108,7 @@ fn all_know(log: &Log, median_ms: f64, worst_ms: f64) -> Judgement {
         };
         times_ms.push(1e3 * last);
     }
-    let Some(middle) = median(&mut times_ms) else { return Judgement::Open("nobody was killed".into()) };
+    let Some(middle) = median(&mut times_ms) else { return Judgement::Open("no node was killed".into()) };
     let (worst, kills) = (times_ms[times_ms.len() - 1], counted(times_ms.len(), "kill"));
     let holds = middle <= median_ms && worst <= worst_ms;
     Judgement::of(holds, format!("median {middle:.0} ms, worst {worst:.0} ms over {kills}"))
@@ -130,7 +130,7 @@ fn noticed(log: &Log, seconds: f64) -> Judgement {
         }
     }
     let Some(middle) = median(&mut after) else {
-        return Judgement::Open("nobody was kept from hearing another".into());
+        return Judgement::Open("no node was kept from hearing another".into());
     };
     let last = after[after.len() - 1];
     Judgement::of(last <= seconds, format!("median {middle:.2}, last {last:.2} s"))
@@ -177,7 +177,7 @@ fn wakes_without_accusing(log: &Log) -> Judgement {
         }
     }
     match wakings {
-        0 => Judgement::Open("nobody was stopped".into()),
+        0 => Judgement::Open("no node was stopped".into()),
         count => Judgement::Held(counted(count, "pause")),
     }
 }
@@ -203,7 +203,7 @@ fn knows_of_its_pause(log: &Log) -> Judgement {
         }
     }
     if said.is_empty() {
-        return Judgement::Open("nobody was stopped".into());
+        return Judgement::Open("no node was stopped".into());
     }
     let said: Vec<String> = said.iter().map(|s| format!("{s:.2}")).collect();
     Judgement::Held(format!("they say {} s", said.join(", ")))
@@ -238,7 +238,7 @@ fn untrusting(log: &Log) -> Option<(usize, usize)> {
 fn all_known(log: &Log, seconds: f64) -> Judgement {
     match known_by_all(log) {
         Some(after) => Judgement::of(after <= seconds, format!("{after:.2} s after the last start")),
-        None => Judgement::Broken("not everybody has met everybody".into()),
+        None => Judgement::Broken("not all nodes have met each other".into()),
     }
 }
 
@@ -263,7 +263,7 @@ fn leaves_unsuspected(log: &Log) -> Judgement {
         }
     }
     match leavers {
-        0 => Judgement::Open("nobody left".into()),
+        0 => Judgement::Open("no node left".into()),
         count => Judgement::Held(format!("{count} left")),
     }
 }

@@ -19,7 +19,7 @@ impl Mac {
         self.0
     }
 
-    /// The node that a frame is addressed to. `None` if it is for all, or for nobody here.
+    /// The node that a frame is addressed to. `None` if it is for all, or for no node here.
     pub(super) fn destination(frame: &[u8]) -> Option<usize> {
         let (to, _) = frame.split_first_chunk::<6>()?;
         let [a, b, c, d, high, low] = *to;

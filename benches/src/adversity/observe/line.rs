@@ -71,7 +71,7 @@ pub(crate) enum Line {
     },
     /// The wall clock of this node is certainly wrong.
     ClockOff(usize),
-    /// Nobody can say whose wall clock is wrong.
+    /// No node can say whose wall clock is wrong.
     ClocksDisagree,
     /// A command was not understood or could not be obeyed.
     Error(String),

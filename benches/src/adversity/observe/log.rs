@@ -237,7 +237,7 @@ impl Log {
         paused.reduce(f64::max).filter(|seconds| *seconds >= 0.01)
     }
 
-    /// Whether a node, as it says itself, was not run at this moment or until so many seconds before, though nobody had stopped it.
+    /// Whether a node, as it says itself, was not run at this moment or until so many seconds before, though the harness had not stopped it.
     pub(crate) fn was_paused(&self, node: usize, at: f64, before_s: f64) -> bool {
         self.said().any(|(awake, by, line)| match line {
             Line::Paused { seconds } if by == node && *seconds > LONG_PAUSE_S => {

@@ -70,7 +70,7 @@ fn first_suspected(beliefs: &Beliefs, observer: usize, target: usize, from: f64,
 fn first_told(said: &[(f64, &Line)], target: usize, from: f64, until: f64) -> Option<f64> {
     // Whether a line reports the node as suspected or dead. `None` if the line is not about this node.
     let tells = |line: &Line| match line {
-        // The news of a decision may arrive before the opinions behind it.
+        // A decision may arrive before the opinions behind it.
         Line::Verdict { target: whom, verdict, .. } if *whom == target => {
             Some(matches!(verdict.as_str(), "suspended" | "dead"))
         }
@@ -138,7 +138,7 @@ pub(crate) struct Notice {
     pub(crate) observer: usize,
     pub(crate) target: usize,
     pub(crate) at: f64,
-    /// When the harness had cut all links that it was to cut. Until then, nobody knows which ones were.
+    /// When the harness had cut all links that it was to cut. Until then, it is unknown which ones were.
     pub(crate) sure_from: f64,
     /// How long it could not hear the node.
     pub(crate) lasted: f64,

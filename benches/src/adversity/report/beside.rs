@@ -1,4 +1,4 @@
-//! Draws the comparison of several systems: one picture for each scenario, with a row for each system and a panel for each kind
+//! Draws the comparison of several systems: one chart for each scenario, with a row for each system and a panel for each kind
 //! of figure.
 //!
 //! The input is figures by name, the output is SVG. A figure that no system has gets no panel.
@@ -75,7 +75,7 @@ const PANELS: [Panel; 7] = [
         count: Some(("not recovered", "never")),
     },
     Panel { title: "sent by a node, kB/s", unit: 1e3, marked: "wire mean", line: None, count: None },
-    Panel { title: "processor, % of one", unit: 1.0, marked: "processor mean", line: None, count: None },
+    Panel { title: "CPU, % of a core", unit: 1.0, marked: "processor mean", line: None, count: None },
 ];
 
 /// Draws the comparison. `None` if there is nothing to compare.
@@ -205,8 +205,8 @@ mod tests {
         for text in ["gossip", "other", "healthy and accused", "2.50, 3 times"] {
             assert!(svg.contains(text), "{text}");
         }
-        assert!(!svg.contains("killed") && !svg.contains("all well again"), "nobody needed a moment");
-        assert_eq!(draw("idle", &[("gossip".to_owned(), ours)]).unwrap(), None, "nobody beside it");
+        assert!(!svg.contains("killed") && !svg.contains("all well again"), "no node needed a moment");
+        assert_eq!(draw("idle", &[("gossip".to_owned(), ours)]).unwrap(), None, "no node beside it");
     }
 
     #[test]

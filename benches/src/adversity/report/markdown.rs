@@ -18,7 +18,7 @@ pub(super) fn summary(outcomes: &[Outcome], context: &Context) -> String {
     let _ = writeln!(
         text,
         "\n**{}**: {as_claimed} of {played} scenarios of ours as claimed; {open} of {all} claims were not judged, and the tables say why. Times are those at which a line of a process arrived at the \
-         harness. Shares of a processor depend on what else the machine did: the load averages stand beside each scenario.",
+         harness. CPU shares depend on what else the machine did: the load averages stand beside each scenario.",
         if failures == 0 { "Everything held" } else { "Something did not hold" },
     );
     claims(outcomes, &mut text);
@@ -53,7 +53,7 @@ fn claims(outcomes: &[Outcome], text: &mut String) {
             End::Played { judgements, .. } => {
                 let _ = writeln!(
                     text,
-                    "\n### {name}, {repeat}\n\n{} {} nodes, {}, {:.0} s, {}; [time line]({}.svg).\n\n\
+                    "\n### {name}, {repeat}\n\n{} {} nodes, {}, {:.0} s, {}; [timeline]({}.svg).\n\n\
                      | claim | | measured |\n| --- | --- | --- |",
                     sentence(outcome.scenario.about),
                     outcome.nodes,
@@ -95,10 +95,10 @@ const COMPARED: [(&str, &str, f64); 11] = [
 const UNFAIR: &str = "**Where this is unfair**: the claims are ours, and were never made by the others; that a node says \
      that it was stopped is not in their interface at all. foca, memberlist and serf confirm a suspicion by gossip and tell the \
      application only of the outcome, so their detection includes what ours leaves to a verdict, and all their nodes hold \
-     one opinion where ours hold their own. With more nodes than a full mesh has, only some watch each node of ours: who is told of \
-     their suspicion counts as having noticed, and does not count as mistaken where they are. So mistakes of ours are fewer than \
-     they would be if all watched all; how often a healthy node was accused, by however many, does not depend on that. memberlist leaves it to its user to call again those that it has given up, and \
-     this agent only calls its seeds while it is alone. With their defaults they are made for larger and slower networks; \
+     one opinion where ours hold their own. With more nodes than a full mesh has, only some nodes observe each of ours: a node that receives \
+     their suspicion counts as having noticed, but not as mistaken. So mistakes of ours are fewer than \
+     they would be in a full mesh; how often a healthy node was accused, by however many, does not depend on that. memberlist leaves it to its user to contact nodes again that it has removed, and \
+     this agent only contacts its seeds while it is alone. With their defaults they are made for larger and slower networks; \
      *tuned* is our choice of their settings for detection in about a second, not their authors'. serf, a program in Go \
      around the memberlist of that language, cannot be tuned so: *local* is the fastest of its three profiles. Its lines \
      are made of its log, which tells of an event a second or more before scripts are run and clients told; the process of \
@@ -243,7 +243,7 @@ fn costs(outcomes: &[Outcome], text: &mut String) {
     text.push_str(
         "\n## Costs\n\nMeans over the nodes. Payload is what a node counts itself; on the wire is what the kernel counts, with \
          all headers, where every node has a network namespace.\n\n\
-         | scenario | system | nodes | processor % | payload kB/s | datagrams/s | on the wire kB/s | memory MB | descriptors | \
+         | scenario | system | nodes | CPU % | payload kB/s | datagrams/s | on the wire kB/s | memory MB | descriptors | \
          load |\n| --- | --- | --- | --- | --- | --- | --- | --- | --- | --- |\n",
     );
     for (outcome, figures) in measured {

@@ -1,8 +1,8 @@
 //! Writes the report of a run.
 //!
 //! The input is outcomes, the output is files in one directory: summary.md, claims.csv, figures.csv and verdicts.csv for the run;
-//! for each scenario played, its lines (gzip) and a time line (SVG); and for each scenario that several systems have played, a
-//! picture that compares them. No file contains a path of this machine.
+//! for each scenario played, its lines (gzip) and a timeline (SVG); and for each scenario that several systems have played, a
+//! chart that compares them. No file contains a path of this machine.
 
 mod beside;
 mod csv;
@@ -35,7 +35,7 @@ pub(crate) struct Context {
     pub(crate) network: String,
 }
 
-/// Up to this many nodes, time lines have a row for each pair. With more, they have one for each node.
+/// Up to this many nodes, timelines have a row for each pair. With more, they have one for each node.
 const PAIRS_MAX: usize = 6;
 
 /// Writes the files about one outcome.

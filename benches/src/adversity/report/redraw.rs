@@ -1,4 +1,4 @@
-//! Draws the comparison pictures from a figures.csv on disk.
+//! Draws the comparison charts from a figures.csv on disk.
 
 use std::fs;
 use std::path::Path;
@@ -10,12 +10,12 @@ use super::beside::{self, Figures};
 use super::frontier;
 use crate::out::write;
 
-/// Draws the comparison pictures of a report again, from its figures.csv. To combine several reports, append the lines of one
+/// Draws the comparison charts of a report again, from its figures.csv. To combine several reports, append the lines of one
 /// figures.csv to another.
 ///
 /// # Errors
 ///
-/// The file does not exist or was not written by this program, or a picture cannot be written.
+/// The file does not exist or was not written by this program, or a chart cannot be written.
 pub(crate) fn redraw(report: &Path) -> anyhow::Result<()> {
     let path = report.join("figures.csv");
     let text = fs::read(&path)
@@ -23,7 +23,7 @@ pub(crate) fn redraw(report: &Path) -> anyhow::Result<()> {
     charts(&text, report).with_context(|| path.display().to_string())
 }
 
-/// Draws a picture for each scenario that several systems have played, from the first repetition.
+/// Draws a chart for each scenario that several systems have played, from the first repetition.
 pub(super) fn charts(figures_csv: &[u8], out: &Path) -> anyhow::Result<()> {
     for (scenario, systems) in by_scenario(figures_csv)? {
         if scenario == "frontier" {

@@ -1,4 +1,4 @@
-//! Draws a time line: what each node thought of the others, and what was done to them.
+//! Draws a timeline: what each node thought of the others, and what was done to them.
 //!
 //! The colours are those of Okabe and Ito (2008), which people with colour blindness can distinguish.
 
@@ -28,7 +28,7 @@ const UNSURE: RGBColor = RGBColor(240, 228, 66);
 const DOWN: RGBColor = RGBColor(70, 70, 70);
 const STOPPED: RGBColor = RGBColor(160, 160, 160);
 
-/// One row of the picture.
+/// One row of the chart.
 struct Row {
     label: String,
     /// The observers whose opinions the row shows, and below the node that these are about.
@@ -50,7 +50,7 @@ impl Row {
 }
 
 /// Draws a log. With `pairs`, there is a row for each pair of observer and target. Otherwise there is a row for each target, and
-/// below one for each pair in which the observer doubted a running node.
+/// below one for each pair in which the observer suspected a running node.
 pub(super) fn draw(log: &Log, title: &str, about: &str, pairs: bool) -> Drawn<String> {
     let (beliefs, presence) = (Beliefs::of(log), Presence::of(log));
     let rows = rows(log.nodes, pairs);
@@ -122,7 +122,7 @@ fn suspicious_pairs(beliefs: &Beliefs, presence: &Presence) -> Vec<Row> {
 
 fn suspicions_head(left_out: usize) -> String {
     let more = if left_out > 0 { format!("; {left_out} more are left out") } else { String::new() };
-    format!("Who suspected a node that ran, or was unsure of it, by when{more}:")
+    format!("Observers that suspected a running node or were unsure of it, earliest first{more}:")
 }
 
 /// Converts seconds to pixels.
@@ -144,9 +144,9 @@ fn head(area: &Area<'_>, title: &str, about: &str, pairs: bool) -> Drawn {
     area.draw(&Text::new(title.to_owned(), (14, 10), (FONT, 20).into_font().style(FontStyle::Bold)))?;
     area.draw(&small(about, (14, 36)))?;
     let reading = if pairs {
-        "Each row is what one node holds of another, in its own words. Lines across: what was done."
+        "Each row is one node's opinion of another. Vertical lines are faults."
     } else {
-        "Each row is a node; the height of a colour is the share of those who hold that of it. Lines across: what was done."
+        "Each row is a node; the height of a colour is the share of observers with that opinion. Vertical lines are faults."
     };
     area.draw(&small(reading, (14, 54)))?;
     let legend = [
@@ -165,7 +165,7 @@ fn head(area: &Area<'_>, title: &str, about: &str, pairs: bool) -> Drawn {
     Ok(())
 }
 
-/// Draws the shares of suspicion, doubt and trust, from the bottom up, between all changes of opinion.
+/// Draws the shares of suspect, unsure and trust, from the bottom up, between all changes of opinion.
 fn opinions(area: &Area<'_>, beliefs: &Beliefs, row: &Row, y: i32, scale: Scale) -> Drawn {
     let mut times: Vec<f64> = row
         .observers
@@ -199,7 +199,7 @@ fn opinions(area: &Area<'_>, beliefs: &Beliefs, row: &Row, y: i32, scale: Scale)
     Ok(())
 }
 
-/// Draws doubts that are shorter than a pixel. Rows of single pairs are there to show these.
+/// Draws suspicions that are shorter than a pixel. Rows of single pairs are there to show these.
 fn moments(area: &Area<'_>, beliefs: &Beliefs, row: &Row, y: i32, scale: Scale) -> Drawn {
     for &(at, held) in row.observers.iter().flat_map(|&o| beliefs.changes(o, row.target)) {
         let colour = match held {
@@ -296,7 +296,7 @@ mod tests {
         log.says(6.0, 3, Line::Unsure(4));
         assert_eq!(labels(&log), ["n4 of n5", "n1 of n3"]);
         let svg = draw(&log, "title", "about", false).unwrap();
-        assert!(svg.contains("n1 of n3") && svg.contains("unsure of it, by when:"));
+        assert!(svg.contains("n1 of n3") && svg.contains("unsure of it, earliest first:"));
         // A very short suspicion is visible too.
         let mut brief = healthy(10);
         brief.says(50.0, 0, Line::Suspected(2));
@@ -307,7 +307,7 @@ mod tests {
             log.all_say(9.0, target, Line::Suspected);
         }
         let svg = draw(&log, "title", "about", false).unwrap();
-        // All doubts except those about a node that does not run.
+        // All suspicions except those about a node that does not run.
         assert_eq!(svg.matches(" of n").count(), 10 + SUSPICIONS_MAX);
         assert!(svg.contains("12 more are left out"), "of {}", labels(&log).len());
     }

@@ -7,14 +7,14 @@ pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
         Scenario::new(
             "join-50",
-            "50 nodes join a running cluster of five at once; all call the same three",
+            "50 nodes join a running cluster of five at once; all have the same three seeds",
             claims(2.0),
             join,
         )
         .nodes(55),
         Scenario::new(
             "bootstrap-100",
-            "100 nodes start at once; all call the same three",
+            "100 nodes start at once; all have the same three seeds",
             claims(4.0),
             |stage| start_from(stage, 0),
         )

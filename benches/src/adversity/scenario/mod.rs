@@ -29,7 +29,7 @@ pub(crate) use stage::{Setting, Stage};
 use super::claim::Claim;
 use super::network::Impairment;
 
-/// How long a node may use its lease after it has lost the majority. Vouchers last ten intervals of 100 ms, and the log records a
+/// How long a node may use its lease after it has lost the majority. Vouchers last ten intervals of 100 ms, and the log records an
 /// action a little before it is done.
 fn writes_in_touch() -> Claim {
     Claim::writes_in_touch(1.1)

@@ -16,7 +16,7 @@ const DEAD_WITHIN_S: f64 = 5.0;
 const PASSES_WITHIN_S: f64 = 10.0;
 /// How long a killed node stays down: a little longer than the claims about verdicts need.
 const AWAY_S: f64 = 2.2;
-/// Of a lease of one second, 0.8 s are left at least: promises count from when they were asked for, two heartbeats ago at most.
+/// Of a lease of one second, 0.8 s are left at least: vouchers count from when they were asked for, two heartbeats ago at most.
 const CUT_S: f64 = 0.35;
 const VOTERS: usize = 5;
 /// The number of voters of which four are a majority.
@@ -59,7 +59,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         .needs(Need::Network(Impairment::Cut)),
         quorum(Scenario::new(
             "lease-kills",
-            "three nodes fight for one lease, write to one file while they hold it and are made to give it back now and then, while voters are killed at random and \
+            "three nodes compete for one lease, write to one store while they hold it and release it now and then, while voters are killed at random and \
              started again, up to three of five at a time, for three minutes (25 s in a quick run)",
             vec![
                 Claim::lease_used(5),

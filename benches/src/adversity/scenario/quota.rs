@@ -10,13 +10,13 @@ const QUOTA: Duration = Duration::from_millis(5);
 const PERIOD: Duration = Duration::from_millis(100);
 const LASTS_S: f64 = 30.0;
 const VOTERS: usize = 5;
-const TROUBLE: &str = "processor quota";
+const TROUBLE: &str = "CPU quota";
 
 pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
         Scenario::new(
             "cpu-quota",
-            "three nodes, a voter that holds a lease among them, each share 5 ms of processor time in every 100 ms with a busy \
+            "three nodes, a voter that holds a lease among them, each share 5 ms of CPU time in every 100 ms with a busy \
              process, for 30 s, as in a container with a quota of 5 %; all others want the lease",
             vec![
                 Claim::quota_bites(0.5),
@@ -79,7 +79,7 @@ fn confine(stage: &mut Stage, nodes: &[usize]) -> anyhow::Result<Vec<Container>>
         .collect::<anyhow::Result<Vec<_>>>()?;
     let mut containers = Vec::new();
     for (&node, group) in nodes.iter().zip(groups) {
-        // The busy process ends by itself long after the scenario, in case nobody ends it before.
+        // The busy process ends by itself long after the scenario, in case the harness does not end it.
         let busy = stage.fleet().helper(Some(node), &Helper::Busy { seconds: 2.0 * LASTS_S })?;
         group.take(busy.id())?;
         if let Some(pid) = stage.fleet().pid(node) {

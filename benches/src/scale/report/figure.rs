@@ -1,4 +1,4 @@
-//! Defines the figures: how each is called in tables, pictures and CSV, and which result it shows.
+//! Defines the figures: how each is called in tables, charts and CSV, and which result it shows.
 
 use gossip_sim::scale::bootstrap::Bootstrap;
 use gossip_sim::scale::parted::Parted;
@@ -9,7 +9,7 @@ pub(super) struct Figure<T> {
     /// The name in the CSV.
     pub(super) name: &'static str,
     pub(super) unit: &'static str,
-    /// The name in tables and pictures.
+    /// The name in tables and charts.
     pub(super) label: &'static str,
     /// How many decimals to show to people.
     pub(super) decimals: usize,
@@ -80,7 +80,7 @@ pub(super) const OF_SIZE: [Figure<Size>; 9] =
     [BYTES, DATAGRAMS, LONGEST, FOUNDED, JOINED, NEWCOMER, SUSPECTED, SPREAD, DEAD];
 /// All figures of parts that meet again.
 pub(super) const OF_PARTED: [Figure<Parted>; 3] = [CUT_OFF, ONE_AGAIN, DEATHS];
-/// All figures of strangers that start together.
+/// All figures of new nodes that start together.
 pub(super) const OF_BOOTSTRAP: [Figure<Bootstrap>; 3] = [STRANGERS_KNOW, STRANGERS_FOUNDED, STRANGERS_SENT];
 
 const fn seconds<T>(name: &'static str, label: &'static str, of: fn(&T) -> Option<f64>) -> Figure<T> {

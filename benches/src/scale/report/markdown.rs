@@ -14,25 +14,25 @@ Each was measured once of each size.";
 const COST: &str = "\
 What is sent are UDP payloads, over ten seconds in which nothing happens, or two of 50,000 nodes or more. All nodes start
 at once and know each other's addresses from a list; the first view is counted from there. A join is known when the last node has reported
-it; a crash when the last node knows that somebody suspects the node, or that it is decided; a death when the last
-node has stored the view that says so. What the newcomer knows is looked at every 0.1 s,
+it; a crash when the last node knows that another suspects the node, or that it is decided; a death when the last
+node has stored the view that says so. What the newcomer knows is checked every 0.1 s,
 and not waited for with 50,000 nodes or more.";
 
 const PARTED: &str = "\
 The parts were apart for two minutes. In each as many nodes said something new, one in ten of the smaller; one started again, and the part
 with the voters declared the other dead, of which a view has room for 512. They are one again when all hold the same view, trust each
-other and have everybody's newest record; whether they are is looked at every 0.1 s.";
+other and have each node's newest record; whether they are is checked every 0.1 s.";
 
 const BOOTSTRAP: &str = "\
-All nodes start at the same moment, know nothing but the addresses of the same three of them, and five are the founders. How many others each
-of them knows, and whether it holds a view, is looked at every 0.1 s; what is sent are UDP payloads.";
+All nodes start at the same moment, know nothing but the addresses of the same three of them, and five are the initial voters. How many others each
+of them knows, and whether it holds a view, is checked every 0.1 s; what is sent are UDP payloads.";
 
 pub(super) fn summary(results: &Results, context: &Context, pictures: &[&str]) -> String {
     let mut text = format!("# Cost and speed against the size of a cluster\n\nRun: `{}`, ", context.command);
     let _ = writeln!(text, "seed {}.\n\n{ABOUT}\n", context.seed);
     text.push_str(&tables(results));
     for what in results.broken() {
-        let _ = writeln!(text, "\n**Not as promised**: {what}");
+        let _ = writeln!(text, "\n**Missed**: {what}");
     }
     for name in pictures {
         let _ = writeln!(text, "\n![{name}]({name})");
@@ -100,7 +100,7 @@ mod tests {
         let context = Context { command: "cargo run".into(), seed: 3 };
         let text = summary(&results, &context, &["1-cost.svg"]);
         assert!(text.contains("Run: `cargo run`, seed 3.") && text.contains("**Simulated**"), "{text}");
-        assert!(text.contains("**Not as promised**: 1000 nodes: datagrams a node grow"), "{text}");
+        assert!(text.contains("**Missed**: 1000 nodes: datagrams a node grow"), "{text}");
         assert!(text.ends_with("![1-cost.svg](1-cost.svg)\n"), "{text}");
     }
 }

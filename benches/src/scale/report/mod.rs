@@ -1,4 +1,4 @@
-//! Writes the report: all figures as CSV, tables, and pictures.
+//! Writes the report: all figures as CSV, tables, and charts.
 //!
 //! The input is [`Results`], the output is files in one directory. No file contains a path of this machine.
 
@@ -33,7 +33,7 @@ impl Results {
         self.halves.iter().chain(&self.racks)
     }
 
-    /// The promises that were broken.
+    /// The targets that were missed.
     pub(super) fn broken(&self) -> Vec<String> {
         let sizes = self.sizes.iter().map(|size| size.check(&self.sizes[0]));
         let others = self.bootstraps.iter().map(Bootstrap::check).chain(self.parted().map(Parted::check));

@@ -1,4 +1,4 @@
-//! The pictures. The axis for the number of nodes is logarithmic, the others begin at zero. So a figure that does not grow is a
+//! The charts. The axis for the number of nodes is logarithmic, the others begin at zero. So a figure that does not grow is a
 //! flat line, and one that grows by the same amount with every tenfold size is a straight line.
 
 use plotters::prelude::*;
@@ -21,7 +21,7 @@ const SIMULATED: &str = "Simulated: the real core on virtual time, a heartbeat e
 /// Points of one line: number of nodes, and figure.
 type Line = Vec<(f64, f64)>;
 
-/// All pictures for which there are results, with their file names.
+/// All charts for which there are results, with their file names.
 pub(super) fn all(results: &Results) -> Drawn<Vec<(&'static str, String)>> {
     let mut pictures = Vec::new();
     if !results.sizes.is_empty() {
@@ -53,7 +53,7 @@ fn times(results: &Results) -> Drawn<String> {
     let lines: Vec<(Style, Line)> =
         figures.iter().enumerate().map(|(i, figure)| (Style::nth(i), of_sizes(results, figure))).collect();
     let entries = figures.iter().enumerate().map(|(i, figure)| (Style::nth(i), figure.label));
-    sheet((PANEL.0 + LEGEND_WIDTH, PANEL.1), "How long until everybody knows", |body| {
+    sheet((PANEL.0 + LEGEND_WIDTH, PANEL.1), "How long until all nodes know", |body| {
         let (left, right) = body.split_horizontally(PANEL.0);
         panel(&left, "seconds", &lines, None)?;
         frame::legend(&right, 1, entries)
@@ -64,7 +64,7 @@ fn bootstrap(results: &Results) -> Drawn<String> {
     let line = |figure: &Figure<Bootstrap>| line(&results.bootstraps, |bootstrap| bootstrap.nodes, figure);
     let lines =
         [(STRANGERS_KNOW.label, line(&STRANGERS_KNOW)), (STRANGERS_FOUNDED.label, line(&STRANGERS_FOUNDED))];
-    beside_legend("How long until strangers that start together are one cluster", "seconds", lines)
+    beside_legend("How long until new nodes that start together are one cluster", "seconds", lines)
 }
 
 fn parted(results: &Results) -> Drawn<String> {

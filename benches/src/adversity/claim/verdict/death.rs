@@ -6,7 +6,7 @@ use crate::adversity::observe::{Log, death_reports, name};
 impl Claim {
     /// Within this time, the quorum declares every killed node that stays away dead, and every survivor learns of it.
     pub(crate) fn declared_dead_within_s(seconds: f64) -> Self {
-        let text = format!("a node that stays away is declared dead, to all, within {seconds} s");
+        let text = format!("a node that stays away is known to all as dead within {seconds} s");
         Self::new(text, move |log| declared_dead(log, seconds)).about_verdicts()
     }
 
@@ -14,7 +14,7 @@ impl Claim {
     /// out, whichever is later, and in 99 of 100 cases within `p99_s`.
     pub(crate) fn dead_soon(lease_s: f64, slack_s: f64, p99_s: f64) -> Self {
         let text = format!(
-            "a killed node is declared dead, to all, within {slack_s} s of the later of detection and {lease_s} s, and in 99 \
+            "a killed node is known to all as dead within {slack_s} s of the later of detection and {lease_s} s, and in 99 \
              of 100 cases within {p99_s} s"
         );
         Self::new(text, move |log| dead_soon(log, lease_s, slack_s, p99_s)).about_verdicts()
@@ -23,7 +23,7 @@ impl Claim {
 
 pub(super) fn declared_dead(log: &Log, seconds: f64) -> Judgement {
     if !log.has_verdicts() {
-        return Judgement::Open("nobody speaks of verdicts".into());
+        return Judgement::Open("no node has reported a verdict".into());
     }
     let death_reports = death_reports(log, seconds);
     let mut longest: f64 = 0.0;
@@ -36,7 +36,7 @@ pub(super) fn declared_dead(log: &Log, seconds: f64) -> Judgement {
         }
     }
     match death_reports.len() {
-        0 => Judgement::Open(format!("nobody stayed away for {seconds} s")),
+        0 => Judgement::Open(format!("no node stayed away for {seconds} s")),
         _ => Judgement::of(longest <= seconds, format!("all had heard after {longest:.2} s")),
     }
 }
@@ -57,12 +57,12 @@ fn dead_soon(log: &Log, lease_s: f64, slack_s: f64, p99_s: f64) -> Judgement {
                 return Judgement::Broken(unheard(*survivor, reports.target, reports.at));
             };
             all.push(*after);
-            // If not all survivors suspected the node, there is no time of detection. Then only the promises count.
+            // If not all survivors suspected the node, there is no time of detection. Then only the lease length counts.
             worst = worst.max(after - reports.detected.unwrap_or(0.0).max(lease_s));
         }
     }
     let Some(middle) = median(&mut all) else {
-        return Judgement::Open(format!("nobody was killed and stayed away for {p99_s} s"));
+        return Judgement::Open(format!("no node was killed and stayed away for {p99_s} s"));
     };
     // `median` has sorted the figures, and there is at least one.
     let (p99, last) = (quantile(&all, 0.99), all[all.len() - 1]);
@@ -114,7 +114,7 @@ mod tests {
             dead_soon(&log, 1.0, 0.3, 2.0)
         };
         assert!(matches!(killed(5.25), Judgement::Held(_)));
-        assert!(killed(5.31).is_broken(), "later than promises and slack");
+        assert!(killed(5.31).is_broken(), "later than lease length and slack");
         let mut log = healthy(3);
         log.did(4.0, Action::Killed(1));
         log.says(5.1, 0, dead(1));

@@ -7,15 +7,14 @@ use crate::adversity::observe::{Action, Line, Log, Presence, deaths, name};
 impl Claim {
     /// A node that is declared dead while it runs has reported before that it is isolated, and that its lease is over.
     pub(crate) fn steps_down_first() -> Self {
-        Self::new("who is declared dead while it runs has stepped down before", steps_down_first)
-            .about_verdicts()
+        Self::new("a running node steps down before it is declared dead", steps_down_first).about_verdicts()
     }
 
     /// A node that was declared dead while it ran is back with a higher incarnation, within this time after it could learn of its
     /// death.
     pub(crate) fn evicted_return_within_s(seconds: f64) -> Self {
         let text = format!(
-            "who was declared dead while it ran is back, higher, within {seconds} s of a fault's end"
+            "a running node that was declared dead rejoins as a new incarnation within {seconds} s of a fault's end"
         );
         Self::new(text, move |log| evicted_return(log, seconds)).about_verdicts()
     }
@@ -82,7 +81,7 @@ pub(super) fn steps_down_first(log: &Log) -> Judgement {
         }
     }
     match live {
-        0 => Judgement::Open("nobody was declared dead while it ran".into()),
+        0 => Judgement::Open("no node was declared dead while it ran".into()),
         _ => Judgement::Held(format!(
             "{} of live nodes, the first to hear {:.0} ms later at least",
             counted(live, "eviction"),
@@ -130,7 +129,7 @@ fn evicted_return(log: &Log, seconds: f64) -> Judgement {
         }
     }
     match times {
-        0 => Judgement::Open("nobody was declared dead while it ran".into()),
+        0 => Judgement::Open("no node was declared dead while it ran".into()),
         _ => Judgement::of(
             longest <= seconds,
             format!("{}, after {longest:.2} s at most", counted(times, "return")),
@@ -141,7 +140,7 @@ fn evicted_return(log: &Log, seconds: f64) -> Judgement {
 /// Checks how often sick nodes are evicted and suspended, per started minute of the fault that made them sick.
 fn few_evictions(log: &Log, evictions: usize, suspensions: usize) -> Judgement {
     if !log.has_verdicts() {
-        return Judgement::Open("nobody speaks of verdicts".into());
+        return Judgement::Open("no node has reported a verdict".into());
     }
     let mut measured = Vec::new();
     for (from, action) in log.actions() {

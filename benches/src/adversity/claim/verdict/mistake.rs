@@ -21,13 +21,13 @@ impl Claim {
 
     /// No verdict declares any node dead.
     pub(crate) fn no_node_dead() -> Self {
-        Self::new("no verdict declares anybody dead", no_node_dead).about_verdicts()
+        Self::new("no verdict declares any node dead", no_node_dead).about_verdicts()
     }
 }
 
 pub(super) fn no_healthy_dead(log: &Log) -> Judgement {
     if !log.has_verdicts() {
-        return Judgement::Open("nobody speaks of verdicts".into());
+        return Judgement::Open("no node has reported a verdict".into());
     }
     let (presence, quorum) = (Presence::of(log), Quorum::of(log));
     for death in deaths(log) {
@@ -56,7 +56,7 @@ pub(super) fn no_healthy_dead(log: &Log) -> Judgement {
 /// again.
 fn no_node_dead(log: &Log) -> Judgement {
     match deaths(log).first() {
-        _ if !log.has_verdicts() => Judgement::Open("nobody speaks of verdicts".into()),
+        _ if !log.has_verdicts() => Judgement::Open("no node has reported a verdict".into()),
         Some(death) => Judgement::Broken(format!(
             "{} reports that {} is dead in view {} at {:.1} s",
             name(death.by),
@@ -64,7 +64,7 @@ fn no_node_dead(log: &Log) -> Judgement {
             death.epoch,
             death.at
         )),
-        None => Judgement::Held("nobody was".into()),
+        None => Judgement::Held("none was".into()),
     }
 }
 

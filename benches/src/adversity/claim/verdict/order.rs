@@ -14,7 +14,7 @@ impl Claim {
 
 fn same_order(log: &Log) -> Judgement {
     use crate::adversity::observe::What;
-    // For each node in its current life: its newest epoch, and the verdicts that it has reported of that view. One view can
+    // For each node in its current incarnation: its newest epoch, and the verdicts that it has reported of that view. One view can
     // contain several.
     let mut newest: Vec<(u64, Vec<Decided<'_>>)> = vec![(0, Vec::new()); log.nodes];
     // For each epoch: the longest list of verdicts that a node has reported.
@@ -66,7 +66,7 @@ fn same_order(log: &Log) -> Judgement {
         }
     }
     match reports.len() {
-        0 => Judgement::Open("nothing was decided about anybody".into()),
+        0 => Judgement::Open("nothing was decided about any node".into()),
         views => Judgement::Held(format!("{views} views with verdicts, {count} reports")),
     }
 }

@@ -12,7 +12,7 @@ impl Claim {
 
     /// A node whose disk is full reports it and continues to observe others.
     pub(crate) fn tells_of_full_disk() -> Self {
-        let text = "a node whose disk is full says so and goes on watching";
+        let text = "a node whose disk is full says so and keeps observing";
         Self::new(text, tells_of_full_disk).about_verdicts()
     }
 }
@@ -21,7 +21,7 @@ impl Claim {
 fn grants_again(log: &Log, seconds: f64) -> Judgement {
     let Some((from, _)) = log.actions().filter(|(_, action)| matches!(action, Action::Started(_))).last()
     else {
-        return Judgement::Open("nobody was started".into());
+        return Judgement::Open("no node was started".into());
     };
     let granted = log
         .said()
@@ -30,7 +30,7 @@ fn grants_again(log: &Log, seconds: f64) -> Judgement {
         Some((at, by, _)) => {
             Judgement::of(at - from <= seconds, format!("to {} after {:.2} s", name(by), at - from))
         }
-        None => Judgement::Broken(format!("nobody was granted a lease after the last start at {from:.1} s")),
+        None => Judgement::Broken(format!("no node was granted a lease after the last start at {from:.1} s")),
     }
 }
 

@@ -24,7 +24,7 @@ impl Claim {
 
     /// No two nodes hold different views with the same epoch.
     pub(crate) fn views_agree() -> Self {
-        Self::new("no two nodes hold different views under one number", views_agree).about_verdicts()
+        Self::new("no two nodes hold different views with the same epoch", views_agree).about_verdicts()
     }
 }
 
@@ -95,7 +95,7 @@ fn views_never_go_back(log: &Log) -> Judgement {
         }
     }
     match views {
-        0 => Judgement::Open("nobody speaks of views".into()),
+        0 => Judgement::Open("no node has reported a view".into()),
         _ => Judgement::Held(counted(views, "report")),
     }
 }
@@ -148,7 +148,7 @@ fn views_agree(log: &Log) -> Judgement {
         }
     }
     match views.len() {
-        0 => Judgement::Open("nobody speaks of views".into()),
+        0 => Judgement::Open("no node has reported a view".into()),
         count => Judgement::Held(format!("{count} views")),
     }
 }

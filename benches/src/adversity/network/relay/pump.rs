@@ -115,7 +115,7 @@ impl<'a> Pump<'a> {
                 Err(error) => return Err(error),
             };
             let frame = &self.buffer[..length];
-            // Drop frames for everybody, such as searches for routers: there are no routers.
+            // Drop broadcast frames, such as searches for routers: there are no routers.
             let Some(to) = Mac::destination(frame).filter(|to| *to < self.nodes.len()) else { continue };
             if !self.switch.take(Instant::now(), (node, to), frame) {
                 self.refused += u64::from(!send(self.nodes, to, frame));

@@ -37,7 +37,7 @@ impl Stage {
     pub(crate) fn heal(&mut self, text: &str) -> anyhow::Result<()> {
         self.set_links(Links::fine(self.nodes()))?;
         self.did(Action::FaultEnds(text.to_owned()));
-        self.note("mended");
+        self.note("restored");
         Ok(())
     }
 

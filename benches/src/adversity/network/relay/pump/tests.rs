@@ -64,8 +64,8 @@ fn frames_go_where_they_are_addressed_and_links_break_and_mend_while_it_runs() {
     // One frame is for a node that does not exist, and one is too short for an address.
     bench.send(0, 7, "nobody");
     bench.nodes[0].send(b"x").unwrap();
-    bench.send(0, 1, "mended");
-    assert_eq!(bench.heard(1), Some("mended".into()));
+    bench.send(0, 1, "restored");
+    assert_eq!(bench.heard(1), Some("restored".into()));
     drop(bench.stop);
     assert_eq!(bench.thread.join().unwrap().unwrap(), Lost::default());
 }
