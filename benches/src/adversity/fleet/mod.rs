@@ -161,7 +161,7 @@ impl Fleet {
     }
 
     /// The number of initial voters. These are the first nodes.
-    fn voters(&self) -> usize {
+    pub(crate) fn voters(&self) -> usize {
         self.launch.voters.min(self.launch.nodes)
     }
 

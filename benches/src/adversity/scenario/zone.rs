@@ -87,7 +87,7 @@ fn zone(stage: &mut Stage) -> anyhow::Result<()> {
     let mut meter = stage.fleet().network().meter()?;
     stage.form_cluster()?;
     let (lost, survivors): (Vec<usize>, Vec<usize>) = (0..stage.nodes()).partition(|node| node % ZONES == 2);
-    if stage.log().has_verdicts() {
+    if stage.has_verdicts() && stage.fleet().voters() > 0 {
         stage.want_lease(survivors[survivors.len() - 1]);
         stage.wait_until(GRANT_MAX_S, |stage| holder(stage.log()).is_some());
     }
