@@ -12,16 +12,32 @@ use crate::network::{FAR, Far};
 use crate::node::addr;
 
 /// What Linux grants at most unless `net.core.rmem_max` is raised.
-pub const BUFFER_DEFAULT: usize = 212_992;
+const BUFFER_DEFAULT: usize = 212_992;
 pub const BUFFER_LARGE: usize = 4 << 20;
+const ANSWER_MAX: Duration = Duration::from_secs(30);
 
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, PartialEq)]
 pub struct System {
     pub name: &'static str,
     /// Chitchat's gossip interval in milliseconds, or `None` for gossip.
     pub chitchat: Option<u64>,
+    /// The interval of chitchat's newcomers, if it is another.
+    pub newcomer: Option<u64>,
     pub socket_buffer: usize,
 }
+
+pub const GOSSIP: System =
+    System { name: "gossip", chitchat: None, newcomer: None, socket_buffer: BUFFER_LARGE };
+pub const SYSTEMS: [System; 6] = [
+    GOSSIP,
+    System { name: "gossip, default buffers", socket_buffer: BUFFER_DEFAULT, ..GOSSIP },
+    System { name: "chitchat, 1 s", chitchat: Some(1000), ..GOSSIP },
+    System { name: "chitchat, 500 ms", chitchat: Some(500), ..GOSSIP },
+    System { name: "chitchat, 100 ms", chitchat: Some(100), ..GOSSIP },
+    // Chitchat visits all keys in each round, so 30 members at 100 ms can use up a small machine. This newcomer makes about as many
+    // exchanges as one among such members, which start half of them.
+    System { name: "chitchat, newcomer at 50 ms", chitchat: Some(1000), newcomer: Some(50), ..GOSSIP },
+];
 
 /// A line of a node: its first word, its second, and the numbers that follow the first.
 pub struct Line {
@@ -37,11 +53,12 @@ pub struct Health {
     pub suspicions: u64,
     pub leases_lost: u64,
     pub least_left_ms: u64,
+    pub transfers_failed: u64,
 }
 
 /// Dropping it kills the processes.
 pub struct Cluster {
-    system: System,
+    pub system: System,
     /// By index. The first `size` are the members, and later ones are newcomers.
     processes: Vec<Child>,
     pub size: usize,
@@ -64,10 +81,10 @@ impl Cluster {
                 preload,
             )?;
         }
-        let full = cluster.collect("full", size, Duration::from_secs(120)).len();
+        let full = cluster.collect("full", size, Duration::from_secs(240)).len();
         ensure!(
             full == size,
-            "only {full} of {size} nodes of {} have got all keys in two minutes",
+            "only {full} of {size} nodes of {} have got all keys in four minutes",
             system.name
         );
         // Failure detectors need some heartbeats of each neighbour, and chitchat some rounds to know who is live.
@@ -99,7 +116,8 @@ impl Cluster {
             ("socket-buffer", self.system.socket_buffer),
         ];
         command.args(numbers.map(|(name, value)| format!("--{name}={value}")));
-        command.args(self.system.chitchat.map(|interval| format!("--chitchat={interval}")));
+        let interval = self.system.newcomer.filter(|_| node >= self.size).or(self.system.chitchat);
+        command.args(interval.map(|interval| format!("--chitchat={interval}")));
         let mut process = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
         let (output, sender) = (process.stdout.take().context("no output")?, self.lines.0.clone());
         self.processes.push(process);
@@ -118,13 +136,16 @@ impl Cluster {
         input.write_all(format!("{command}\n").as_bytes()).with_context(|| format!("node {node} has ended"))
     }
 
-    /// Ends a newcomer: gracefully if it has all keys, and so reads commands.
-    pub fn remove(&mut self, node: usize, is_full: bool) -> Result<()> {
-        if is_full {
-            self.tell(node, "leave")?
-        } else {
-            self.processes[node].kill()?
-        }
+    /// The share of all keys that a node holds.
+    pub fn share_held(&mut self, node: usize) -> Result<f64> {
+        self.tell(node, "keys")?;
+        let line = self.collect("keys", 1, ANSWER_MAX).pop().context("a node does not answer")?;
+        Ok(line.numbers[0] as f64 / self.keys as f64)
+    }
+
+    /// Ends a newcomer gracefully.
+    pub fn remove(&mut self, node: usize) -> Result<()> {
+        self.tell(node, "leave")?;
         self.processes[node].wait()?;
         Ok(())
     }
@@ -148,11 +169,15 @@ impl Cluster {
             return Ok(None);
         }
         nodes.iter().try_for_each(|&node| self.tell(node, "health"))?;
-        let lines = self.collect("health", nodes.len(), Duration::from_secs(30));
+        let lines = self.collect("health", nodes.len(), ANSWER_MAX);
         ensure!(lines.len() == nodes.len(), "a node does not answer");
         let column = |at: usize| lines.iter().map(move |line| line.numbers[at]);
-        let least_left_ms = column(2).min().unwrap_or(u64::MAX);
-        Ok(Some(Health { suspicions: column(0).sum(), leases_lost: column(1).sum(), least_left_ms }))
+        Ok(Some(Health {
+            suspicions: column(0).sum(),
+            leases_lost: column(1).sum(),
+            least_left_ms: column(2).min().unwrap_or(u64::MAX),
+            transfers_failed: column(3).sum(),
+        }))
     }
 
     /// The CPU time of all threads of the members.

@@ -1,47 +1,37 @@
 //! Measures key/value state in real processes of gossip and of chitchat. `benches/README.md` describes the workloads.
 
+mod chart;
 mod cluster;
+mod figures;
 mod measure;
 mod network;
 mod node;
-mod report;
+mod requirements;
 mod with_chitchat;
 mod with_gossip;
 mod workload;
 
-use std::num::NonZeroUsize;
 use std::path::PathBuf;
 use std::process::ExitCode;
-use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
 use clap::{Parser, Subcommand, ValueEnum};
 
-use crate::cluster::{BUFFER_DEFAULT, BUFFER_LARGE, System};
-use crate::report::Report;
+use crate::cluster::{BUFFER_LARGE, GOSSIP, SYSTEMS, System};
+use crate::figures::Figures;
 
-const SYSTEMS: [System; 4] = [
-    System { name: "gossip", chitchat: None, socket_buffer: BUFFER_LARGE },
-    System { name: "gossip, default buffers", chitchat: None, socket_buffer: BUFFER_DEFAULT },
-    System { name: "chitchat, 1 s", chitchat: Some(1000), socket_buffer: BUFFER_LARGE },
-    System { name: "chitchat, 100 ms", chitchat: Some(100), socket_buffer: BUFFER_LARGE },
-];
-
-/// Measures key/value state in real processes of gossip and of chitchat. Status 1 if gossip suspected a node or lost a lease
+/// Measures key/value state in real processes of gossip and of chitchat. Status 1 if gossip misses a requirement
 #[derive(Debug, Parser)]
 struct Args {
     /// The workloads to run
-    #[arg(long, value_enum, value_delimiter = ',', default_value = "join,large,spread,indexers")]
+    #[arg(long, value_enum, value_delimiter = ',', default_value = "join,spread,indexers,large")]
     only: Vec<Workload>,
     /// Run only the systems whose names contain this
     #[arg(long, default_value = "")]
     system: String,
-    /// How many newcomers join one after the other. The figure is their median
-    #[arg(long, default_value = "3")]
-    rounds: NonZeroUsize,
-    /// After how many seconds a newcomer is given up
-    #[arg(long, default_value_t = 30)]
-    limit: u16,
+    /// How many shards of a member each burst writes to while newcomers join. A member has 569, or 5,699 in `large`
+    #[arg(long, default_value_t = measure::BUSY_SHARDS)]
+    busy_shards: usize,
     /// The directory for summary.md and state.svg
     #[arg(long, default_value = "state-report")]
     out: PathBuf,
@@ -92,25 +82,31 @@ fn compare(args: &Args) -> Result<ExitCode> {
     ensure!(!systems.is_empty(), "--system {}: write gossip or chitchat", args.system);
     std::fs::create_dir_all(&args.out).with_context(|| format!("--out {}", args.out.display()))?;
     network::enter()?;
-    let far = args.only.contains(&Workload::Join).then(network::Far::new).transpose()?;
-    let (mut report, joins) =
-        (Report::default(), (args.rounds.get(), Duration::from_secs(args.limit.into())));
+    let (mut figures, mut far) = (Figures::default(), None);
     for workload in &args.only {
         for &system in &systems {
             match workload {
-                Workload::Join => measure::join(&mut report, system, measure::KEYS, joins, far.as_ref())?,
-                // Small buffers matter only for large transfers, which the first workload shows.
-                _ if system.socket_buffer == BUFFER_DEFAULT => {}
-                Workload::Large if system.chitchat.is_some() => {}
-                Workload::Large => measure::join(&mut report, system, 10 * measure::KEYS, joins, None)?,
-                Workload::Spread => measure::spread(&mut report, system)?,
-                Workload::Indexers => measure::indexers(&mut report, system)?,
+                _ if system.newcomer.is_some() && *workload != Workload::Join => {}
+                Workload::Spread => measure::spread(&mut figures, system)?,
+                // This interval is there to match gossip's traffic in 100 nodes.
+                _ if system.chitchat == Some(500) => {}
+                Workload::Join => {
+                    let far = match &far {
+                        Some(far) => far,
+                        None => far.insert(network::Far::new()?),
+                    };
+                    measure::join(&mut figures, system, args.busy_shards, far)?;
+                }
+                Workload::Large if system != GOSSIP => {}
+                Workload::Large => measure::large(&mut figures, system, args.busy_shards)?,
+                Workload::Indexers => measure::indexers(&mut figures, system)?,
             }
         }
     }
-    let table = report.table(&systems);
-    print!("{table}");
-    std::fs::write(args.out.join("summary.md"), table)?;
-    std::fs::write(args.out.join("state.svg"), report.chart())?;
-    Ok(if report.is_healthy() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    let (requirements, is_missed) = requirements::table(&figures);
+    let summary = format!("{requirements}\n{}", figures.table(&systems));
+    print!("{summary}");
+    std::fs::write(args.out.join("summary.md"), summary)?;
+    std::fs::write(args.out.join("state.svg"), chart::draw(&figures))?;
+    Ok(if is_missed { ExitCode::FAILURE } else { ExitCode::SUCCESS })
 }

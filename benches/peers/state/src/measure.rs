@@ -6,25 +6,34 @@ use std::time::{Duration, Instant};
 use anyhow::Result;
 
 use crate::cluster::{Cluster, Line, System};
+use crate::figures::{Figure, Figures, Value};
 use crate::network::{self, Far};
-use crate::report::{Report, Value};
-use crate::workload::{self, Rng, STAMP};
+use crate::workload::{Rng, STAMP};
 
 const BURST_INTERVAL: Duration = Duration::from_secs(5);
-const MEMBERS: usize = 30;
+pub const MEMBERS: usize = 30;
 /// The keys of one member that make 10 MB in all.
 pub const KEYS: usize = 2_850;
+/// A burst in so many shards changes about 225 keys, which makes 45 a second.
+pub const BUSY_SHARDS: usize = 100;
+/// When a newcomer is given up, on the local network and behind the slow link.
+const LOCAL_LIMIT: Duration = Duration::from_secs(30);
+const FAR_LIMIT: Duration = Duration::from_secs(15);
+/// The figure is the median of this many newcomers. But a first one that takes longer than `REPEATED_MAX` is the only one.
+const NEWCOMERS: usize = 3;
+const REPEATED_MAX: f64 = 6.0;
 
 /// Tells the writers in turn to write a burst, so that each does every five seconds.
 struct Bursts {
     began: Instant,
     writers: usize,
+    shards: usize,
     count: usize,
 }
 
 impl Bursts {
-    fn new(writers: usize) -> Self {
-        Self { began: Instant::now(), writers, count: 0 }
+    fn new(writers: usize, shards: usize) -> Self {
+        Self { began: Instant::now(), writers, shards, count: 0 }
     }
 
     /// Collects up to `count` lines of one kind for at most `time`, while the bursts go on.
@@ -44,7 +53,7 @@ impl Bursts {
                 due.min(until).saturating_duration_since(Instant::now()),
             ));
             if Instant::now() >= due && due < until {
-                cluster.tell(self.count % self.writers, "burst")?;
+                cluster.tell(self.count % self.writers, &format!("burst {}", self.shards))?;
                 self.count += 1;
             }
         }
@@ -52,53 +61,53 @@ impl Bursts {
     }
 }
 
-/// Newcomers join 30 members that keep writing: `rounds` of them on the local network, and as many behind the slow link.
-pub fn join(
-    report: &mut Report,
-    system: System,
-    keys: usize,
-    (rounds, limit): (usize, Duration),
+/// Newcomers join 30 members with 10 MB that keep writing: on the local network, and behind the slow link.
+pub fn join(figures: &mut Figures, system: System, shards: usize, far: &Far) -> Result<()> {
+    let mut cluster = Cluster::start(system, MEMBERS, MEMBERS, KEYS)?;
+    newcomers(figures, &mut cluster, shards, None, (Figure::Join, Some(Figure::Memory)))?;
+    newcomers(figures, &mut cluster, shards, Some(far), (Figure::FarJoin, None))
+}
+
+/// The same on the local network, with ten times the keys and the same writes.
+pub fn large(figures: &mut Figures, system: System, shards: usize) -> Result<()> {
+    let mut cluster = Cluster::start(system, MEMBERS, MEMBERS, 10 * KEYS)?;
+    newcomers(figures, &mut cluster, shards, None, (Figure::LargeJoin, Some(Figure::LargeMemory)))
+}
+
+/// Newcomers join one after the other. Each has finished when it holds every key of every member, in any version.
+fn newcomers(
+    figures: &mut Figures,
+    cluster: &mut Cluster,
+    shards: usize,
     far: Option<&Far>,
+    (time, memory): (Figure, Option<Figure>),
 ) -> Result<()> {
-    let megabytes = format!("{:.0} MB", workload::bytes(MEMBERS, keys) as f64 / 1e6);
-    let mut cluster = Cluster::start(system, MEMBERS, MEMBERS, keys)?;
-    let mut bursts = Bursts::new(MEMBERS);
-    for far in [None].into_iter().chain(far.map(Some)) {
-        let (mut seconds, mut memory) = (Vec::new(), Vec::new());
-        while seconds.len() < rounds && !seconds.contains(&f64::INFINITY) {
-            let newcomer = cluster.add_newcomer(far)?;
-            let full =
-                bursts.collect(&mut cluster, "full", 1, limit)?.pop().filter(|line| line.node == newcomer);
-            seconds.push(full.as_ref().map_or(f64::INFINITY, |line| line.numbers[0] as f64 / 1e6));
-            if let Some(full) = &full {
-                memory.push(full.numbers[1] as f64 * 1024.0 / 1e6);
-                report.note(system, cluster.health_of(&[newcomer])?);
+    let (system, limit) = (cluster.system, if far.is_some() { FAR_LIMIT } else { LOCAL_LIMIT });
+    let (mut bursts, mut times, mut megabytes) = (Bursts::new(MEMBERS, shards), Vec::new(), Vec::new());
+    while times.len() < NEWCOMERS && times.first().is_none_or(|first: &Value| first.number() <= REPEATED_MAX)
+    {
+        let newcomer = cluster.add_newcomer(far)?;
+        match bursts.collect(cluster, "full", 1, limit)?.pop().filter(|line| line.node == newcomer) {
+            Some(full) => {
+                times.push(Value::Exactly(full.numbers[0] as f64 / 1e6));
+                megabytes.push(full.numbers[1] as f64 * 1024.0 / 1e6);
             }
-            // Before a newcomer is killed, because suspecting it would be no mistake.
-            report.note(system, cluster.health()?);
-            cluster.remove(newcomer, full.is_some())?;
+            None => times.push(Value::Unfinished(limit.as_secs_f64(), cluster.share_held(newcomer)?)),
         }
-        let time = Some(quantile(seconds, 0.5)).filter(|seconds| seconds.is_finite());
-        let time = time.map_or(Value::Above(limit.as_secs_f64()), Value::Exactly);
-        if far.is_some() {
-            report.add("the same at 5 % loss and 100 ms round trip", "s", system, time);
-            continue;
-        }
-        report.add(&format!("a newcomer has {megabytes} from 30 members"), "s", system, time);
-        if !memory.is_empty() {
-            report.add(
-                &format!("its peak memory for {megabytes}"),
-                "MB",
-                system,
-                Value::Exactly(quantile(memory, 0.5)),
-            );
-        }
+        figures.note(time, system, cluster.health_of(&[newcomer])?);
+        cluster.remove(newcomer)?;
+    }
+    figures.note(time, system, cluster.health()?);
+    times.sort_by(|a, b| a.number().total_cmp(&b.number()));
+    figures.add(time, system, times[times.len() / 2]);
+    if let Some(memory) = memory.filter(|_| !megabytes.is_empty()) {
+        figures.add(memory, system, Value::Exactly(quantile(megabytes, 0.5)));
     }
     Ok(())
 }
 
 /// Ten writes a second, each by a random one of 100 nodes with eight keys.
-pub fn spread(report: &mut Report, system: System) -> Result<()> {
+pub fn spread(figures: &mut Figures, system: System) -> Result<()> {
     const NODES: usize = 100;
     const WRITES: usize = 100;
     let mut cluster = Cluster::start(system, NODES, NODES, 8)?;
@@ -109,28 +118,23 @@ pub fn spread(report: &mut Report, system: System) -> Result<()> {
     }
     let (kilobytes, _) = meter.read(&cluster)?;
     let delay = delay(&cluster, seen, WRITES);
-    report.add("a write reaches all of 100 nodes, 99th percentile", "s", system, delay);
-    report.add("traffic of a node meanwhile", "kB/s", system, Value::Exactly(kilobytes));
-    report.note(system, cluster.health()?);
+    figures.add(Figure::Spread, system, delay);
+    figures.add(Figure::SpreadTraffic, system, Value::Exactly(kilobytes));
+    figures.note(Figure::Spread, system, cluster.health()?);
     Ok(())
 }
 
 /// Ten writers with 500 keys, of which they change 225 every five seconds, and ten readers.
-pub fn indexers(report: &mut Report, system: System) -> Result<()> {
+pub fn indexers(figures: &mut Figures, system: System) -> Result<()> {
     let mut cluster = Cluster::start(system, 20, 10, 500)?;
-    let (mut bursts, meter) = (Bursts::new(10), Meter::start(&cluster)?);
+    let (mut bursts, meter) = (Bursts::new(10, BUSY_SHARDS), Meter::start(&cluster)?);
     let seen =
         bursts.collect(&mut cluster, "seen", usize::MAX, 2 * BURST_INTERVAL - Duration::from_millis(1))?;
     let (kilobytes, cpu) = meter.read(&cluster)?;
-    report.add(
-        "indexers: a burst reaches all 20 nodes, at worst",
-        "s",
-        system,
-        delay(&cluster, seen, bursts.count),
-    );
-    report.add("indexers: traffic of a node", "kB/s", system, Value::Exactly(kilobytes));
-    report.add("indexers: CPU of a node", "ms/s", system, Value::Exactly(cpu));
-    report.note(system, cluster.health()?);
+    figures.add(Figure::Burst, system, delay(&cluster, seen, bursts.count));
+    figures.add(Figure::BurstTraffic, system, Value::Exactly(kilobytes));
+    figures.add(Figure::BurstCpu, system, Value::Exactly(cpu));
+    figures.note(Figure::Burst, system, cluster.health()?);
     Ok(())
 }
 

@@ -1,6 +1,6 @@
 //! The benchmark's own network: a namespace for the cluster, and a second one behind a slow and lossy link.
 //!
-//! Both have an MTU of 1,500 bytes, so a large datagram travels in fragments, as on Ethernet.
+//! Within the cluster, even chitchat's datagrams of 64 kB travel whole. The slow link has an MTU of 1,500 bytes, as on Ethernet.
 
 use std::net::Ipv4Addr;
 use std::os::unix::process::CommandExt as _;
@@ -19,6 +19,8 @@ pub const FAR: Ipv4Addr = Ipv4Addr::new(10, 56, 0, 2);
 /// In each direction.
 const DELAY: Duration = Duration::from_millis(50);
 const LOSS_PERCENT: u64 = 5;
+/// Linux keeps the fragments of incomplete datagrams for 30 s, and drops all others once these fill 4 MiB. That would stop chitchat.
+const FORGET_FRAGMENTS: &str = "echo 1 > /proc/sys/net/ipv4/ipfrag_time";
 
 /// Replaces this process by a copy in a new network namespace, unless it is that copy.
 pub fn enter() -> Result<()> {
@@ -30,7 +32,7 @@ pub fn enter() -> Result<()> {
             .args(std::env::args_os().skip(1));
         return Err(unshare.env(INSIDE, "1").exec()).context("cannot run unshare: install util-linux");
     }
-    shell(Command::new("sh"), "ip link set lo up mtu 1500 && ip addr add 10.55.0.1/32 dev lo")
+    shell(Command::new("sh"), "ip link set lo up && ip addr add 10.55.0.1/32 dev lo")
 }
 
 fn shell(mut sh: Command, script: &str) -> Result<()> {
@@ -74,6 +76,7 @@ impl Far {
             far.command("sh"),
             &format!("ip addr add {FAR} dev far && ip link set far {up} && ip route add default dev far"),
         )?;
+        shell(far.command("sh"), FORGET_FRAGMENTS)?;
         forward(near_end.clone(), far_end.clone(), Rng(1));
         forward(far_end, near_end, Rng(2));
         Ok(far)

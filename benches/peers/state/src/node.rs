@@ -3,8 +3,9 @@
 //! | command | effect |
 //! | --- | --- |
 //! | `stamp KEY` | sets the key to the time. Each other node then writes `seen KEY MICROSECONDS` |
-//! | `burst` | rewrites the values that change, and sets the key `stamp` |
-//! | `health` | writes `health SUSPICIONS LEASES_LOST LEAST_MILLISECONDS_LEFT`, since the last such command |
+//! | `burst SHARDS` | rewrites the values that change of so many shards, and sets the key `stamp` |
+//! | `keys` | writes `keys COUNT`: how many keys of all nodes it holds |
+//! | `health` | writes `health SUSPICIONS LEASES_LOST LEAST_MILLISECONDS_LEFT TRANSFERS_FAILED`, since the last such command |
 //! | `leave` | leaves, if the library can, and ends |
 //!
 //! Once it holds `--expect` keys, it writes `full MICROSECONDS KILOBYTES`: the time and the growth of its peak memory since its start.
@@ -49,7 +50,11 @@ pub fn addr(index: usize) -> SocketAddr {
 /// What the benchmark needs of a library.
 pub trait Library {
     async fn write(&self, entries: Vec<(String, String)>) -> Result<()>;
-    async fn has_keys(&self, count: usize) -> bool;
+    async fn keys(&self) -> usize;
+    /// Whether it holds `count` keys. This is asked often, so it must be cheap.
+    async fn has_keys(&self, count: usize) -> bool {
+        self.keys().await >= count
+    }
     async fn health(&self) -> Result<String>;
     async fn leave(self) -> Result<()>;
 }
@@ -76,25 +81,27 @@ pub async fn run<L: Library>(args: &Args, start: impl Future<Output = Result<L>>
     });
     let (began, memory_before) = (Instant::now(), memory("VmRSS:")?);
     let library = start.await?;
-    let mut entries = workload::entries(args.index, args.keys, 0);
-    library.write(entries.clone()).await?;
-    while !library.has_keys(args.expect).await {
-        tokio::time::sleep(Duration::from_millis(5)).await;
-    }
-    println!("full {} {}", began.elapsed().as_micros(), memory("VmHWM:")? - memory_before);
-    let mut round = 0;
-    while let Some(command) = commands.recv().await {
+    library.write(workload::entries(args.index, args.keys)).await?;
+    let (mut round, mut is_full) = (0, false);
+    loop {
+        if !is_full && library.has_keys(args.expect).await {
+            is_full = true;
+            println!("full {} {}", began.elapsed().as_micros(), memory("VmHWM:")? - memory_before);
+        }
+        let command = tokio::select! {
+            command = commands.recv() => command.unwrap_or_default(),
+            () = tokio::time::sleep(Duration::from_millis(5)), if !is_full => continue,
+        };
+        let stamp = |key: &str| (key.to_owned(), workload::now().to_string());
         match command.split_once(' ').unwrap_or((&command, "")) {
-            ("stamp", key) => library.write(vec![(key.to_owned(), workload::now().to_string())]).await?,
-            ("burst", _) => {
+            ("stamp", key) => library.write(vec![stamp(key)]).await?,
+            ("burst", shards) => {
                 round += 1;
-                let before = std::mem::replace(&mut entries, workload::entries(args.index, args.keys, round));
-                let changed =
-                    entries.iter().zip(before).filter(|(new, old)| *new != old).map(|(new, _)| new.clone());
-                library
-                    .write(changed.chain([(STAMP.to_owned(), workload::now().to_string())]).collect())
-                    .await?;
+                let mut changed = workload::burst(args.index, args.keys, shards.parse()?, round);
+                changed.push(stamp(STAMP));
+                library.write(changed).await?;
             }
+            ("keys", _) => println!("keys {}", library.keys().await),
             ("health", _) => println!("health {}", library.health().await?),
             _ => break,
         }

@@ -1,4 +1,5 @@
-//! A node of chitchat, with the protocol version that compresses, and with the same socket buffers as gossip's.
+//! A node of chitchat at its best: with the protocol version that compresses, without copies for a watcher, and with the same socket
+//! buffers as gossip's.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -31,8 +32,10 @@ pub async fn start(args: &Args, interval_ms: u64) -> Result<Chitchat> {
         seed_nodes: (0..3).map(|seed| addr(seed).to_string()).collect(),
         failure_detector_config: FailureDetectorConfig::default(),
         marked_for_deletion_grace_period: Duration::from_secs(3_600),
+        // Chitchat calls it only after missed deletions, of which there are none, and leaves the transfer to the application.
         catchup_callback: None,
-        extra_liveness_predicate: None,
+        // This affects only the watcher of live nodes, for which chitchat would otherwise clone all state after each change.
+        extra_liveness_predicate: Some(Box::new(|_| false)),
         protocol_version: ProtocolVersion::V1,
     };
     let handle = spawn_chitchat(config, Vec::new(), &UdpTransport).await?;
@@ -41,7 +44,7 @@ pub async fn start(args: &Args, interval_ms: u64) -> Result<Chitchat> {
     let mut chitchat = shared.lock().await;
     // Filling the cluster by gossip would take minutes, and is not what is measured.
     for other in (0..args.preload).filter(|&other| other != args.index) {
-        let entries = workload::entries(other, args.keys, 0).into_iter().zip(1..);
+        let entries = workload::entries(other, args.keys).into_iter().zip(1..);
         let entries = entries.map(|((key, value), version)| {
             (key, VersionedValue { value, version, status: DeletionStatus::Set })
         });
@@ -64,13 +67,18 @@ impl Library for Chitchat {
         Ok(())
     }
 
+    async fn keys(&self) -> usize {
+        self.0.with_chitchat(|all| all.node_states().values().map(NodeState::num_key_values).sum()).await
+    }
+
+    /// Counting visits each key, so it waits until each writer's stamp has arrived, which has that writer's highest version.
     async fn has_keys(&self, count: usize) -> bool {
-        let shared = self.0.chitchat();
-        let chitchat = shared.lock().await;
-        // Counting visits each key, so it waits until the versions are high enough.
-        let states = || chitchat.node_states().values();
-        states().map(NodeState::max_version).sum::<u64>() >= count as u64
-            && states().map(NodeState::num_key_values).sum::<usize>() >= count
+        let is_likely = |all: &mut chitchat::Chitchat| {
+            let states = || all.node_states().values();
+            states().all(|state| state.max_version() == 0 || state.contains_key(STAMP))
+                && states().map(NodeState::max_version).sum::<u64>() >= count as u64
+        };
+        self.0.with_chitchat(is_likely).await && self.keys().await >= count
     }
 
     async fn health(&self) -> Result<String> {

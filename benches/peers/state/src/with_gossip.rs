@@ -14,7 +14,8 @@ use crate::workload::STAMP;
 
 pub struct Gossip {
     node: Node,
-    counted: Cell<Counters>,
+    /// The counters, and the failed transfers, at the last report.
+    counted: Cell<(Counters, u64)>,
     /// The least time, in milliseconds, that the lease had left.
     least_left: Arc<AtomicU64>,
 }
@@ -69,14 +70,16 @@ impl Library for Gossip {
         Ok(())
     }
 
-    async fn has_keys(&self, count: usize) -> bool {
-        self.node.state().snapshot().iter().map(|(_, state)| state.len()).sum::<usize>() >= count
+    async fn keys(&self) -> usize {
+        self.node.state().snapshot().iter().map(|(_, state)| state.len()).sum()
     }
 
     async fn health(&self) -> Result<String> {
-        let now = self.node.counters().await?;
-        let (before, left) = (self.counted.replace(now), self.least_left.swap(u64::MAX, Ordering::Relaxed));
-        Ok(format!("{} {} {left}", now.suspicions - before.suspicions, now.leases_lost - before.leases_lost))
+        let (now, failed) = (self.node.counters().await?, self.node.state().stats().await?.transfers_failed);
+        let (before, failed_before) = self.counted.replace((now, failed));
+        let (suspicions, lost) = (now.suspicions - before.suspicions, now.leases_lost - before.leases_lost);
+        let left = self.least_left.swap(u64::MAX, Ordering::Relaxed);
+        Ok(format!("{suspicions} {lost} {left} {}", failed - failed_before))
     }
 
     async fn leave(self) -> Result<()> {

@@ -22,42 +22,52 @@ impl Rng {
     }
 }
 
-/// The `count` keys of a node, as they are after `round` bursts. The keys are the same in each round.
-pub fn entries(node: usize, count: usize, round: u64) -> Vec<(String, String)> {
-    let (mut names, mut values) = (Rng(node as u64), Rng(round << 32 | node as u64));
+/// The five keys of one shard of a node, as they are after `round` bursts. The keys are the same in each round.
+fn shard(node: usize, number: usize, round: u64) -> [(String, String); 5] {
+    let seed = (number as u64) << 20 ^ (node as u64) << 44;
+    let (mut names, mut values) = (Rng(!seed), Rng(seed ^ round));
+    let index = format!("logs-{node:02}-{number:04}:{}", names.ulid());
+    let (shard, pipeline) = (names.ulid(), names.ulid());
+    let load = format!(r#"["{shard}:open:{}:{}"]"#, 10 + values.word() % 90, 10 + values.word() % 90);
     let score = format!(r#"{{"capacity_score":{},"open_shard_count":1}}"#, 10 + (node as u64 + round) % 90);
-    let mut shard = |number: usize| {
-        let index = format!("logs-{node:02}-{number:04}:{}", names.ulid());
-        let (shard, pipeline) = (names.ulid(), names.ulid());
-        let load = format!(r#"["{shard}:open:{}:{}"]"#, 10 + values.word() % 90, 10 + values.word() % 90);
-        // Positions and metrics change less often: in one burst of four, between them.
-        let slow = |every: u64| {
-            Rng((round + number as u64) / every ^ (number as u64) << 20 ^ (node as u64) << 44).word()
-        };
-        [
-            (format!("ingester.primary_shards:{index}:_ingest-source"), load),
-            (format!("ingester.capacity_score:{index}:_ingest-source"), score.clone()),
-            (
-                format!("indexer.task:{pipeline}"),
-                format!("{index}:_ingest-source:{:020}:{shard}", names.word()),
-            ),
-            (
-                format!("pipeline_metrics:{index}:_ingest-source"),
-                format!("{}m,{}MB/s", 1000 + slow(6) % 3000, 10 + slow(6) % 89),
-            ),
-            (
-                format!("indexer.shard_positions:{index}:_ingest-source:{shard}"),
-                format!("{:020}", slow(12) % 1_000_000_000),
-            ),
-        ]
-    };
-    let all = (0..).flat_map(&mut shard);
+    // Positions and metrics change less often: in one burst of four, between them.
+    let slow = |every: u64| Rng(((round + Rng(seed).word() % every) / every) ^ seed).word();
+    [
+        (format!("ingester.primary_shards:{index}:_ingest-source"), load),
+        (format!("ingester.capacity_score:{index}:_ingest-source"), score),
+        (format!("indexer.task:{pipeline}"), format!("{index}:_ingest-source:{:020}:{shard}", names.word())),
+        (
+            format!("pipeline_metrics:{index}:_ingest-source"),
+            format!("{}m,{}MB/s", 1000 + slow(6) % 3000, 10 + slow(6) % 89),
+        ),
+        (
+            format!("indexer.shard_positions:{index}:_ingest-source:{shard}"),
+            format!("{:020}", slow(12) % 1_000_000_000),
+        ),
+    ]
+}
+
+/// The `count` keys with which a node starts. The last is [`STAMP`].
+pub fn entries(node: usize, count: usize) -> Vec<(String, String)> {
+    let all = (0..).flat_map(|number| shard(node, number, 0));
     all.take(count.saturating_sub(1)).chain((count > 0).then(|| (STAMP.to_owned(), String::new()))).collect()
+}
+
+/// What burst number `round` changes of a node's `count` keys: about 2.25 keys of each of `busy` shards, which are spread evenly.
+pub fn burst(node: usize, count: usize, busy: usize, round: u64) -> Vec<(String, String)> {
+    // The last shard may be incomplete.
+    let shards = count.saturating_sub(1) / 5;
+    let busy = busy.min(shards);
+    let changed = |number| {
+        let pairs = shard(node, number, round).into_iter().zip(shard(node, number, round - 1));
+        pairs.filter(|(new, old)| new != old).map(|(new, _)| new)
+    };
+    (0..busy).flat_map(|at| changed(at * shards / busy)).collect()
 }
 
 /// The bytes of keys and values in a cluster.
 pub fn bytes(nodes: usize, keys: usize) -> usize {
-    nodes * entries(0, keys, 0).iter().map(|(key, value)| key.len() + value.len()).sum::<usize>()
+    nodes * entries(0, keys).iter().map(|(key, value)| key.len() + value.len()).sum::<usize>()
 }
 
 /// Microseconds on the wall clock, which all processes share.
