@@ -38,7 +38,7 @@ pub(crate) fn open<F: Future<Output = ()> + Send + 'static>(
     open_with_keepalive(content_type, None, write)
 }
 
-/// Like [`open`], and sends `keepalive` whenever the stream has been idle for a while.
+/// Like [`open`], and sends `keepalive` whenever the stream has been idle for a while at the end of a line.
 pub(crate) fn open_with_keepalive<F: Future<Output = ()> + Send + 'static>(
     content_type: &'static str,
     keepalive: Option<&'static str>,
@@ -55,12 +55,13 @@ pub(crate) fn open_with_keepalive<F: Future<Output = ()> + Send + 'static>(
     // Without the last header, nginx holds items back until its buffer is full.
     let headers =
         [("content-type", content_type), ("cache-control", "no-store"), ("x-accel-buffering", "no")];
-    (headers, Body::new(StreamBody { chunks, keepalive })).into_response()
+    (headers, Body::new(StreamBody { chunks, keepalive, is_within_line: false })).into_response()
 }
 
 struct StreamBody {
     chunks: mpsc::Receiver<Bytes>,
     keepalive: Option<(Interval, &'static str)>,
+    is_within_line: bool,
 }
 
 impl hyper::body::Body for StreamBody {
@@ -72,7 +73,11 @@ impl hyper::body::Body for StreamBody {
         cx: &mut Context<'_>,
     ) -> Poll<Option<Result<Frame<Bytes>, Infallible>>> {
         let mut chunk = self.chunks.poll_recv(cx);
-        if let Some((idle, text)) = &mut self.keepalive {
+        if let Poll::Ready(Some(bytes)) = &chunk {
+            self.is_within_line = !bytes.ends_with(b"\n");
+        }
+        let is_within_line = self.is_within_line;
+        if let Some((idle, text)) = self.keepalive.as_mut().filter(|_| !is_within_line) {
             match chunk {
                 Poll::Ready(_) => idle.reset(),
                 Poll::Pending => chunk = idle.poll_tick(cx).map(|_| Some(Bytes::from(*text))),
@@ -90,14 +95,14 @@ mod tests {
     use super::*;
 
     #[tokio::test(start_paused = true)]
-    async fn only_an_idle_stream_sends_keepalives() {
+    async fn only_a_stream_that_is_idle_between_lines_sends_keepalives() {
         for (keepalive, expected) in [
-            (Some(":"), &[(10, "a"), (20, "b"), (35, ":"), (50, ":"), (60, "c")][..]),
-            (None, &[(10, "a"), (20, "b"), (60, "c")]),
+            (Some(":"), &[(10, "a"), (30, "b\n"), (45, ":"), (60, ":"), (70, "c")][..]),
+            (None, &[(10, "a"), (30, "b\n"), (70, "c")]),
         ] {
             let start = Instant::now();
             let response = open_with_keepalive("text/plain", keepalive, async |out| {
-                for (seconds, text) in [(10, "a"), (10, "b"), (40, "c")] {
+                for (seconds, text) in [(10, "a"), (20, "b\n"), (40, "c")] {
                     sleep(Duration::from_secs(seconds)).await;
                     out.send(text).await;
                 }

@@ -2,7 +2,7 @@
 
 use base64ct::{Base64, Encoding as _};
 use gossip::NodeId;
-use gossip::state::{Change, MemberState};
+use gossip::state::MemberState;
 use serde::{Deserialize, Serialize};
 
 /// The outcome of a write.
@@ -88,19 +88,4 @@ pub(crate) enum StateChange {
     /// A kind that this release does not know.
     #[serde(other)]
     Unknown,
-}
-
-impl From<Change> for StateChange {
-    fn from(change: Change) -> Self {
-        match change {
-            Change::Set { member, key, value, .. } => {
-                Self::Set { node: member, entry: Entry::new(&key, &value) }
-            }
-            Change::Removed { member, key, .. } => Self::Removed { node: member, key },
-            Change::Status { member, status, .. } => {
-                Self::Status { node: member, status: status.to_string() }
-            }
-            _ => Self::Unknown,
-        }
-    }
 }

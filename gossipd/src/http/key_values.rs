@@ -10,7 +10,7 @@ use axum::extract::{FromRequest, Path, Request};
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse as _, Response};
 use gossip::NodeId;
-use gossip::state::{Batch, MemberState, VALUE_MAX};
+use gossip::state::{Batch, Change, MemberState, Subscription, VALUE_MAX};
 use http_body_util::{BodyExt as _, LengthLimitError, Limited};
 use hyper::body::Body as _;
 use serde::Deserialize;
@@ -19,16 +19,14 @@ use tokio::sync::OwnedSemaphorePermit;
 use tokio::time::timeout;
 
 use super::limits::Quota;
+use super::parts::Parts;
 use super::request::{Flag, Named, Params, REQUEST_MAX, in_time};
-use super::watch::Watcher;
+use super::watch::{Format, Watcher};
 use crate::access::{ToRead, ToUse};
 use crate::agent::Agent;
-use crate::answer::{Entry, Problem, StateChange, StateSize, StateSizes, Written};
+use crate::answer::{Problem, StateChange, StateSize, StateSizes, Written};
 use crate::args::value::duration;
 use crate::stream;
-
-/// A list of entries is sent in parts of about this many bytes, so that a slow reader costs little memory.
-const PART_LEN: usize = 16 << 10;
 
 /// The body, as a value. A large one counts against the caller's quota for as long as this lives.
 pub(super) struct ValueBody(Bytes, Option<OwnedSemaphorePermit>);
@@ -102,12 +100,9 @@ pub(super) async fn all(
 ) -> Result<Response, Problem> {
     let state = agent.node().state();
     if params.watch.0 {
-        let (mut changes, format) = (state.subscribe(params.prefix.unwrap_or_default()), watcher.format);
-        return watcher.stream(params.keepalive.0, async move |out| {
-            while let Some(change) = changes.next().await {
-                out.send(format.item(&StateChange::from(change))).await;
-            }
-        });
+        let (changes, format) = (state.subscribe(params.prefix.unwrap_or_default()), watcher.format);
+        return watcher
+            .stream(params.keepalive.0, async move |out| _ = follow(changes, format, Parts::new(out)).await);
     }
     if params.prefix.is_some() {
         return Err(Problem::invalid(
@@ -117,6 +112,25 @@ pub(super) async fn all(
     require_caught_up(&agent).await?;
     let members = state.snapshot().iter().map(|(node, state)| StateSize::new(node, state)).collect();
     Ok(Json(StateSizes { members }).into_response())
+}
+
+async fn follow(mut changes: Subscription, format: Format, mut parts: Parts) -> Option<()> {
+    let item = |change: StateChange| String::from_utf8_lossy(&format.item(&change)).into_owned();
+    loop {
+        match changes.next().await? {
+            Change::Set { member: node, key, value, .. } => {
+                parts.push_entry(&key, &value, |entry| item(StateChange::Set { node, entry })).await?;
+            }
+            Change::Removed { member: node, key, .. } => {
+                parts.push(&item(StateChange::Removed { node, key })).await?
+            }
+            Change::Status { member: node, status, .. } => {
+                parts.push(&item(StateChange::Status { node, status: status.to_string() })).await?;
+            }
+            _ => {}
+        }
+        parts.flush().await?;
+    }
 }
 
 #[derive(Debug, Deserialize)]
@@ -133,18 +147,20 @@ pub(super) async fn entries(
     Params(EntriesParams { prefix }): Params<EntriesParams>,
 ) -> Result<Response, Problem> {
     let (node, state) = state_of(&agent, &name).await?;
-    let (node, status, version) = (json!(node), state.status(), state.version());
-    let mut part = format!(r#"{{"node":{node},"status":"{status}","version":{version},"entries":["#);
     Ok(stream::open("application/json", async move |out| {
-        for (at, (key, value)) in state.with_prefix(&prefix).enumerate() {
-            part.push_str(if at > 0 { "," } else { "" });
-            part.push_str(&serde_json::to_string(&Entry::new(key, value)).unwrap_or_default());
-            if part.len() >= PART_LEN && !out.send(std::mem::take(&mut part)).await {
-                return;
-            }
-        }
-        out.send(part + "]}").await;
+        _ = list(&node, &state, &prefix, Parts::new(out)).await
     }))
+}
+
+async fn list(node: &NodeId, state: &MemberState, prefix: &str, mut parts: Parts) -> Option<()> {
+    let (node, status, version) = (json!(node), state.status(), state.version());
+    parts.push(&format!(r#"{{"node":{node},"status":"{status}","version":{version},"entries":["#)).await?;
+    for (at, (key, value)) in state.with_prefix(prefix).enumerate() {
+        parts.push(if at > 0 { "," } else { "" }).await?;
+        parts.push_entry(key, value, |entry| serde_json::to_string(&entry).unwrap_or_default()).await?;
+    }
+    parts.push("]}").await?;
+    parts.flush().await
 }
 
 /// One value, as its bytes.

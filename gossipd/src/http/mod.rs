@@ -10,6 +10,7 @@ pub(crate) mod leases;
 mod limits;
 mod members;
 mod overview;
+mod parts;
 mod pool;
 mod request;
 mod routes;
