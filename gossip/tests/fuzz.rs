@@ -80,6 +80,7 @@ fn replicating() -> Vec<u8> {
         script::step(2, 6, &[]),
         written,
         datagrams.clone(),
+        script::act(1, 0, script::STATE_ECHO, &[]),
         reply,
         datagrams,
     ]

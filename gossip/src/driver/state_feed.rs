@@ -8,7 +8,7 @@ use crate::core::state::{Snapshot, Status};
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Published {
     pub(crate) snapshot: Snapshot,
-    /// Whether the core has ever been caught up.
+    /// Whether the core has caught up.
     pub(crate) caught_up: bool,
 }
 
@@ -20,7 +20,7 @@ impl StateFeed {
     pub(crate) fn publish(&self, core: &Core) {
         let old = self.0.borrow();
         let changed = core.state().filter(|snapshot| !snapshot.is_same(&old.snapshot));
-        let caught_up = old.caught_up || core.is_state_caught_up();
+        let caught_up = core.is_state_caught_up();
         if changed.is_none() && caught_up == old.caught_up {
             return;
         }

@@ -80,8 +80,8 @@ impl State {
         Subscription { node: self.node.clone(), published: self.published(), cursor: Cursor::new(prefix) }
     }
 
-    /// Waits until the node has joined, and has a copy of each member's state that its neighbours had then. A state that exceeds this
-    /// node's limits is not waited for.
+    /// Waits until the node has joined, and has a copy of each member's state that the cluster had then. A state that exceeds this
+    /// node's limits is not waited for. A node without seeds has nobody to wait for.
     pub async fn caught_up(&self) -> Result<(), Stopped> {
         self.wait(|published| published.caught_up).await.map(drop)
     }

@@ -19,7 +19,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 use super::heartbeat::{Pace, Time};
 use super::membership::{Caller, Reachability};
-use super::state::{Message, StateMessage, StateSummary};
+use super::state::{Message, StateMessage, StateRounds, StateSummary};
 use crate::codec::Tag;
 use crate::core::types::exit_notice::ExitNotice;
 use crate::core::view::GenesisId;
@@ -47,6 +47,8 @@ pub enum More {
     Exit(Box<ExitNotice>),
     /// Which key/value state the sender holds, in heartbeats.
     StateSummary(StateSummary),
+    /// That the sender has not caught up with the cluster's key/value state yet, in heartbeats.
+    StateRounds(StateRounds),
     /// An offer, a request or a piece of key/value state.
     State(StateMessage),
     /// Asks the relay of an indirect probe to report if its ping is refused with ICMP "port unreachable".
@@ -140,6 +142,7 @@ impl Serialize for More {
                 summary = [0; 16];
                 (StateSummary::KIND, value.encode(&mut summary))
             }
+            Self::StateRounds(StateRounds(rounds)) => (StateRounds::KIND, std::slice::from_ref(rounds)),
             Self::State(message) => {
                 state = message.0.encode();
                 (state.0, &state.1)
@@ -184,6 +187,10 @@ impl<'de> Deserialize<'de> for More {
             StateSummary::KIND => StateSummary::decode(bytes)
                 .map(Self::StateSummary)
                 .ok_or_else(|| de::Error::custom("a summary of state is too short or out of range")),
+            StateRounds::KIND => bytes
+                .first()
+                .map(|&rounds| Self::StateRounds(StateRounds(rounds)))
+                .ok_or_else(|| de::Error::custom("a number of rounds is missing")),
             _ if Message::KINDS.contains(&kind) => Message::decode(kind, bytes)
                 .map(|message| Self::State(StateMessage(Box::new(message))))
                 .ok_or_else(|| de::Error::custom("a message about state is too short or out of range")),

@@ -39,7 +39,7 @@ pub use frame::{Encoder, Frame, Reject, decode, reseal};
 pub use heartbeat::{Ack, Contact, Heartbeat, Pace, Survey, Time, Voucher};
 pub use membership::{Caller, Reach, Reachability};
 pub use message::{Bucket, Head, Item, Stamp, Sums};
-pub use state::{StateMessage, StateSummary};
+pub use state::{StateMessage, StateRounds, StateSummary};
 
 pub use crate::codec::limits::DATAGRAM_MAX;
 pub use crate::core::paxos::{Ballot, RegisterMessage, Round};

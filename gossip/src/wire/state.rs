@@ -37,6 +37,14 @@ impl StateSummary {
     }
 }
 
+/// In the heartbeats of a node that has not caught up with the cluster's state: within how many links it has that of all members.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct StateRounds(pub(crate) u8);
+
+impl StateRounds {
+    pub(super) const KIND: u16 = 23;
+}
+
 /// A message about state, as the only item of a [`Head::Delta`](super::Head::Delta).
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StateMessage(pub(crate) Box<Message>);
@@ -104,10 +112,15 @@ pub(crate) enum Message {
         pieces: Vec<u32>,
     },
     Piece(Piece),
+    /// Asks the receiver to show that it receives at its address, or shows that by returning its cookie.
+    Cookie {
+        cookie: u64,
+        is_echo: bool,
+    },
 }
 
 impl Message {
-    pub(super) const KINDS: std::ops::RangeInclusive<u16> = 17..=21;
+    pub(super) const KINDS: std::ops::RangeInclusive<u16> = 17..=22;
     /// The most copies in an offer or a pull. With this and the next two limits, every message fits in an encrypted datagram.
     pub(crate) const COPIES_MAX: usize = 38;
     /// The most pieces that one message asks for.
@@ -152,6 +165,11 @@ impl Message {
                 put_bytes(to, bytes);
                 21
             }
+            Self::Cookie { cookie, is_echo } => {
+                to.extend(cookie.to_le_bytes());
+                put(to, (*is_echo).into());
+                22
+            }
         };
         (kind, bytes)
     }
@@ -187,6 +205,7 @@ impl Message {
                 index: from.u32()?,
                 bytes: from.bytes(Self::PIECE_LEN)?.to_vec(),
             }),
+            22 => Self::Cookie { cookie: u64::from_le_bytes(from.array()?), is_echo: from.up_to(1)? == 1 },
             _ => return None,
         })
     }
@@ -211,7 +230,7 @@ mod tests {
     use crate::wire::{Encoder, Head, InstanceId, Item, Minor, More, Tag, classify, decode};
     use crate::{Config, DATAGRAM_MAX};
 
-    fn samples(number: u64, copies: usize, len: usize) -> [Message; 5] {
+    fn samples(number: u64, copies: usize, len: usize) -> [Message; 6] {
         let (at, small) =
             (Position { owner: Key(1), run: 2, version: number }, number.min(u32::MAX.into()) as u32);
         let offered = vec![Offered { at, size: small }; copies];
@@ -228,6 +247,7 @@ mod tests {
                 index: small,
                 bytes: vec![0xab; len],
             }),
+            Message::Cookie { cookie: 7, is_echo: true },
         ]
     }
 
@@ -242,11 +262,15 @@ mod tests {
             (19, "0300000006000000040101000000000000000200000000000000ac02"),
             (20, "030000000600000001ac02"),
             (21, "030000000600000005000000ac02ac0202abab"),
+            (22, "070000000000000001"),
         ];
         assert_eq!(encoded, golden.map(|(kind, hex)| (kind, hex.to_owned())));
         let summary = StateSummary { latest: 300, digest: 7 };
         assert_eq!(hex(summary.encode(&mut [0; 16])), "0700000000000000ac02");
         assert_eq!(StateSummary::decode(summary.encode(&mut [0; 16])), Some(summary));
+        let rounds = More::StateRounds(StateRounds(2));
+        assert_eq!(hex(&crate::wire::pack(&rounds)), "170102");
+        assert_eq!(crate::wire::unpack::<More>(&[23, 1, 2]).ok(), Some(rounds));
     }
 
     #[test]

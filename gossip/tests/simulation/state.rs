@@ -101,6 +101,9 @@ fn a_large_transfer_on_a_lossy_link_costs_no_suspicion_and_no_lease() {
 
 /// Returns the pull that node 1 sends for a write of node 0.
 fn pull(world: &mut World) -> Vec<u8> {
+    // With any state, the nodes confirm each other's addresses.
+    write(world, 0, 8);
+    world.run_for(Duration::from_secs(1));
     write(world, 0, 10_000);
     let (now, from, to) = (world.hosts[1].now(world.now), world.hosts[0].addr, world.hosts[1].addr);
     for (_, offer) in sent(world, 0).iter().filter(|(addr, _)| *addr == to) {
@@ -124,6 +127,66 @@ fn a_pull_is_answered_only_at_the_address_of_its_sender_and_after_heartbeats() {
     let kinds: Vec<bool> = all.iter().map(|(_, datagram)| is_about_state(&world, datagram)).collect();
     assert!(kinds.is_sorted() && !kinds[0], "{kinds:?}");
     assert_eq!(all.iter().filter(|(to, datagram)| *to == from && datagram.len() > 1000).count(), 4);
+}
+
+/// Without keys, anybody can send from a forged address. A heartbeat from there moves the neighbour to it.
+#[test]
+fn a_forged_address_gets_less_about_state_than_was_sent_from_it() {
+    let mut world = calm(&Scenario::calm(1, 3, 100).voters(3));
+    let (pull, victim) = (pull(&mut world), SocketAddr::from(([192, 0, 2, 1], 7000)));
+    let (mut forged, mut received) = (0, Vec::new());
+    for tick in 1..=5 {
+        let [now, their_now] = [0, 1].map(|host| world.hosts[host].now(world.now + tick * 100 * MS));
+        node(&mut world, 1).handle_timeout(their_now);
+        let to = world.hosts[0].addr;
+        let heartbeats =
+            sent(&mut world, 1).into_iter().filter(|(addr, _)| *addr == to).map(|(_, bytes)| bytes);
+        for datagram in heartbeats.chain([pull.clone()]) {
+            forged += datagram.len();
+            node(&mut world, 0).handle_datagram(now, victim, &datagram);
+        }
+        node(&mut world, 0).handle_timeout(now);
+        received
+            .extend(sent(&mut world, 0).into_iter().filter(|(to, _)| *to == victim).map(|(_, bytes)| bytes));
+    }
+    let lens: Vec<usize> =
+        received.iter().filter(|bytes| is_about_state(&world, bytes)).map(Vec::len).collect();
+    assert!(!lens.is_empty() && lens.iter().sum::<usize>() < forged / 2, "{lens:?} for {forged} bytes");
+}
+
+#[test]
+fn state_follows_a_member_to_its_new_address() {
+    let mut world = calm(&Scenario::calm(1, 3, 100));
+    pull(&mut world);
+    world.displace(1, SocketAddr::from(([192, 0, 2, 1], 7000)));
+    world.run_for(Duration::from_secs(3));
+    let owner = world.hosts[0].id.clone();
+    assert_eq!(node(&mut world, 1).state().and_then(|all| Some(all.of(&owner)?.size())), Some(10_036));
+}
+
+/// The one node with state is far away, so the newcomers hear each other first. Among 40, most are not its neighbours.
+#[test]
+fn newcomers_do_not_take_each_other_for_the_cluster() {
+    for count in [3, 40] {
+        let mut world = World::new(gossip_sim::world::config(100).build().expect("valid"), count, 1);
+        world.network.rules.extend([(0, Rule::Slow(vec![0], (1..count).collect(), 200 * MS))]);
+        world.start(0, 1);
+        write(&mut world, 0, 30_000);
+        (1..count).for_each(|host| world.start(host, 1));
+        (0..count).for_each(|host| _ = world.drain(host));
+        let mut waiting: Vec<usize> = (1..count).collect();
+        while !waiting.is_empty() {
+            assert!(world.now < 10_000 * MS, "{waiting:?} of {count} never catch up");
+            world.run_for(Duration::from_millis(10));
+            for host in waiting
+                .extract_if(.., |host| node(&mut world, *host).is_state_caught_up())
+                .collect::<Vec<_>>()
+            {
+                let copies = node(&mut world, host).state().map(|all| all.iter().len());
+                assert_eq!(copies, Some(1), "n{host} of {count}");
+            }
+        }
+    }
 }
 
 #[test]

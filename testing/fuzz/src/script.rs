@@ -57,6 +57,7 @@ fn run(script: &[u8]) -> Option<Node> {
         writing: false,
         newest: None,
         pulled: Tag(0),
+        echoes: Default::default(),
     };
     while let Some((&[sender, action, len_low, len_high], rest)) = script.split_first_chunk() {
         let len = usize::from(u16::from_le_bytes([len_low, len_high])).min(rest.len());
@@ -106,6 +107,8 @@ const ADAPTED_MESSAGE: u8 = 16;
 /// The bytes are the reply to the node's last pull.
 pub const STATE_REPLY: u8 = 17;
 pub const WRITE_STATE: u8 = 18;
+/// The sender returns the last cookie that the node has sent it.
+pub const STATE_ECHO: u8 = 19;
 pub const REFUSED: u8 = 24;
 
 struct Driver {
@@ -119,6 +122,8 @@ struct Driver {
     newest: Option<Arc<View>>,
     /// The last transfer of state that the node has started.
     pulled: Tag,
+    /// The answer to the last challenge to each known node.
+    echoes: [Vec<u8>; fixture::KNOWN as usize],
 }
 
 impl Driver {
@@ -178,6 +183,9 @@ impl Driver {
                 self.deliver(now, sender, sample::datagram(sender, &head));
             }
             STATE_REPLY => self.deliver(now, sender, state::piece(sender, self.pulled, datagram)),
+            STATE_ECHO => {
+                self.deliver(now, sender, self.echoes.get(usize::from(sender)).cloned().unwrap_or_default());
+            }
             WRITE_STATE => {
                 _ = node.write_state(now, &Batch::new().set_with_ttl(sender.to_string(), datagram, self.now));
             }
@@ -246,6 +254,11 @@ impl Driver {
         while let Some(transmit) = self.node.poll_transmit(&mut buf) {
             sent += 1;
             self.pulled = state::pulled(&buf[..transmit.len]).unwrap_or(self.pulled);
+            if let Some(to) = (0..fixture::KNOWN).find(|&known| addr(known) == transmit.to)
+                && let Some(echo) = state::echo(to, &buf[..transmit.len])
+            {
+                self.echoes[usize::from(to)] = echo;
+            }
             assert!(transmit.len <= DATAGRAM_MAX && sent <= OUTBOX_MAX, "{sent} datagrams, {transmit:?}");
         }
         let events = std::iter::from_fn(|| self.node.poll_event()).take(EVENTS_MAX + 2).count();

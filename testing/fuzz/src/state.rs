@@ -6,10 +6,11 @@ use super::{fixture, sample};
 
 /// The run of node 1: the hash of its boot id.
 const RUN: u64 = 0xd3c7_0126_a156_cc12;
-/// The kind of item that [`More`](gossip::wire::More) is, and the kinds of `More` for a pull and a piece.
+/// The kind of item that [`More`](gossip::wire::More) is, and the kinds of `More` for a pull, a piece and a cookie.
 const MORE: u8 = 5;
 const PULL: u8 = 19;
 const PIECE: u8 = 21;
+const COOKIE: u8 = 22;
 /// Where the items of a delta begin.
 const ITEMS_AT: usize = 21;
 
@@ -24,6 +25,8 @@ pub fn datagrams() -> Vec<(&'static str, Vec<u8>)> {
     let heartbeat = sample::datagram(1, &sample::heads().next().expect("the first"));
     vec![
         ("state_summary", with_item(&heartbeat[..heartbeat.len() - 4], 16, &[7, 0, 0, 0, 0, 0, 0, 0, 1])),
+        ("state_rounds", with_item(&heartbeat[..heartbeat.len() - 4], 23, &[1])),
+        ("state_cookie", message(1, COOKIE, &[7, 0, 0, 0, 0, 0, 0, 0, 0])),
         ("state_list", message(1, 17, &[0])),
         ("state_offer", message(1, 18, &[&[0, 1, 1, 1][..], &position(1, RUN, 2), &[70]].concat())),
         (
@@ -49,6 +52,16 @@ pub fn piece(from: u8, transfer: Tag, bytes: &[u8]) -> Vec<u8> {
 pub fn pulled(datagram: &[u8]) -> Option<Tag> {
     match datagram.get(ITEMS_AT - 1..)? {
         &[12, MORE, PULL, _, a, b, c, d, ..] => Some(Tag(u32::from_le_bytes([a, b, c, d]))),
+        _ => None,
+    }
+}
+
+/// The echo that node `from` sends if the datagram is a challenge.
+pub fn echo(from: u8, datagram: &[u8]) -> Option<Vec<u8>> {
+    match datagram.get(ITEMS_AT - 1..)? {
+        [12, MORE, COOKIE, 9, cookie @ .., 0, _, _, _, _] => {
+            Some(message(from, COOKIE, &[cookie, &[1]].concat()))
+        }
         _ => None,
     }
 }

@@ -80,13 +80,13 @@ impl Node {
         if !items.is_empty() {
             self.on_items(from, items, true);
             self.on_broadcasts(items);
-            self.on_state_summary(frame.from, items);
             for item in items {
                 if let Item::More(More::Reachability(report)) = item {
                     self.on_reachability(frame.from, *report, true);
                 }
             }
         }
+        self.on_state_heartbeat(frame, items);
     }
 
     /// Delivers the broadcasts that a heartbeat carries.

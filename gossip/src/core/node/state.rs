@@ -8,17 +8,23 @@ use crate::core::context::Context;
 use crate::core::context::outbox::Transmit;
 use crate::core::detection::{Detection, is_same_addr};
 use crate::core::membership::Membership;
-use crate::core::state::{Batch, Cluster, Members, Replicator, Snapshot, Stats, WriteError};
+use crate::core::state::{Batch, CatchUp, Cluster, Members, Replicator, Snapshot, Stats, WriteError, cookie};
 use crate::core::types::identity::{Identity, InstanceId, Key};
+use crate::core::types::opinion::Opinion;
 use crate::core::types::time::Now;
 use crate::wire::{DATAGRAM_MAX, Encoder, Frame, Head, Item, Minor, More, StateMessage};
 
 /// The first minor version that replicates state.
 const SINCE: Minor = Minor::REACHABILITY;
+/// In heartbeat intervals: how long a node that is catching up waits for the first heartbeat of a new neighbour.
+const UNHEARD_INTERVALS: u32 = 10;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct State {
     pub(super) replicator: Option<Box<Replicator>>,
+    pub(super) catch_up: CatchUp,
+    /// The key for cookies.
+    secret: [u64; 2],
     /// How many datagrams the socket's receive buffer holds, if the driver has said.
     receive_capacity: Option<usize>,
     /// The result of [`Node::state_relay`] when the neighbours were last chosen for its sake.
@@ -43,6 +49,7 @@ struct Surroundings<'a> {
     cx: &'a Context,
     membership: &'a Membership,
     detection: &'a Detection,
+    secret: [u64; 2],
 }
 
 impl Members for Surroundings<'_> {
@@ -56,6 +63,10 @@ impl Cluster for Surroundings<'_> {
     fn neighbours(&self) -> impl Iterator<Item = (InstanceId, Option<Duration>)> {
         let peers = self.detection.peers.iter().filter(|peer| peer.reads >= SINCE && peer.heard.is_some());
         peers.map(|peer| (peer.instance, peer.rtt))
+    }
+
+    fn cookie(&self, neighbour: InstanceId) -> Option<u64> {
+        Some(cookie(self.secret, neighbour, self.detection.address(neighbour)?.0))
     }
 
     fn revision(&self) -> u64 {
@@ -87,18 +98,17 @@ impl Node {
         self.state.replicator.as_ref().map(|replicator| replicator.stats()).unwrap_or_default()
     }
 
-    /// Whether this node is [ready](Self::is_ready), and has a copy of each member's state that its neighbours have offered, except
-    /// those that exceed its limits.
+    /// Whether this node has become [ready](Self::is_ready), and has since had a copy of each member's state, except those that exceed
+    /// its limits. It is current once [`poll_transmit`](Self::poll_transmit) has returned `None`.
     pub fn is_state_caught_up(&self) -> bool {
-        let cluster = Surroundings { cx: &self.cx, membership: &self.membership, detection: &self.detection };
-        // A heartbeat says whether its sender has state, so one must have arrived.
-        let is_informed = || {
-            cluster.neighbours().next().is_some()
-                || self.detection.peers.iter().all(|peer| peer.reads < SINCE)
-        };
-        self.is_ready()
-            && is_informed()
-            && self.state.replicator.as_ref().is_none_or(|replicator| replicator.is_caught_up(&cluster))
+        self.state.catch_up.rounds().is_none()
+    }
+
+    /// Sets the key for the cookies with which the node checks a neighbour's address before it sends state there. Pass random numbers
+    /// from the operating system, right after [`new`](Self::new). Without this call and without encryption, a sender that forges its
+    /// address can direct transfers to another host.
+    pub fn set_cookie_secret(&mut self, secret: [u64; 2]) {
+        self.state.secret = secret;
     }
 
     /// Tells the node how many full datagrams its socket's receive buffer holds. It requests at most half as many pieces of state at a
@@ -111,13 +121,19 @@ impl Node {
     /// Takes all state from the previous incarnation of the same process, so that none is lost or sent again. Call it right after
     /// [`new`](Self::new). It does nothing but drop that state if `previous` has another name or boot id.
     pub fn inherit_state(&mut self, previous: &mut Self) {
-        let State { replicator, receive_capacity, .. } = std::mem::take(&mut previous.state);
+        let State { replicator, mut catch_up, secret, receive_capacity, .. } =
+            std::mem::take(&mut previous.state);
         let mut replicator =
             replicator.and_then(|replicator| replicator.rejoin(self.cx.now.boot, &self.cx.identity));
         if let Some(replicator) = replicator.as_mut().filter(|_| previous.is_rewound()) {
             replicator.skip_lost_versions();
         }
-        self.state = State { replicator, receive_capacity, relay: None };
+        if (&previous.cx.identity.id, previous.cx.identity.boot)
+            != (&self.cx.identity.id, self.cx.identity.boot)
+        {
+            catch_up = CatchUp::default();
+        }
+        self.state = State { replicator, catch_up, secret, receive_capacity, relay: None };
     }
 
     /// Continues the numbers of the process that has handed over this incarnation.
@@ -128,10 +144,12 @@ impl Node {
 
     fn state_and_cluster(&mut self) -> (&mut State, Surroundings<'_>) {
         let Self { state, cx, membership, detection, .. } = self;
-        (state, Surroundings { cx, membership, detection })
+        let secret = state.secret;
+        (state, Surroundings { cx, membership, detection, secret })
     }
 
     pub(super) fn tick_state(&mut self) {
+        self.state.catch_up.retain(|instance| self.detection.peers.position(instance).is_some());
         let (State { replicator: Some(replicator), .. }, cluster) = self.state_and_cluster() else { return };
         replicator.tick(cluster.cx.now.boot, &cluster);
         let relay = self.state_relay();
@@ -153,22 +171,51 @@ impl Node {
         others.find(|(_, slot)| Minor::announced(slot.record.identity.boot) >= SINCE).map(|(key, _)| key)
     }
 
-    /// Takes the summary from a neighbour's fresh heartbeat.
-    pub(super) fn on_state_summary(&mut self, from: InstanceId, items: &[Item]) {
+    /// Takes what a neighbour's fresh heartbeat says about state, also by saying nothing.
+    pub(super) fn on_state_heartbeat(&mut self, frame: &Frame, items: &[Item]) {
+        if frame.reads < SINCE {
+            return;
+        }
+        let (mut summary, mut rounds) = (None, None);
         for item in items {
-            if let Item::More(More::StateSummary(summary)) = item {
-                let (state, cluster) = self.state_and_cluster();
-                state.activate(&cluster).on_summary(from, *summary);
+            match item {
+                Item::More(More::StateSummary(item)) => summary = Some(*item),
+                Item::More(More::StateRounds(item)) => rounds = Some(*item),
+                _ => {}
             }
+        }
+        let (state, cluster) = self.state_and_cluster();
+        state.catch_up.on_heartbeat(frame.from, rounds, summary.map_or(0, |summary| summary.latest));
+        if summary.is_some() || state.replicator.is_some() {
+            state.activate(&cluster).on_heartbeat(frame.from, summary);
         }
     }
 
-    /// Accepts a message only from the address of a neighbour that has acknowledged a heartbeat, and only for this incarnation. All
-    /// replies go to that address, so a forged or replayed request cannot direct them elsewhere.
+    /// Waits for the neighbours that work in both directions, and briefly for new ones. With none of these, it waits for any.
+    fn advance_catch_up(&mut self) {
+        if self.is_state_caught_up() || !self.is_ready() {
+            return;
+        }
+        let (State { replicator, catch_up, .. }, cluster) = self.state_and_cluster();
+        let Surroundings { cx, membership, detection, .. } = cluster;
+        let peers = || detection.peers.iter().filter(|peer| peer.reads >= SINCE);
+        let awaited = || {
+            peers().filter(|peer| {
+                let is_new = cx.now.boot < peer.added_at + UNHEARD_INTERVALS * cx.config.interval;
+                (peer.neighbour && is_new) || (peer.opinion == Opinion::Trust && peer.acked.is_some())
+            })
+        };
+        if awaited().next().is_some() || peers().next().is_none() {
+            catch_up.advance(awaited().map(|peer| peer.instance), membership.members.len(), |of, change| {
+                replicator.as_ref().is_none_or(|replicator| replicator.has_all_of(of, change, &cluster))
+            });
+        }
+    }
+
+    /// Accepts a message only from the address of a neighbour, and only for this incarnation. All replies go to that address.
     pub(super) fn on_state_message(&mut self, from: SocketAddr, frame: &Frame, message: &StateMessage) {
         let peer = self.detection.peers.by_instance(frame.from);
-        let is_neighbour = peer.is_some_and(|peer| peer.acked.is_some() && is_same_addr(peer.addr, from));
-        if is_neighbour && frame.to == self.cx.instance.tag() {
+        if peer.is_some_and(|peer| is_same_addr(peer.addr, from)) && frame.to == self.cx.instance.tag() {
             let (state, cluster) = self.state_and_cluster();
             state.activate(&cluster).on_message(cluster.cx.now.boot, frame.from, &message.0, &cluster);
         }
@@ -179,6 +226,14 @@ impl Node {
         if self.is_stopped() {
             return None;
         }
+        let transmit = self.poll_replicator(buf);
+        if transmit.is_none() {
+            self.advance_catch_up();
+        }
+        transmit
+    }
+
+    fn poll_replicator(&mut self, buf: &mut [u8; DATAGRAM_MAX]) -> Option<Transmit> {
         let (State { replicator: Some(replicator), .. }, cluster) = self.state_and_cluster() else {
             return None;
         };

@@ -73,10 +73,11 @@ impl Node {
         if let Some(pace) = pace {
             encoder.push(&Item::More(More::Pace(pace)));
         }
-        if let Some(summary) = self.state.replicator.as_ref().and_then(|state| state.summary())
-            && reads >= Minor::REACHABILITY
-        {
-            encoder.push(&Item::More(More::StateSummary(summary)));
+        if reads >= Minor::REACHABILITY {
+            let summary = self.state.replicator.as_ref().and_then(|state| state.summary());
+            let about_state =
+                [summary.map(More::StateSummary), self.state.catch_up.rounds().map(More::StateRounds)];
+            about_state.into_iter().flatten().for_each(|more| _ = encoder.push(&Item::More(more)));
         }
         if listens {
             self.membership.piggyback(&mut encoder, self.cx.config.retransmit, self.detection.peers.len());

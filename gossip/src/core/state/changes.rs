@@ -1,10 +1,13 @@
 //! Turns a sequence of snapshots into changes.
 
-use std::collections::VecDeque;
 use std::ops::Bound;
+use std::sync::{Arc, LazyLock};
 
 use super::snapshot::{MemberState, Snapshot, Status};
+use super::table::Table;
 use crate::core::types::identity::NodeId;
+
+static NO_KEYS: LazyLock<Table> = LazyLock::new(Table::default);
 
 /// A change to a member's state.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -17,8 +20,8 @@ pub enum Change {
         member: NodeId,
         /// The whole key, with the prefix.
         key: String,
-        /// The new value.
-        value: Vec<u8>,
+        /// The new value. All readers share a large one.
+        value: Arc<[u8]>,
     },
     /// A key was removed or has expired, or this node has dropped the state of a member that is gone.
     #[non_exhaustive]
@@ -45,66 +48,62 @@ pub enum Change {
 #[derive(Debug, Clone)]
 pub struct Cursor {
     prefix: String,
-    /// Members up to `done` are being reported as in `target`, and the others have been as in `reported`.
+    /// What precedes `member` and `key` has been reported as in `target`, and the rest as in `reported`.
     reported: Snapshot,
     target: Snapshot,
-    done: Option<NodeId>,
-    pending: VecDeque<Change>,
+    /// The member whose keys are being reported, and the last of these.
+    member: Option<NodeId>,
+    key: Option<String>,
 }
 
 impl Cursor {
     /// A cursor that has reported nothing yet.
     pub fn new(prefix: impl Into<String>) -> Self {
         let empty = Snapshot::default();
-        Self {
-            prefix: prefix.into(),
-            reported: empty.clone(),
-            target: empty,
-            done: None,
-            pending: VecDeque::new(),
-        }
+        Self { prefix: prefix.into(), reported: empty.clone(), target: empty, member: None, key: None }
     }
 
     /// The next change on the way to `latest`, or `None` if all are reported.
     pub fn next(&mut self, latest: &Snapshot) -> Option<Change> {
-        while self.pending.is_empty() {
+        loop {
             if self.reported.is_same(&self.target) {
                 if self.target.is_same(latest) {
                     return None;
                 }
                 self.target = latest.clone();
             }
-            self.compare_next_member();
+            if let Some(change) = self.next_key().or_else(|| self.next_member()) {
+                return Some(change);
+            }
         }
-        self.pending.pop_front()
     }
 
-    fn compare_next_member(&mut self) {
-        let range = (self.done.as_ref().map_or(Bound::Unbounded, Bound::Excluded), Bound::Unbounded);
+    /// The next change to the keys of the present member.
+    fn next_key(&mut self) -> Option<Change> {
+        let member = self.member.as_ref()?;
+        let [old, new] =
+            [&self.reported, &self.target].map(|all| all.of(member).map_or(&*NO_KEYS, |of| &of.table));
+        let (key, row) = old.next_difference(new, &self.prefix, self.key.as_deref())?;
+        key.clone_into(self.key.get_or_insert_default());
+        let (member, key) = (member.clone(), key.to_owned());
+        Some(match row {
+            Some(row) => Change::Set { member, key, value: row.shared_value() },
+            None => Change::Removed { member, key },
+        })
+    }
+
+    /// Moves on to the next member, and returns the change of its status.
+    fn next_member(&mut self) -> Option<Change> {
+        let range = (self.member.as_ref().map_or(Bound::Unbounded, Bound::Excluded), Bound::Unbounded);
         let next =
             [&self.reported, &self.target].into_iter().filter_map(|of| of.0.range::<NodeId, _>(range).next());
-        self.done = next.map(|(id, _)| id).min().cloned();
-        let Some(member) = &self.done else {
+        (self.member, self.key) = (next.map(|(id, _)| id).min().cloned(), None);
+        let Some(member) = &self.member else {
             self.reported = self.target.clone();
-            return;
+            return None;
         };
-        let none = MemberState::default();
-        let (old, new) = (self.reported.of(member).unwrap_or(&none), self.target.of(member));
-        old.table.diff(&new.unwrap_or(&none).table, &self.prefix, |key, value| {
-            let (member, key) = (member.clone(), key.to_owned());
-            self.pending.push_back(match value {
-                Some(value) => Change::Set { member, key, value: value.to_vec() },
-                None => Change::Removed { member, key },
-            });
-        });
-        match new.map(|new| new.status) {
-            Some(status) if status != old.status || self.reported.of(member).is_none() => {
-                self.pending.push_front(Change::Status { member: member.clone(), status });
-            }
-            None if old.status != Status::Gone => {
-                self.pending.push_front(Change::Status { member: member.clone(), status: Status::Gone });
-            }
-            _ => {}
-        }
+        let status = self.target.of(member).map_or(Status::Gone, MemberState::status);
+        let is_new = self.reported.of(member).is_none_or(|old| old.status != status);
+        is_new.then(|| Change::Status { member: member.clone(), status })
     }
 }

@@ -1,4 +1,4 @@
-//! How fast state may flow: the receiver's window, its round-trip estimates, and the sender's pacing.
+//! How fast state may flow: the receiver's window, its round-trip estimates, the sender's pacing, and the steps of the work.
 //!
 //! The window yields to queueing delay, as LEDBAT does (RFC 6817), because heartbeats wait in the same queues. Light loss only causes
 //! retransmission: a window that halved at each loss would stay at a few pieces on a link that loses one datagram in twenty.
@@ -198,5 +198,31 @@ impl Pacer {
     /// When the bucket is half full again.
     pub(super) fn ready_at(&self) -> Duration {
         self.free_at.saturating_sub(MS)
+    }
+}
+
+/// Divides the encoding and applying of copies into steps, between which the node handles its timers and datagrams.
+#[derive(Debug, Clone)]
+pub(super) struct Steps(Pacer);
+
+impl Steps {
+    /// A step takes no further copy once it has handled this many bytes of them.
+    pub(super) const BYTES: usize = 1 << 20;
+
+    pub(super) fn new() -> Self {
+        Self(Pacer::new(Self::BYTES * 500))
+    }
+
+    pub(super) fn allows(&self, now: Duration) -> bool {
+        self.0.allows(now)
+    }
+
+    /// The pause after a large copy is no longer than that after any full step, because it only has to let other work in.
+    pub(super) fn spend(&mut self, now: Duration, bytes: usize) {
+        self.0.spend(now, bytes.min(Self::BYTES));
+    }
+
+    pub(super) fn ready_at(&self) -> Duration {
+        self.0.ready_at()
     }
 }

@@ -38,6 +38,15 @@ pub(super) enum Progress {
     Invalid,
 }
 
+/// A whole reply, as far as it has not been applied.
+#[derive(Debug, Clone)]
+pub(super) struct Received {
+    /// The positions whose deltas begin at `offset`.
+    pub(super) after: VecDeque<Position>,
+    pub(super) reply: Vec<u8>,
+    pub(super) offset: usize,
+}
+
 #[derive(Debug, Clone)]
 pub(super) struct Download {
     pub(super) transfer: u32,

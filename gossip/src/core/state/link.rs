@@ -7,20 +7,17 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::congestion::RoundTrip;
-use super::download::Download;
+use super::download::{Download, Received};
+use super::return_path::ReturnPath;
 use super::store::{Members, Need, Store};
 use crate::core::types::identity::Key;
 use crate::wire::StateSummary;
-use crate::wire::state::{Message, Offer, Offered};
+use crate::wire::state::{Message, Offer, Offered, Position};
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Link {
     /// This node knows of all the neighbour's changes up to this number.
     cursor: u64,
-    /// The highest change number that the neighbour has shown.
-    shown: u64,
-    /// Whether the cursor has ever reached that number.
-    listed: bool,
     list_due: bool,
     /// The neighbour's latest offer for each owner, with the change number up to which that offer went.
     offered: BTreeMap<Key, (Offered, u64)>,
@@ -31,7 +28,10 @@ pub(super) struct Link {
     asked: Option<u64>,
     pub(super) push_due: bool,
     pub(super) round_trip: RoundTrip,
+    pub(super) return_path: ReturnPath,
+    /// A transfer is first a download, and then waits to be applied.
     pub(super) download: Option<Download>,
+    pub(super) received: Option<Received>,
     /// A transfer whose end is to be reported.
     pub(super) finished: Option<u32>,
     /// After a failed transfer, other neighbours are asked until then.
@@ -44,15 +44,15 @@ impl Link {
         Self { sent: latest, skipped: latest, ..Self::default() }
     }
 
-    pub(super) fn on_summary(&mut self, summary: StateSummary, store: &Store) {
+    pub(super) fn on_heartbeat(&mut self, summary: Option<StateSummary>, store: &Store) {
+        self.return_path.on_heartbeat();
         self.download.iter_mut().for_each(Download::on_heartbeat);
-        self.shown = self.shown.max(summary.latest);
+        let Some(summary) = summary else { return };
         if summary.digest == store.digest {
             self.cursor = self.cursor.max(summary.latest);
             self.skipped = store.latest;
         }
         self.list_due = self.cursor < summary.latest;
-        self.listed |= self.cursor >= self.shown;
     }
 
     pub(super) fn on_list(&mut self, after: u64) {
@@ -72,17 +72,25 @@ impl Link {
                 _ => _ = self.offered.insert(copy.at.owner, (copy, offer.until)),
             }
         }
-        self.shown = self.shown.max(offer.latest);
         if (offer.after..offer.until).contains(&self.cursor) {
             self.cursor = offer.until;
             self.list_due = offer.until < offer.latest;
         }
-        self.listed |= self.cursor >= self.shown;
     }
 
-    /// Whether this node has been told all that the neighbour had at some time.
-    pub(super) fn is_listed(&self) -> bool {
-        self.listed || self.shown == 0
+    /// Whether this node has been told of the neighbour's changes up to this number.
+    pub(super) fn knows(&self, change: u64) -> bool {
+        self.cursor >= change
+    }
+
+    pub(super) fn is_transferring(&self) -> bool {
+        self.download.is_some() || self.received.is_some()
+    }
+
+    /// The positions of the transfer from this neighbour.
+    pub(super) fn pulled(&self) -> impl Iterator<Item = &Position> {
+        let downloading = self.download.iter().flat_map(|download| &download.after);
+        downloading.chain(self.received.iter().flat_map(|received| &received.after))
     }
 
     /// Starts again from the neighbour's first change, because this node has dropped a copy that it may need again.
@@ -139,6 +147,9 @@ impl Link {
 
     /// The next message that is not part of a running transfer.
     pub(super) fn poll(&mut self, store: &Store) -> Option<Message> {
+        if !self.return_path.is_confirmed() {
+            return None;
+        }
         if let Some(transfer) = self.finished.take() {
             return Some(Message::Fetch { transfer, stamp: 0, pieces: Vec::new() });
         }

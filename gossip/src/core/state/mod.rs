@@ -4,21 +4,25 @@
 //! | --- | --- |
 //! | `batch`, `snapshot`, `changes`, `stats` | the public types for writers and readers |
 //! | `table`, `replica`, `expiry` | one member's keys, the deltas between their versions, and times to live |
-//! | `store` | all copies, their limits, and the log of their changes |
-//! | `link` | offers: which neighbour has what |
+//! | `store`, `dropped` | all copies, their limits, the log of their changes, and the versions of former ones |
+//! | `link`, `return_path` | offers: which neighbour has what; and whether it receives at its address |
+//! | `catch_up` | whether a node that has joined has the state of the cluster |
 //! | `pull`, `download`, `upload`, `compression`, `congestion` | transfers |
 //! | `replicator` | the state machine that `Node` drives |
 
 mod batch;
+mod catch_up;
 mod changes;
 mod compression;
 mod congestion;
 mod download;
+mod dropped;
 mod expiry;
 mod link;
 mod pull;
 mod replica;
 mod replicator;
+mod return_path;
 mod snapshot;
 mod stats;
 mod store;
@@ -26,8 +30,10 @@ mod table;
 mod upload;
 
 pub use self::batch::{Batch, KEY_MAX, VALUE_MAX, WriteError};
+pub(crate) use self::catch_up::CatchUp;
 pub use self::changes::{Change, Cursor};
 pub(crate) use self::replicator::{Cluster, Replicator};
+pub(crate) use self::return_path::cookie;
 pub use self::snapshot::{MemberState, Snapshot, Status};
 pub use self::stats::Stats;
 pub(crate) use self::store::Members;

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use super::congestion::Window;
-use super::download::{Download, Progress};
+use super::congestion::{Steps, Window};
+use super::download::{Download, Progress, Received};
 use super::link::Link;
 use super::replica::{Header, Replica};
 use super::stats::Stats;
@@ -36,6 +36,8 @@ impl Puller {
     }
 
     /// Starts transfers from idle neighbours, the nearest first. Each owner's state comes from one neighbour at a time.
+    ///
+    /// Missing copies go first, and then those that changed longest ago. Members that keep writing could otherwise fill all transfers.
     pub(super) fn start(
         &mut self,
         now: Duration,
@@ -43,21 +45,29 @@ impl Puller {
         store: &mut Store,
         members: &impl Members,
     ) {
-        let running = || links.values().filter_map(|link| link.download.as_ref());
-        let mut free = DOWNLOADS_MAX.saturating_sub(running().count());
-        let mut pulled: BTreeSet<Key> =
-            running().flat_map(|download| &download.after).map(|at| at.owner).collect();
-        let is_idle = |link: &&mut Link| link.download.is_none() && link.avoided_until <= now;
+        let mut free =
+            DOWNLOADS_MAX.saturating_sub(links.values().filter(|link| link.is_transferring()).count());
+        let mut pulled: BTreeSet<Key> = links.values().flat_map(Link::pulled).map(|at| at.owner).collect();
+        let is_idle = |link: &&mut Link| {
+            !link.is_transferring() && link.avoided_until <= now && link.return_path.is_confirmed()
+        };
         let mut idle: Vec<&mut Link> = links.values_mut().filter(is_idle).collect();
         idle.sort_by_key(|link| link.round_trip.mean());
         for link in idle {
             let (mut after, mut expected) = (Vec::new(), 0);
-            for copy in link.offers() {
-                if free == 0 || after.len() == Message::COPIES_MAX || expected >= REPLY_TARGET {
+            let is_wanted = |copy: &Offered| {
+                !pulled.contains(&copy.at.owner) && store.need(*copy, members) != Need::Nothing
+            };
+            let mut wanted: Vec<Offered> = link.offers().take_while(|_| free > 0).filter(is_wanted).collect();
+            wanted
+                .sort_by_cached_key(|copy| store.replica(copy.at).map(|_| store.last_change(copy.at.owner)));
+            for copy in wanted {
+                if after.len() == Message::COPIES_MAX || expected >= REPLY_TARGET {
                     break;
                 }
                 match store.need(copy, members) {
-                    Need::After(version) if pulled.insert(copy.at.owner) => {
+                    Need::After(version) => {
+                        pulled.insert(copy.at.owner);
                         let held = store.replica(copy.at).map_or(0, |replica| replica.table.size());
                         expected += (copy.size as usize).saturating_sub(held);
                         after.push(Position { version, ..copy.at });
@@ -99,7 +109,6 @@ impl Puller {
         now: Duration,
         (from, piece): (InstanceId, &Piece),
         links: &mut Links,
-        (store, members): (&mut Store, &impl Members),
         stats: &mut Stats,
     ) -> bool {
         let in_flight = in_flight(links);
@@ -107,23 +116,16 @@ impl Puller {
         let Some(mut download) = link.download.take_if(|download| download.transfer == piece.transfer) else {
             return false;
         };
-        let valid = match download.on_piece(now, piece, &mut link.round_trip, (&mut self.window, in_flight)) {
-            Progress::Pending => {
-                link.download = Some(download);
-                return false;
-            }
+        match download.on_piece(now, piece, &mut link.round_trip, (&mut self.window, in_flight)) {
+            Progress::Pending => link.download = Some(download),
             Progress::Done(reply) => {
                 link.finished = download.is_large().then_some(download.transfer);
-                apply(&reply, &download.after, link, store, members).is_some()
+                link.received = Some(Received { after: download.after.into(), reply, offset: 0 });
             }
-            Progress::Cancelled => true,
-            Progress::Invalid => false,
-        };
-        if !valid {
-            stats.transfers_failed += 1;
-            link.avoided_until = now + AVOIDED;
+            Progress::Cancelled => {}
+            Progress::Invalid => fail(now, link, stats),
         }
-        true
+        !link.is_transferring()
     }
 
     /// Handles timeouts. Returns whether a transfer has failed.
@@ -133,8 +135,7 @@ impl Puller {
             let Some(download) = &mut link.download else { continue };
             stats.pieces_lost += download.expire(now, &link.round_trip, &mut self.window) as u64;
             if download.has_failed() {
-                (link.download, link.avoided_until) = (None, now + AVOIDED);
-                stats.transfers_failed += 1;
+                fail(now, link, stats);
             }
         }
         stats.transfers_failed > before
@@ -145,35 +146,57 @@ fn in_flight(links: &Links) -> usize {
     links.values().filter_map(|link| link.download.as_ref()).map(Download::in_flight).sum()
 }
 
-/// Applies the deltas of a reply. Returns `None` at the first that is invalid.
-fn apply(
-    reply: &[u8],
-    after: &[Position],
+fn fail(now: Duration, link: &mut Link, stats: &mut Stats) {
+    (link.download, link.avoided_until) = (None, now + AVOIDED);
+    stats.transfers_failed += 1;
+}
+
+/// Applies as many received deltas as one step allows. Returns whether a transfer has ended.
+pub(super) fn apply(
+    now: Duration,
+    steps: &mut Steps,
+    links: &mut Links,
+    (store, members): (&mut Store, &impl Members),
+    stats: &mut Stats,
+) -> bool {
+    let mut has_ended = false;
+    for link in links.values_mut() {
+        while let Some(mut received) = link.received.take_if(|_| steps.allows(now)) {
+            match apply_next(&mut received, link, store, members) {
+                Some(bytes) => {
+                    steps.spend(now, bytes);
+                    link.received = Some(received).filter(|rest| rest.offset < rest.reply.len());
+                }
+                None => fail(now, link, stats),
+            }
+            has_ended |= link.received.is_none();
+        }
+    }
+    has_ended
+}
+
+/// Applies the next delta of a reply. Returns the size of the copy, all of which it may have rewritten, or `None` if it is invalid.
+fn apply_next(
+    received: &mut Received,
     link: &mut Link,
     store: &mut Store,
     members: &impl Members,
-) -> Option<()> {
-    let mut rest = reply;
-    for &at in after {
-        let (len, deltas) = rest.split_first_chunk()?;
-        let (delta, next) = deltas.split_at_checked(u32::from_le_bytes(*len) as usize)?;
-        if delta.is_empty() {
-            link.retract(at.owner);
-        } else {
-            let mut delta = Reader(delta);
-            let Header { version, size } =
-                Header::read(&mut delta).filter(|header| header.version > at.version)?;
-            let copy = Offered { at: Position { version, ..at }, size };
-            link.correct(copy);
-            // The copy may have grown since it was offered, and this node's members and free space may have changed.
-            if store.need(copy, members) == Need::After(at.version) {
-                store.apply(copy, delta, members)?;
-            }
-        }
-        rest = next;
-        if rest.is_empty() {
-            break;
-        }
+) -> Option<usize> {
+    let at = received.after.pop_front()?;
+    let (len, deltas) = received.reply[received.offset..].split_first_chunk()?;
+    let delta = deltas.get(..u32::from_le_bytes(*len) as usize)?;
+    received.offset += len.len() + delta.len();
+    if delta.is_empty() {
+        link.retract(at.owner);
+        return Some(0);
     }
-    rest.is_empty().then_some(())
+    let mut delta = Reader(delta);
+    let Header { version, size } = Header::read(&mut delta).filter(|header| header.version > at.version)?;
+    let copy = Offered { at: Position { version, ..at }, size };
+    link.correct(copy);
+    // The copy may have grown since it was offered, and this node's members and free space may have changed.
+    if store.need(copy, members) == Need::After(at.version) {
+        store.apply(copy, delta, members)?;
+    }
+    Some(size as usize)
 }

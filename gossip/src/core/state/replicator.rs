@@ -3,9 +3,10 @@
 use std::time::Duration;
 
 use super::batch::{Batch, WriteError};
+use super::congestion::Steps;
 use super::expiry::Expiry;
 use super::link::Link;
-use super::pull::{Links, Puller};
+use super::pull::{self, Links, Puller};
 use super::snapshot::Snapshot;
 use super::stats::Stats;
 use super::store::{Members, Need, Store};
@@ -28,6 +29,8 @@ const LOST_VERSIONS_MAX: u64 = 1 << 32;
 pub(crate) trait Cluster: Members {
     /// The neighbours that replicate state, each with the round trip of its heartbeats.
     fn neighbours(&self) -> impl Iterator<Item = (InstanceId, Option<Duration>)>;
+    /// The [cookie](super::cookie) for a neighbour at its present address.
+    fn cookie(&self, neighbour: InstanceId) -> Option<u64>;
     /// A number that changes whenever the members do.
     fn revision(&self) -> u64;
 }
@@ -40,6 +43,7 @@ pub(crate) struct Replicator {
     links: Links,
     puller: Puller,
     uploads: Uploads,
+    steps: Steps,
     stats: Stats,
     rng: Rng,
     interval: Duration,
@@ -67,6 +71,7 @@ impl Replicator {
             links: Links::new(),
             puller: Puller::new(config, rng.word() as u32),
             uploads: Uploads::new(config.state_rate, rng.word() as u32),
+            steps: Steps::new(),
             stats: Stats::default(),
             rng,
             interval: config.interval,
@@ -104,11 +109,11 @@ impl Replicator {
             .then_some(StateSummary { latest: self.store.latest, digest: self.store.digest })
     }
 
-    /// Whether this node has some version of every member's state that its neighbours have offered, as far as its limits allow.
-    pub(crate) fn is_caught_up(&self, cluster: &impl Cluster) -> bool {
-        let is_complete =
-            |link: &Link| link.offers().all(|copy| self.store.need(copy, cluster) != Need::After(0));
-        self.links.values().all(|link| link.is_listed() && is_complete(link))
+    /// Whether this node has some version of each copy that a neighbour had at this change number, as far as its limits allow.
+    pub(crate) fn has_all_of(&self, neighbour: InstanceId, change: u64, cluster: &impl Cluster) -> bool {
+        self.links.get(&neighbour).map_or(change == 0, |link| {
+            link.knows(change) && link.offers().all(|copy| self.store.need(copy, cluster) != Need::After(0))
+        })
     }
 
     pub(crate) fn is_downloading(&self) -> bool {
@@ -147,10 +152,11 @@ impl Replicator {
         Ok(self.store.own_version())
     }
 
-    pub(crate) fn on_summary(&mut self, from: InstanceId, summary: StateSummary) {
+    pub(crate) fn on_heartbeat(&mut self, from: InstanceId, summary: Option<StateSummary>) {
         let link = self.links.entry(from).or_insert_with(|| Link::new(self.store.latest));
-        link.on_summary(summary, &self.store);
-        self.may_send |= summary.digest != self.store.digest;
+        link.on_heartbeat(summary, &self.store);
+        self.may_send |= !link.return_path.is_confirmed()
+            || summary.is_some_and(|summary| summary.digest != self.store.digest);
     }
 
     /// Handles a message from a neighbour. The caller has checked that it came from that neighbour's address.
@@ -174,16 +180,19 @@ impl Replicator {
                 }
             }
             Message::Pull { transfer, stamp, credit, after } => {
-                self.uploads.on_pull(now, from, (*transfer, *stamp), (*credit, after), &self.store);
+                self.uploads.on_pull(now, from, (*transfer, *stamp), (*credit, after));
             }
             Message::Fetch { transfer, stamp, pieces } => {
                 self.uploads.on_fetch(now, from, (*transfer, *stamp), pieces);
             }
             Message::Piece(piece) => {
                 self.stats.received_bytes += piece.bytes.len() as u64;
-                let (links, stats) = (&mut self.links, &mut self.stats);
-                self.may_pull |=
-                    self.puller.on_piece(now, (from, piece), links, (&mut self.store, cluster), stats);
+                self.may_pull |= self.puller.on_piece(now, (from, piece), &mut self.links, &mut self.stats);
+            }
+            Message::Cookie { cookie, is_echo: false } => link.return_path.on_challenge(*cookie),
+            Message::Cookie { cookie, is_echo: true } => {
+                link.return_path.on_echo(*cookie, cluster.cookie(from));
+                self.may_pull = true;
             }
         }
     }
@@ -230,35 +239,57 @@ impl Replicator {
         }
     }
 
-    /// The next message to send. Offers and requests go before pieces.
+    /// The next message to send. Only cookies go to an address that is not confirmed; a transfer to it loses its messages.
     pub(crate) fn poll(&mut self, now: Duration, cluster: &impl Cluster) -> Option<(InstanceId, Message)> {
         if !self.may_send {
             return None;
         }
-        if std::mem::take(&mut self.store.dropped) {
-            self.links.values_mut().for_each(Link::rewind);
+        self.work(now, cluster);
+        while let Some((to, message)) = self.next_message(now, cluster) {
+            let Some(Link { return_path, .. }) = self.links.get_mut(&to) else { continue };
+            return_path.update(cluster.cookie(to));
+            if return_path.is_confirmed() || matches!(message, Message::Cookie { .. }) {
+                if let Message::Piece(piece) = &message {
+                    self.stats.sent_bytes += piece.bytes.len() as u64;
+                }
+                return Some((to, message));
+            }
         }
+        let deadlines = self.links.values().filter_map(|link| link.next_timeout(now));
+        let push = (self.pushed.0 < self.store.latest).then_some(self.push_at);
+        let has_work =
+            self.uploads.has_replies_to_encode() || self.links.values().any(|link| link.received.is_some());
+        let others =
+            [push, has_work.then(|| self.steps.ready_at()), self.uploads.next_poll(), self.expiry.next()];
+        self.wake_at = deadlines.chain(others.into_iter().flatten()).min();
+        self.may_send = false;
+        None
+    }
+
+    /// Applies and encodes copies for one step, and starts what follows from that.
+    fn work(&mut self, now: Duration, cluster: &impl Cluster) {
+        let Self { links, store, steps, stats, .. } = self;
+        self.may_pull |= pull::apply(now, steps, links, (store, cluster), stats);
+        self.uploads.encode(now, steps, store);
         if std::mem::take(&mut self.may_pull) {
-            self.puller.start(now, &mut self.links, &mut self.store, cluster);
+            self.puller.start(now, links, store, cluster);
+        }
+        if std::mem::take(&mut store.has_dropped) {
+            links.values_mut().for_each(Link::rewind);
         }
         if self.pushed.0 < self.store.latest && self.push_at <= now {
             self.push(now);
         }
-        let message = (self.links.iter_mut().find_map(|(to, link)| Some((*to, link.poll(&self.store)?))))
+    }
+
+    /// Offers and requests go before pieces.
+    fn next_message(&mut self, now: Duration, cluster: &impl Cluster) -> Option<(InstanceId, Message)> {
+        let of_link = |(&to, link): (&InstanceId, &mut Link)| {
+            Some((to, link.return_path.poll(|| cluster.cookie(to)).or_else(|| link.poll(&self.store))?))
+        };
+        (self.links.iter_mut().find_map(of_link))
             .or_else(|| self.puller.poll(now, &mut self.links))
-            .or_else(|| {
-                let (to, piece) = self.uploads.poll(now)?;
-                self.stats.sent_bytes += piece.bytes.len() as u64;
-                Some((to, Message::Piece(piece)))
-            });
-        if message.is_none() {
-            let deadlines = self.links.values().filter_map(|link| link.next_timeout(now));
-            let push = (self.pushed.0 < self.store.latest).then_some(self.push_at);
-            self.wake_at =
-                deadlines.chain(push).chain(self.uploads.next_poll()).chain(self.expiry.next()).min();
-            self.may_send = false;
-        }
-        message
+            .or_else(|| self.uploads.poll(now).map(|(to, piece)| (to, Message::Piece(piece))))
     }
 
     /// Chooses the neighbours that are offered the latest changes: all if this node has written, and otherwise a few.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::batch::{Batch, WriteError};
+use super::dropped::Dropped;
 use super::replica::{Header, Replica};
 use super::snapshot::{MemberState, Snapshot, Status};
 use crate::config::Config;
@@ -62,7 +63,7 @@ impl Held {
 pub(super) enum Need {
     /// It has that version or a later one.
     Nothing,
-    /// The process that wrote it is not a known member, though it may become one.
+    /// It may need it later: the process that wrote it is not a known member, or this node has dropped a later version.
     Unknown,
     TooLarge,
     /// It needs the changes after this version.
@@ -84,8 +85,9 @@ pub(super) struct Store {
     /// The cost of all copies, and of those of gone members, which make way for others.
     cost: usize,
     gone_cost: usize,
+    dropped: Dropped,
     /// Whether a copy was dropped since the flag was last cleared.
-    pub(super) dropped: bool,
+    pub(super) has_dropped: bool,
     pub(super) snapshot: Snapshot,
 }
 
@@ -102,7 +104,8 @@ impl Store {
             digest: 0,
             cost: 0,
             gone_cost: 0,
-            dropped: false,
+            dropped: Dropped::default(),
+            has_dropped: false,
             snapshot: Snapshot::default(),
         }
     }
@@ -158,7 +161,7 @@ impl Store {
         }
         let reachable = reachability(members, at.owner, at.run);
         // The last writes of a member that has gone still reach the nodes that have its earlier ones.
-        if reachable.is_none() && have.is_none() {
+        if (reachable.is_none() && have.is_none()) || self.dropped.is_after(at) {
             return Need::Unknown;
         }
         let held = self.copies.get(&at.owner);
@@ -177,6 +180,10 @@ impl Store {
         else {
             return;
         };
+        // The state of a previous process would hide that this one is alive, and that its state does not fit.
+        if self.copies.get(&at.owner).is_some_and(|held| held.run != at.run) {
+            self.drop_copy(at.owner);
+        }
         if !self.copies.get(&at.owner).is_some_and(|held| held.stale) {
             self.update(at.owner, &identity.id, at.run, |held| held.stale = true);
         }
@@ -207,6 +214,7 @@ impl Store {
             held.gone |= reachable == Some(false);
             Some(())
         })?;
+        self.dropped.remove(owner);
         self.make_room(owner);
         Some(())
     }
@@ -247,14 +255,18 @@ impl Store {
         changed
             .into_iter()
             .for_each(|(owner, id, run)| self.update(owner, &id, run, |held| held.gone = !held.gone));
-        next
+        let awaited = self.dropped.review(now, |at| reachability(members, at.owner, at.run) == Some(true));
+        next.into_iter().chain(awaited).min()
     }
 
     fn drop_copy(&mut self, owner: Key) {
         if let Some(held) = self.take(owner) {
             self.log.remove(&held.change);
             Arc::make_mut(&mut self.snapshot.0).remove(&held.id);
-            self.dropped = true;
+            self.has_dropped = true;
+            if held.replica.version > 0 {
+                self.dropped.insert(held.offered(owner).at);
+            }
         }
     }
 

@@ -36,6 +36,11 @@ impl<'a> Row<'a> {
         self.key.len() + self.value.len() + KEY_OVERHEAD
     }
 
+    /// The value, without a copy if it is large.
+    pub(super) fn shared_value(&self) -> Arc<[u8]> {
+        self.shared.cloned().unwrap_or_else(|| self.value.into())
+    }
+
     /// The bytes that it takes in a page.
     fn packed_len(&self) -> usize {
         self.size() - if self.value.len() > INLINE_MAX { self.value.len() } else { 0 }
@@ -88,7 +93,7 @@ impl Page {
             keys.push_str(row.key);
             let index = (row.value.len() > INLINE_MAX).then_some(large.len() as u8);
             match index {
-                Some(_) => large.push(row.shared.cloned().unwrap_or_else(|| row.value.into())),
+                Some(_) => large.push(row.shared_value()),
                 None => values.extend_from_slice(row.value),
             }
             let (key_end, value_end) = (keys.len() as u16, values.len() as u16);
@@ -183,17 +188,24 @@ impl Table {
         Self { pages: pages.into(), len, size }
     }
 
-    /// Reports each key with this prefix whose value differs in `newer`, with its value there. It skips the pages that both share.
-    pub(super) fn diff(&self, newer: &Self, prefix: &str, mut report: impl FnMut(&str, Option<&[u8]>)) {
+    /// The first key after `done` that has this prefix and another value in `newer`, with its row there. It skips the pages that both
+    /// share.
+    pub(super) fn next_difference<'a>(
+        &'a self,
+        newer: &'a Self,
+        prefix: &str,
+        done: Option<&str>,
+    ) -> Option<(&'a str, Option<Row<'a>>)> {
         if Arc::ptr_eq(&self.pages, &newer.pages) {
-            return;
+            return None;
         }
-        let (mut old, mut new) = (self.rows_from(prefix), newer.rows_from(prefix));
+        let (mut old, mut new) =
+            (self.rows_from(done.unwrap_or(prefix)), newer.rows_from(done.unwrap_or(prefix)));
         loop {
             let matches = |row: &Row<'_>| row.key.starts_with(prefix);
             let (before, after) = (old.clone().next().filter(matches), new.clone().next().filter(matches));
             let order = match (before, after) {
-                (None, None) => return,
+                (None, None) => return None,
                 (Some(_), None) => Ordering::Less,
                 (None, Some(_)) => Ordering::Greater,
                 (Some(_), Some(_)) if old.at == new.at && Arc::ptr_eq(&old.pages[0], &new.pages[0]) => {
@@ -205,10 +217,9 @@ impl Table {
             };
             let before = if order.is_le() { old.next() } else { None };
             let after = if order.is_ge() { new.next() } else { None };
-            if let Some(row) = after.or(before)
-                && before.map(|row| row.value) != after.map(|row| row.value)
-            {
-                report(row.key, after.map(|row| row.value));
+            let key = after.or(before)?.key;
+            if done != Some(key) && before.map(|row| row.value) != after.map(|row| row.value) {
+                return Some((key, after));
             }
         }
     }

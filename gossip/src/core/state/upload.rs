@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::compression::{self, BLOCK_LEN};
-use super::congestion::Pacer;
+use super::congestion::{Pacer, Steps};
 use super::store::Store;
 use crate::core::types::identity::InstanceId;
 use crate::wire::state::{Message, Piece, Position};
@@ -67,7 +67,9 @@ impl Reply {
 #[derive(Debug, Clone)]
 struct Upload {
     transfer: u32,
-    /// `None` if the receiver has asked for a transfer that this node does not have, and is told so.
+    /// The positions of the pull, until its reply is encoded.
+    waiting: Option<Vec<Position>>,
+    /// `None` after that if the receiver has asked for a transfer that this node does not have, and is told so.
     reply: Option<u32>,
     /// The pieces to send, each with the stamp of its request.
     queued: BTreeMap<u32, u32>,
@@ -104,10 +106,10 @@ impl Uploads {
         from: InstanceId,
         (transfer, stamp): (u32, u32),
         (credit, after): (u32, &[Position]),
-        store: &Store,
     ) {
         let pieces = (0..credit).map(|index| (index, stamp));
-        match self.uploads.get_mut(&from).filter(|upload| upload.reply.is_some()) {
+        match self.uploads.get_mut(&from).filter(|upload| upload.reply.is_some() || upload.waiting.is_some())
+        {
             Some(upload) if upload.transfer == transfer => {
                 upload.queued.extend(pieces);
                 upload.asked_at = now;
@@ -117,21 +119,39 @@ impl Uploads {
             Some(upload) if upload.transfer.wrapping_sub(transfer) < 1 << 16 => return,
             _ => {}
         }
-        let with_version = |&at| (at, store.replica(at).map_or(0, |replica| replica.version));
-        let contents: Vec<_> = after.iter().map(with_version).collect();
-        let mut reply = self.replies.iter().find(|(_, reply)| reply.contents == contents).map(|(id, _)| *id);
-        if reply.is_none() {
-            self.uploads.remove(&from);
-            self.drop_unused_replies();
-            let held: usize = self.replies.values().map(|reply| reply.plain.len() + reply.packed.len()).sum();
-            if held > REPLIES_MAX || contents.is_empty() {
-                return;
+        let (waiting, queued) = (Some(after.to_vec()), pieces.collect());
+        self.uploads.insert(from, Upload { transfer, waiting, reply: None, queued, asked_at: now });
+    }
+
+    /// Encodes as many replies as one step allows.
+    pub(super) fn encode(&mut self, now: Duration, steps: &mut Steps, store: &Store) {
+        while steps.allows(now)
+            && let Some((to, after)) =
+                self.uploads.iter_mut().find_map(|(to, upload)| Some((*to, upload.waiting.take()?)))
+        {
+            let with_version = |at| (at, store.replica(at).map_or(0, |replica| replica.version));
+            let contents: Vec<_> = after.into_iter().map(with_version).collect();
+            let mut id = self.replies.iter().find(|(_, reply)| reply.contents == contents).map(|(id, _)| *id);
+            if id.is_none() {
+                self.drop_unused_replies();
+                let held: usize =
+                    self.replies.values().map(|reply| reply.plain.len() + reply.packed.len()).sum();
+                if held > REPLIES_MAX || contents.is_empty() {
+                    self.uploads.remove(&to);
+                    continue;
+                }
+                let reply = Reply::new(contents, store);
+                steps.spend(now, reply.plain.len());
+                self.next_reply = self.next_reply.wrapping_add(1);
+                self.replies.insert(self.next_reply, reply);
+                id = Some(self.next_reply);
             }
-            self.next_reply = self.next_reply.wrapping_add(1);
-            self.replies.insert(self.next_reply, Reply::new(contents, store));
-            reply = Some(self.next_reply);
+            self.uploads.entry(to).and_modify(|upload| upload.reply = id);
         }
-        self.uploads.insert(from, Upload { transfer, reply, queued: pieces.collect(), asked_at: now });
+    }
+
+    pub(super) fn has_replies_to_encode(&self) -> bool {
+        self.uploads.values().any(|upload| upload.waiting.is_some())
     }
 
     pub(super) fn on_fetch(
@@ -141,7 +161,8 @@ impl Uploads {
         (transfer, stamp): (u32, u32),
         pieces: &[u32],
     ) {
-        let unknown = || Upload { transfer, reply: None, queued: BTreeMap::new(), asked_at: now };
+        let unknown =
+            || Upload { transfer, waiting: None, reply: None, queued: BTreeMap::new(), asked_at: now };
         let upload = self.uploads.entry(from).or_insert_with(unknown);
         if upload.transfer != transfer {
             return;
@@ -204,7 +225,9 @@ impl Uploads {
 
     fn is_ready(&self, upload: &Upload) -> bool {
         let reply = || upload.reply.and_then(|id| self.replies.get(&id));
-        !upload.queued.is_empty() && reply().is_none_or(|reply| reply.plain.is_empty())
+        !upload.queued.is_empty()
+            && upload.waiting.is_none()
+            && reply().is_none_or(|reply| reply.plain.is_empty())
     }
 
     /// When to [poll](Self::poll) again, after it has returned `None`.

@@ -80,7 +80,8 @@ pub(crate) fn start(
     let addr = launch.addr;
     let alarm = Alarm::new();
     let alarm = alarm.map_err(|source| StartError::Socket { action: "set a timer for the", addr, source })?;
-    let rng_seed = getrandom::u64().map_err(|e| StartError::Random(e.into()))?;
+    let random = || getrandom::u64().map_err(|e| StartError::Random(e.into()));
+    let rng_seed = random()?;
     let mut link = Link::new(launch.socket, launch.heartbeats, launch.config.watch_interval);
     if launch.config.icmp {
         link.collect_refusals();
@@ -119,6 +120,7 @@ pub(crate) fn start(
         None => Core::new(clocks.now(), setup),
     };
     core.set_receive_capacity(launch.capacity.min);
+    core.set_cookie_secret([random()?, random()?]);
     let shared_status = launch.shared_status.clone();
     launch.exits.iter().for_each(|notice| core.handle_exit(clocks.now(), notice));
     let leases = Leases::new(launch.shared_status, handles.sender.clone()).inherit(&core);

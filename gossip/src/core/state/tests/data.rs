@@ -203,3 +203,18 @@ fn the_changes_of_a_cursor_add_up_to_the_snapshot() {
         );
     }
 }
+
+#[test]
+fn a_cursor_copies_no_large_value_and_holds_no_changes() {
+    let mut replica = Replica::default();
+    let batch = (0..1000)
+        .fold(Batch::new().set("blob", vec![7; 5000]), |all, key| all.set(format!("k{key}"), "value"));
+    replica.write(&batch, usize::MAX).expect("no limit");
+    let latest = Snapshot(Arc::new([(NodeId::new("n0").expect("a name"), state(&replica))].into()));
+    let mut cursor = Cursor::new("");
+    let Some(Change::Set { value, .. }) = std::iter::from_fn(|| cursor.next(&latest)).nth(1) else {
+        panic!()
+    };
+    assert!(std::ptr::eq(&*value, replica.table.get("blob").expect("written").value));
+    assert!(!format!("{cursor:?}").contains("k999"), "it has read ahead");
+}

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::super::{Batch, Cluster, MemberState, Members, Replicator};
+use super::super::{Batch, Cluster, MemberState, Members, Replicator, Snapshot};
 use super::Rng;
 use crate::core::context::tests::identity;
 use crate::wire::state::Message;
@@ -32,13 +32,17 @@ impl Cluster for View {
         self.neighbours.iter().map(|&index| (InstanceId(index as u64), Some(self.round_trip)))
     }
 
+    fn cookie(&self, neighbour: InstanceId) -> Option<u64> {
+        Some(neighbour.0)
+    }
+
     fn revision(&self) -> u64 {
         self.revision
     }
 }
 
 enum Input {
-    Summary(StateSummary),
+    Heartbeat(Option<StateSummary>),
     Message(Message),
 }
 
@@ -59,6 +63,10 @@ pub(super) struct Net {
     pub(super) messages: u64,
     pub(super) dropped: u64,
     pub(super) queued_max: Duration,
+    /// The most bytes of copies that a node has replaced without a pause. Its heartbeats would wait for as long as that takes.
+    pub(super) step_max: usize,
+    /// What each node held after its last step.
+    held: Vec<Snapshot>,
     busy_until: Vec<Duration>,
     on_the_way: BTreeMap<(Duration, u64), (usize, usize, Input)>,
     next_tick: Duration,
@@ -103,6 +111,8 @@ impl Net {
             messages: 0,
             dropped: 0,
             queued_max: Duration::ZERO,
+            step_max: 0,
+            held: vec![Snapshot::default(); count],
             busy_until: vec![Duration::ZERO; count],
             on_the_way: BTreeMap::new(),
             next_tick: Duration::ZERO,
@@ -138,7 +148,7 @@ impl Net {
     pub(super) fn converge(&mut self) -> Duration {
         let began = self.now;
         while !self.has_converged() {
-            assert!(self.now < began + 600_000 * MS, "no convergence");
+            assert!(self.now < began + 700_000 * MS, "no convergence");
             self.run(10 * MS);
         }
         self.now - began
@@ -157,7 +167,7 @@ impl Net {
                 let (from, to, input) = entry.remove();
                 let from = InstanceId(from as u64);
                 match input {
-                    Input::Summary(summary) => self.nodes[to].on_summary(from, summary),
+                    Input::Heartbeat(summary) => self.nodes[to].on_heartbeat(from, summary),
                     Input::Message(message) => {
                         self.nodes[to].on_message(self.now, from, &message, &self.views[to]);
                     }
@@ -172,10 +182,7 @@ impl Net {
                 if ticks {
                     self.nodes[at].tick(self.now, &self.views[at]);
                     for to in self.views[at].neighbours.clone() {
-                        self.nodes[at]
-                            .summary()
-                            .into_iter()
-                            .for_each(|it| self.send(at, to, 60, Input::Summary(it)));
+                        self.send(at, to, 60, Input::Heartbeat(self.nodes[at].summary()));
                     }
                 }
                 self.drain(at);
@@ -199,6 +206,11 @@ impl Net {
                 self.send(at, to, 60 + bytes.len(), Input::Message(message));
             }
         }
+        let before = std::mem::replace(&mut self.held[at], self.nodes[at].snapshot().clone());
+        let replaced = self.held[at]
+            .iter()
+            .filter(|(id, new)| before.of(id).is_none_or(|old| old.version != new.version));
+        self.step_max = self.step_max.max(replaced.map(|(_, copy)| copy.size()).sum());
     }
 
     fn send(&mut self, from: usize, to: usize, len: usize, input: Input) {

@@ -3,11 +3,14 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use super::super::congestion::Steps;
+use super::super::upload::REPLY_TARGET;
 use super::super::{Batch, MemberState, Replicator, Status};
 use super::net::{MS, Net, config};
 use super::{Model, Rng, model_of, random_batch, random_bytes};
 use crate::BootId;
 use crate::core::context::tests::identity;
+use crate::wire::InstanceId;
 
 const SECOND: Duration = Duration::from_secs(1);
 
@@ -18,6 +21,10 @@ fn blob(len: usize) -> Batch {
 
 fn status(net: &Net, at: usize, owner: usize) -> Option<(Status, usize)> {
     net.copy(at, owner).map(|copy| (copy.status(), copy.get("blob").map_or(0, <[u8]>::len)))
+}
+
+fn has_all_of(net: &Net, at: usize, of: usize) -> bool {
+    net.nodes[at].has_all_of(InstanceId(of as u64), net.nodes[of].counters().0, &net.views[at])
 }
 
 #[test]
@@ -67,13 +74,13 @@ fn a_newcomer_gets_many_small_states_in_few_messages() {
         net.nodes[0] =
             *Box::new(net.nodes[0].clone()).rejoin(net.now, &identity(0)).expect("the same process");
         net.write(1, &Batch::new().set("role", "search"));
-        net.run(5 * MS);
+        net.run(10 * MS);
     }
     (net.nodes[1], net.messages) = (newcomer, 0);
     net.nodes[0] = *Box::new(net.nodes[0].clone()).rejoin(net.now, &identity(0)).expect("the same process");
     net.run(200 * MS);
     assert_eq!(net.nodes[1].snapshot().with_prefix("role").count(), 100);
-    assert!(net.nodes[1].is_caught_up(&net.views[1]) && net.messages < 20, "{} messages", net.messages);
+    assert!(has_all_of(&net, 1, 0) && net.messages < 24, "{} messages", net.messages);
 }
 
 #[test]
@@ -109,7 +116,7 @@ fn at_its_limit_a_node_keeps_the_last_copy_that_fitted() {
     assert_eq!(write(3, 5000), (Status::Stale, 0));
     assert_eq!(status(&net, 0, 2), Some((Status::Live, 5000)), "there was room again");
     assert!(net.nodes[0].stats().received_bytes < 10_400, "what does not fit is not fetched");
-    assert!(net.nodes[0].is_caught_up(&net.views[0]));
+    assert!((1..4).all(|of| has_all_of(&net, 0, of)));
 
     net.list(0, &identity(2), None);
     net.run(SECOND);
@@ -163,6 +170,59 @@ fn a_new_process_replaces_the_state_and_a_new_incarnation_sends_none_again() {
     );
 }
 
+#[test]
+fn a_new_process_whose_state_does_not_fit_is_stale_and_not_gone() {
+    let mut net = Net::new(2, 1, MS, &config().state_member_max(6000), 1);
+    net.write(0, &blob(5000));
+    net.converge();
+    let restarted = crate::Identity { boot: BootId([9; 16]), ..identity(0) };
+    net.nodes[0] = Replicator::new(&config().build().expect("valid"), &restarted, 7, &net.views[0]);
+    (0..2).for_each(|at| net.list(at, &restarted, Some(true)));
+    net.nodes[1] = *Box::new(net.nodes[1].clone()).rejoin(net.now, &identity(1)).expect("the same process");
+    for (len, expected) in [(7000, (Status::Stale, 0)), (10, (Status::Live, 10))] {
+        net.write(0, &blob(len));
+        net.run(2 * SECOND);
+        assert_eq!(status(&net, 1, 0), Some(expected));
+    }
+}
+
+/// Node 0 has removed a key, which node 1 has missed. Node 2 has seen the removal, dropped its copy, and has only node 1 to ask.
+fn with_a_dropped_copy() -> (Net, Replicator) {
+    let mut net = Net::new(3, 2, MS, &config().state_kept(SECOND), 1);
+    net.write(0, &blob(10).set("kept", ""));
+    net.converge();
+    let before_the_removal = net.nodes[0].clone();
+    net.isolated = Some(1);
+    net.write(0, &Batch::new().remove("blob"));
+    net.run(SECOND);
+    assert_eq!((status(&net, 1, 0), status(&net, 2, 0)), (Some((Status::Live, 10)), Some((Status::Live, 0))));
+    net.list(2, &identity(0), None);
+    net.run(2 * SECOND);
+    net.list(2, &identity(0), Some(true));
+    net.isolated = Some(0);
+    net.nodes[1] = *Box::new(net.nodes[1].clone()).rejoin(net.now, &identity(1)).expect("the same process");
+    net.nodes[2] = *Box::new(net.nodes[2].clone()).rejoin(net.now, &identity(2)).expect("the same process");
+    (net, before_the_removal)
+}
+
+#[test]
+fn a_removed_key_does_not_return_after_the_copy_was_dropped() {
+    let (mut net, _) = with_a_dropped_copy();
+    net.run(60 * SECOND);
+    assert_eq!(status(&net, 2, 0), None);
+    net.isolated = None;
+    net.run(SECOND);
+    assert_eq!(status(&net, 2, 0), Some((Status::Live, 0)));
+}
+
+#[test]
+fn a_dropped_version_that_its_owner_has_lost_is_not_awaited_for_ever() {
+    let (mut net, rolled_back) = with_a_dropped_copy();
+    net.nodes[0] = *Box::new(rolled_back).rejoin(net.now, &identity(0)).expect("the same process");
+    net.isolated = None;
+    assert!(net.converge() > 590 * SECOND);
+}
+
 /// As after a virtual machine was restored from a snapshot.
 #[test]
 fn an_owner_that_was_rolled_back_overtakes_its_lost_writes() {
@@ -198,6 +258,49 @@ fn a_transfer_goes_on_from_another_neighbour_if_its_sender_falls_silent() {
     net.isolated = Some(usize::from(net.nodes[1].stats().sent_bytes > 0));
     assert!(net.converge() < 3 * SECOND);
     assert_eq!(net.nodes[2].stats().transfers_failed, 1);
+}
+
+/// Six members on a line, of which the last is isolated. Each of the others has `len` bytes that compress to almost nothing.
+fn with_a_newcomer(len: usize) -> Net {
+    let mut net = Net::new(6, 1, MS, &config(), 1);
+    net.isolated = Some(5);
+    (0..5).for_each(|owner| _ = net.write(owner, &Batch::new().set("zeros", vec![0; len])));
+    net.run(SECOND);
+    net.isolated = None;
+    net
+}
+
+/// Two members write faster than the newcomer can fetch.
+#[test]
+fn members_that_keep_writing_do_not_starve_the_copies_of_others() {
+    let mut net = with_a_newcomer(10);
+    let quiet = (0..5).max_by_key(|&owner| identity(owner as u8).id.key()).expect("five");
+    net.isolated = Some(5);
+    for round in 0..15 {
+        for owner in (0..5).rev().filter(|&owner| owner != quiet).take(2) {
+            let noise = random_bytes(&mut net.rng, 4000);
+            net.write(owner, &Batch::new().set("blob", [noise, vec![0; REPLY_TARGET]].concat()));
+        }
+        net.run(100 * MS);
+        if round == 2 {
+            (net.isolated, net.delay) = (None, 30 * MS);
+        }
+    }
+    assert!(net.copy(5, quiet).is_some());
+}
+
+/// One small reply can change many large copies, and each of them takes milliseconds to rewrite.
+#[test]
+fn a_node_pauses_between_large_copies() {
+    let len = Steps::BYTES * 3 / 4;
+    let mut net = with_a_newcomer(len);
+    net.converge();
+    net.isolated = Some(5);
+    (0..5).for_each(|owner| _ = net.write(owner, &blob(8)));
+    net.run(SECOND);
+    net.isolated = None;
+    assert!(net.converge() < 200 * MS);
+    assert!((len..2 * Steps::BYTES).contains(&net.step_max), "{}", net.step_max);
 }
 
 /// How long 1 MB takes from one node to another.
