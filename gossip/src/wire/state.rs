@@ -84,10 +84,21 @@ pub(crate) struct Piece {
     pub(crate) stamp: u32,
     /// Identifies the reply, because a repeated pull may get a newer one.
     pub(crate) reply: u32,
-    /// How many pieces the reply has. Zero if the sender no longer has the reply.
+    /// How many pieces the reply has. Zero if the sender has no reply, and `index` then says why.
     pub(crate) count: u32,
     pub(crate) index: u32,
     pub(crate) bytes: Vec<u8>,
+}
+
+impl Piece {
+    /// The sender no longer has the reply.
+    pub(crate) const GONE: u32 = 0;
+    /// The sender is still preparing the reply to a pull that was repeated.
+    pub(crate) const PREPARING: u32 = 1;
+
+    pub(crate) fn without_reply(transfer: u32, stamp: u32, why: u32) -> Self {
+        Self { transfer, stamp, reply: 0, count: 0, index: why, bytes: Vec::new() }
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]

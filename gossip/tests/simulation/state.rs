@@ -164,16 +164,18 @@ fn state_follows_a_member_to_its_new_address() {
     assert_eq!(node(&mut world, 1).state().and_then(|all| Some(all.of(&owner)?.size())), Some(10_036));
 }
 
-/// The one node with state is far away, so the newcomers hear each other first. Among 40, most are not its neighbours.
+/// The one node with state becomes slow after it has answered the newcomers, so they hear each other first. Among 24, most
+/// are not its neighbours.
 #[test]
 fn newcomers_do_not_take_each_other_for_the_cluster() {
-    for count in [3, 40] {
+    for count in [3, 24] {
         let mut world = World::new(gossip_sim::world::config(100).build().expect("valid"), count, 1);
-        world.network.rules.extend([(0, Rule::Slow(vec![0], (1..count).collect(), 200 * MS))]);
         world.start(0, 1);
         write(&mut world, 0, 30_000);
         (1..count).for_each(|host| world.start(host, 1));
         (0..count).for_each(|host| _ = world.drain(host));
+        world.run_for(Duration::from_millis(20));
+        world.network.rules.extend([(0, Rule::Slow(vec![0], (1..count).collect(), 200 * MS))]);
         let mut waiting: Vec<usize> = (1..count).collect();
         while !waiting.is_empty() {
             assert!(world.now < 10_000 * MS, "{waiting:?} of {count} never catch up");

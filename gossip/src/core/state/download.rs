@@ -9,7 +9,8 @@ use crate::wire::state::{Message, Piece, Position};
 
 /// How many pieces a pull asks for, before the receiver knows how many there are.
 const PULL_CREDIT: usize = 4;
-/// A transfer is given up after this many timeouts in a row; or after more, if it has begun and the sender's heartbeats still arrive.
+/// A transfer is given up after this many timeouts in a row; or after more, if the sender is preparing the reply, or has begun to send
+/// it and its heartbeats still arrive.
 const TIMEOUTS_MAX: u32 = 6;
 const HEARD_TIMEOUTS_MAX: u32 = 24;
 const STAMP_UNIT: Duration = Duration::from_micros(1);
@@ -151,6 +152,10 @@ impl Download {
         (window, in_flight): (&mut Window, usize),
     ) -> Progress {
         let &Piece { reply, count, index, ref bytes, .. } = piece;
+        if (count, index) == (0, Piece::PREPARING) {
+            self.unheard_timeouts = 0;
+            return Progress::Pending;
+        }
         if count == 0 {
             return Progress::Cancelled;
         }

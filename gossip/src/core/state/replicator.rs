@@ -103,6 +103,12 @@ impl Replicator {
         self.puller.window.set_receive_capacity(datagrams);
     }
 
+    /// Plays a machine that is short of CPU.
+    #[cfg(test)]
+    pub(super) fn set_compression_rate(&mut self, bytes_per_second: usize) {
+        self.uploads.set_compression_rate(bytes_per_second);
+    }
+
     /// What to put in heartbeats.
     pub(crate) fn summary(&self) -> Option<StateSummary> {
         (self.store.latest > 0)

@@ -86,6 +86,8 @@ pub(super) struct Uploads {
     last: InstanceId,
     sending: Pacer,
     packing: Pacer,
+    /// The receivers that are to be told that their reply is being prepared, each with the transfer and the stamp of its pull.
+    preparing: BTreeMap<InstanceId, (u32, u32)>,
 }
 
 impl Uploads {
@@ -97,7 +99,13 @@ impl Uploads {
             last: InstanceId(0),
             sending: Pacer::new(rate),
             packing: Pacer::new(COMPRESSION_RATE),
+            preparing: BTreeMap::new(),
         }
+    }
+
+    #[cfg(test)]
+    pub(super) fn set_compression_rate(&mut self, bytes_per_second: usize) {
+        self.packing = Pacer::new(bytes_per_second);
     }
 
     pub(super) fn on_pull(
@@ -113,6 +121,10 @@ impl Uploads {
             Some(upload) if upload.transfer == transfer => {
                 upload.queued.extend(pieces);
                 upload.asked_at = now;
+                // The receiver would otherwise give up, and have another neighbour do the same work.
+                if self.uploads.get(&from).is_some_and(|upload| !self.is_ready(upload)) {
+                    self.preparing.insert(from, (transfer, stamp));
+                }
                 return;
             }
             // A recent pull that the network has delayed.
@@ -189,6 +201,9 @@ impl Uploads {
 
     /// The next piece, if the rate allows one.
     pub(super) fn poll(&mut self, now: Duration) -> Option<(InstanceId, Piece)> {
+        if let Some((to, (transfer, stamp))) = self.preparing.pop_first() {
+            return Some((to, Piece::without_reply(transfer, stamp, Piece::PREPARING)));
+        }
         while self.packing.allows(now) {
             // The shortest goes first, so that a small write does not wait for a newcomer's copy.
             let unpacked = self.replies.values_mut().filter(|reply| !reply.plain.is_empty());
@@ -206,10 +221,7 @@ impl Uploads {
                 upload.reply.and_then(|id| Some((id, &self.replies.get(&id)?.packed)))
             else {
                 self.uploads.remove(&self.last);
-                return Some((
-                    self.last,
-                    Piece { transfer, stamp, reply: 0, count: 0, index: 0, bytes: Vec::new() },
-                ));
+                return Some((self.last, Piece::without_reply(transfer, stamp, Piece::GONE)));
             };
             if let Some(bytes) = packed.chunks(Message::PIECE_LEN).nth(index as usize) {
                 self.sending.spend(now, bytes.len());

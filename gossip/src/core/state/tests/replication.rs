@@ -289,6 +289,19 @@ fn members_that_keep_writing_do_not_starve_the_copies_of_others() {
     assert!(net.copy(5, quiet).is_some());
 }
 
+/// Each new attempt would ask for a newer version, and the work for the previous one would be lost.
+#[test]
+fn a_sender_that_is_slow_to_prepare_its_reply_is_waited_for() {
+    let mut net = Net::new(2, 1, MS, &config(), 1);
+    net.nodes[0].set_compression_rate(200_000);
+    net.write(0, &Batch::new().set("zeros", vec![0; 500_000]));
+    for len in 1..=6 {
+        net.run(500 * MS);
+        net.write(0, &blob(len));
+    }
+    assert_eq!((net.copy(1, 0).is_some(), net.nodes[1].stats().transfers_failed), (true, 0));
+}
+
 /// One small reply can change many large copies, and each of them takes milliseconds to rewrite.
 #[test]
 fn a_node_pauses_between_large_copies() {
