@@ -122,7 +122,7 @@ async fn follow(mut changes: Subscription, format: Format, mut parts: Parts) -> 
                 parts.push_entry(&key, &value, |entry| item(StateChange::Set { node, entry })).await?;
             }
             Change::Removed { member: node, key, .. } => {
-                parts.push(&item(StateChange::Removed { node, key })).await?
+                parts.push(&item(StateChange::Removed { node, key })).await?;
             }
             Change::Status { member: node, status, .. } => {
                 parts.push(&item(StateChange::Status { node, status: status.to_string() })).await?;
@@ -148,7 +148,7 @@ pub(super) async fn entries(
 ) -> Result<Response, Problem> {
     let (node, state) = state_of(&agent, &name).await?;
     Ok(stream::open("application/json", async move |out| {
-        _ = list(&node, &state, &prefix, Parts::new(out)).await
+        _ = list(&node, &state, &prefix, Parts::new(out)).await;
     }))
 }
 
