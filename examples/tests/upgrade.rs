@@ -187,7 +187,7 @@ fn raise_level(cluster: &mut Cluster, behind: &[String]) {
     cluster.fleet.tell(1, "level raise");
     let until = Instant::now() + LONGEST;
     for node in VOTERS {
-        while cluster.level(node) != (1, behind.to_vec()) {
+        while cluster.level(node) != (2, behind.to_vec()) {
             assert!(Instant::now() < until, "n{node} has not raised the level");
             std::thread::sleep(Duration::from_millis(100));
         }
@@ -203,13 +203,18 @@ fn upgrade_holder(cluster: &mut Cluster) {
     cluster.granted(1, "job");
     cluster.replace(HOLDER, Today);
     cluster.granted(HOLDER, "other");
-    assert_eq!(cluster.level(0), (1, Vec::new()));
+    assert_eq!(cluster.level(0), (2, Vec::new()));
 }
 
 #[test]
 #[ignore = "needs the program of the release: run .ci/upgrade"]
 fn a_cluster_of_0_1_is_upgraded_while_it_runs() {
-    let mut cluster = upgrade_voters(V0_1);
+    upgrade(V0_1, "has format version 3");
+}
+
+/// `refusal` is what the release says about a data directory once the cluster version is raised.
+fn upgrade(from: Release, refusal: &str) {
+    let mut cluster = upgrade_voters(from);
     let behind = ["n3".to_owned()];
     raise_level(&mut cluster, &behind);
     while cluster.outdated != BTreeSet::from(behind.clone()) {
@@ -219,12 +224,12 @@ fn a_cluster_of_0_1_is_upgraded_while_it_runs() {
     // A voter can no longer be rolled back: the old program refuses to start, and leaves the data
     // directory unchanged.
     cluster.stop(2);
-    cluster.start(2, V0_1);
-    let refusal = cluster.hear("a refusal", |by, said| match said {
+    cluster.start(2, from);
+    let complaint = cluster.hear("a refusal", |by, said| match said {
         Said::Complaint(text) if by == 2 => Some(text),
         _ => None,
     });
-    assert!(refusal.contains("has format version 3"), "{refusal}");
+    assert!(complaint.contains(refusal), "{complaint}");
     cluster.start(2, Today);
     cluster.await_quorum(2);
     upgrade_holder(&mut cluster);
@@ -233,12 +238,5 @@ fn a_cluster_of_0_1_is_upgraded_while_it_runs() {
 #[test]
 #[ignore = "needs the program of the release: run .ci/upgrade"]
 fn a_cluster_of_0_2_is_upgraded_while_it_runs() {
-    let mut cluster = upgrade_voters(V0_2);
-    raise_level(&mut cluster, &[]);
-    // This release supports cluster version 1, so a voter can still be rolled back, with a state
-    // file of format 3.
-    cluster.replace(2, V0_2);
-    cluster.replace(2, Today);
-    upgrade_holder(&mut cluster);
-    assert_eq!(cluster.outdated, BTreeSet::new());
+    upgrade(V0_2, "another release has written it");
 }

@@ -70,7 +70,7 @@ impl fmt::Display for LeaseWait {
             Self::Bootstrapping { founders } => {
                 let names: Vec<&str> = founders.iter().map(NodeId::as_str).collect();
                 let names = names.join(", ");
-                write!(f, "there are no voters yet: all founders ({names}) must run at the same time, each with a data directory")
+                write!(f, "there are no voters yet: all initial voters ({names}) must run at the same time, each with a data directory")
             }
             Self::NoQuorum => f.write_str("no majority of the voters vouches for this node: check that they are running and reachable"),
             Self::Held(holder) => write!(f, "the lease is held by {holder}"),

@@ -27,6 +27,7 @@ fn dir(target: &str) -> PathBuf {
 
 fn datagrams() -> Inputs {
     let heads = sample::heads().map(|head| (sample::name(&head), sample::datagram(1, &head)));
+    let heads = heads.chain(sample::mass_failure().map(|(name, bytes)| (name.to_owned(), bytes)));
     let about_state = state::datagrams().into_iter().map(|(name, datagram)| (name.to_owned(), datagram));
     heads.chain([("exit_notice".to_owned(), sample::exit_notice())]).chain(about_state).collect()
 }

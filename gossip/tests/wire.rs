@@ -420,6 +420,25 @@ fn what_minor_version_2_adds_has_these_bytes() {
 }
 
 #[test]
+fn failure_reports_and_batches_have_these_bytes() {
+    let item = |kind: u16, list: &[u8]| unpack::<More>(&pack(&(kind, list)));
+    let bytes = [1, 0, 0, 0, 1, 2, 0, 0, 0, 80, 3, 0, 0, 0, 0];
+    let reports = item(10, &bytes).expect("it is valid");
+    assert_eq!(pack(&reports)[2..], bytes);
+    let More::FailureReports(reports) = reports else { panic!("{reports:?}") };
+    let read: Vec<_> = reports.iter().map(|report| (report.subject, report.suspicion)).collect();
+    assert_eq!(read, [(Tag(1), Some((Tag(2), Level::of(8.0)))), (Tag(3), None)]);
+    assert!(item(10, &bytes[..14]).is_err(), "the last report is cut short");
+
+    // A query and a certificate about n@9.
+    let bytes = [3, 7, 1, b'n', 9, 5, 1, b'n', 9, 4];
+    let batch = item(11, &bytes).expect("it is valid");
+    assert_eq!(pack(&batch)[2..], bytes);
+    assert!(matches!(batch, More::Batch(batch) if batch.messages.len() == 2));
+    assert!(item(11, &pack(&gossip::wire::Message::Enlist)).is_err(), "other messages go alone");
+}
+
+#[test]
 fn an_exit_notice_has_these_bytes() {
     let process = Identity {
         id: NodeId::new("n1").expect("a name"),

@@ -10,6 +10,7 @@ mod fuzz;
 #[path = "common/golden.rs"]
 mod golden;
 
+use std::collections::BTreeMap;
 use std::iter;
 use std::sync::Arc;
 use std::time::Duration;
@@ -117,8 +118,13 @@ fn large_voters() -> Voters {
     large_table(|number| (large_storage(number), long_name(number)))
 }
 
+/// Many short names, which take the most bytes and the most memory.
 fn large_subjects() -> Subjects {
-    large_table(|number| (long_name(number), Incarnation::MAX))
+    let name = |number: usize| format!("{number:0width$}", width = if number < 7 { 7 } else { 6 });
+    let subjects: BTreeMap<_, _> = (0..62).map(|number| (name(number), Incarnation::MAX)).collect();
+    let Ok(Delta::Suspend(subjects)) = unpack(&pack(&(0_u32, subjects))) else { panic!("they are valid") };
+    assert_eq!(pack(&subjects).len(), 1_000);
+    subjects
 }
 
 fn large_subject() -> Subject {
@@ -239,7 +245,7 @@ fn the_largest_of_each_message_fits_into_one_datagram() {
         assert_eq!(decoded(&bytes).map(|frame| frame.head), Ok(head), "{name}");
         longest = longest.max((bytes.len(), name));
     }
-    assert_eq!(longest, (1105, "snapshot".to_owned()), "see `Encoder::new`, which says so");
+    assert_eq!(longest, (1139, "register_promise".to_owned()), "see `Encoder::new`, which says so");
 }
 
 /// A view that is at all its limits at once.
@@ -367,8 +373,14 @@ fn tables_out_of_order_or_too_long_are_refused() {
         let subjects: Vec<(&str, u64)> = subjects.iter().map(|name| (*name, 1)).collect();
         said_raw(&(kind("decided"), 1_u64, 0_u64, (0_u32, subjects))).map(|_| ())
     };
-    assert_eq!(suspend(&ten[..8]), Ok(()));
-    assert_eq!((suspend(&ten[..9]), suspend(&["b", "a"])), (Err(Reject::Range), Err(Reject::Range)));
+    let numbered = |count: usize, width: usize| {
+        let names: Vec<String> = (0..count).map(|number| format!("{number:0width$}")).collect();
+        suspend(&names.iter().map(String::as_str).collect::<Vec<_>>())
+    };
+    assert_eq!((suspend(&ten[..8]), numbered(64, 2), numbered(15, 64)), (Ok(()), Ok(()), Ok(())));
+    for refused in [numbered(65, 2), numbered(16, 64), suspend(&["b", "a"])] {
+        assert_eq!(refused, Err(Reject::Range));
+    }
     // Counts that are larger than what follows.
     for count in [1_u64, 9, 10, 1 << 16, u64::MAX] {
         assert!(said_raw(&(kind("misfounded"), count)).is_err(), "{count}");

@@ -66,7 +66,7 @@ fn old_nodes_stay_members_when_the_level_is_raised() {
         let raised = !old(0);
         left_over += (1..5).filter(|host| raised && old(*host)).count();
         for host in 0..5 {
-            assert_eq!(level(&world, host), u8::from(raised && !old(host)), "n{host} of seed {seed}");
+            assert_eq!(level(&world, host), 2 * u8::from(raised && !old(host)), "n{host} of seed {seed}");
         }
     }
     assert!(left_over > 2, "{left_over}");

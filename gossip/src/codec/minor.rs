@@ -7,7 +7,7 @@
 //! | --- | --- |
 //! | 0 | nothing: version 0.1.0 does not announce what it reads |
 //! | 1 | version 0.2.0: [`Item::More`](crate::wire::Item::More) after any head, which is skipped if its kind is unknown; names of keys; with the key, encrypted datagrams; cluster version 1; and its sender reads its clocks together |
-//! | 2 | [`Reachability`](crate::wire::Reachability) and [`Caller`](crate::wire::Caller); between two such nodes, digests cover reachable members only; [`ReportRefusal`](crate::wire::More::ReportRefusal) and its reply; a reason in a [`Level`](crate::wire::Level) |
+//! | 2 | [`Reachability`](crate::wire::Reachability) and [`Caller`](crate::wire::Caller); between two such nodes, digests cover reachable members only, and no opinions that are void; [`ReportRefusal`](crate::wire::More::ReportRefusal) and its reply; a reason in a [`Level`](crate::wire::Level); [failure reports](crate::wire::FailureReport) and [batches](crate::wire::Batch); cluster version 2 |
 
 use crate::core::types::identity::BootId;
 
@@ -24,13 +24,17 @@ impl Minor {
     pub const REACHABILITY: Self = Self(2);
     /// The first version whose nodes, as relays, [report a refused probe](crate::wire::More::ProbeRefused).
     pub const REFUSALS: Self = Self(2);
+    /// The first version that reads failure reports and batches.
+    pub(crate) const REPORTS: Self = Self(2);
+    /// The cluster version from which one delta may suspend or evict more than eight nodes.
+    pub(crate) const LARGE_DELTAS: Self = Self(2);
     /// The version of this release.
     pub const OURS: Self = Self::REACHABILITY;
     /// The first version that knows cluster versions.
     const LEVELS: Self = Self::MORE;
     /// The cluster version ([`View::level`](crate::View::level)) that this release moves to once all voters support it.
     /// It is at most [`OURS`](Self::OURS), and lower if views need nothing newer.
-    pub const LEVEL: Self = Self::MORE;
+    pub const LEVEL: Self = Self::LARGE_DELTAS;
     const MAX: u8 = 0x0f;
 
     /// Marks a boot id that announces a version. One in four billion random boot ids matches by accident.

@@ -136,7 +136,7 @@ impl Builder {
     ///
     /// The node creates the directory if necessary and locks it while it runs. Give each node its own, on a local file system.
     ///
-    /// A node without a data directory has no storage id and cannot vote. Its incarnation is the wall clock time in milliseconds.
+    /// A node without a data directory can vote only if it has a store. Its incarnation is the wall clock time in milliseconds.
     /// If that clock goes back across a restart, the node learns its last incarnation from the members and picks a higher one.
     pub fn data_dir(mut self, dir: impl Into<PathBuf>) -> Self {
         self.data_dir = Some(dir.into());

@@ -18,6 +18,7 @@ use serde::ser::SerializeTuple as _;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 use super::heartbeat::{Pace, Time};
+use super::mass_failure::{Batch, FailureReport, decode_list, encode_list};
 use super::membership::{Caller, Reachability};
 use super::state::{Message, StateMessage, StateRounds, StateSummary};
 use crate::codec::Tag;
@@ -55,6 +56,10 @@ pub enum More {
     ReportRefusal,
     /// That report, with the nonce of the probe, in a delta.
     ProbeRefused(Tag),
+    /// Suspicions by subject, in deltas during a mass failure.
+    FailureReports(Box<[FailureReport]>),
+    /// More messages for a voter, after a quorum message.
+    Batch(Batch),
     /// A kind that this release does not know. Its bytes were skipped.
     Unknown {
         /// The kind.
@@ -112,6 +117,7 @@ impl Serialize for More {
         let exit;
         let (mut summary, state);
         let nonce;
+        let list;
         let (kind, bytes): (u16, &[u8]) = match self {
             Self::History(value) => {
                 cluster = value.to_bytes();
@@ -151,6 +157,14 @@ impl Serialize for More {
             Self::ProbeRefused(value) => {
                 nonce = value.0.to_le_bytes();
                 (PROBE_REFUSED_KIND, &nonce)
+            }
+            Self::FailureReports(reports) => {
+                list = encode_list(reports);
+                (FailureReport::KIND, &list)
+            }
+            Self::Batch(batch) => {
+                list = encode_list(&batch.messages);
+                (Batch::KIND, &list)
             }
             Self::Unknown { kind, len } => (*kind, &ZEROS[..usize::from(*len).min(ZEROS.len())]),
         };
@@ -199,6 +213,12 @@ impl<'de> Deserialize<'de> for More {
                 .first_chunk()
                 .map(|nonce| Self::ProbeRefused(Tag(u32::from_le_bytes(*nonce))))
                 .ok_or_else(|| de::Error::custom("a nonce is too short")),
+            FailureReport::KIND => decode_list(bytes)
+                .map(|reports| Self::FailureReports(reports.into()))
+                .ok_or_else(|| de::Error::custom("a failure report is too short or out of range")),
+            Batch::KIND => Batch::of_bytes(bytes)
+                .map(Self::Batch)
+                .ok_or_else(|| de::Error::custom("a batch has a message that is invalid or must go alone")),
             _ => {
                 let len =
                     u16::try_from(bytes.len()).map_err(|_| de::Error::custom("longer than a datagram"))?;

@@ -24,9 +24,11 @@ const NAME_LEN: usize = 4;
 const HEADER_LEN: usize = 8;
 pub(crate) const TRAILER_LEN: usize = 4;
 
-/// Little-endian varints. No value may claim more bytes than a datagram has.
-const CODEC: config::Configuration<config::LittleEndian, config::Varint, config::Limit<DATAGRAM_MAX>> =
-    config::standard().with_limit::<DATAGRAM_MAX>();
+/// The most memory that a decoded value may claim. `bincode` charges eight bytes for a number that takes one in a datagram.
+const CLAIM_MAX: usize = 8 * DATAGRAM_MAX;
+/// Little-endian varints.
+const CODEC: config::Configuration<config::LittleEndian, config::Varint, config::Limit<CLAIM_MAX>> =
+    config::standard().with_limit::<CLAIM_MAX>();
 
 /// A decoded datagram, without its items.
 #[derive(Debug, Clone, PartialEq)]
@@ -193,7 +195,7 @@ pub struct Encoder<'a> {
 }
 
 impl<'a> Encoder<'a> {
-    /// Starts a datagram. Every head fits: the longest, a snapshot chunk, makes a datagram of 1,105 bytes.
+    /// Starts a datagram. Every head fits: the longest, a promise with a large delta, makes a datagram of 1,139 bytes.
     pub fn new(
         config: &'a Config,
         buf: &'a mut [u8; DATAGRAM_MAX],

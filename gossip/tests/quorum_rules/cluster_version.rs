@@ -52,7 +52,8 @@ fn a_level_that_a_voter_may_not_follow_is_not_proposed() {
         (vec![b.clone()], 1, false),
         (vec![b.clone(), process("c", 3, OLD)], 1, false),
         (vec![b.clone(), elsewhere], 1, false),
-        (vec![b.clone(), c.clone()], 2, false),
+        (vec![b.clone(), c.clone()], 3, false),
+        (vec![b.clone(), c.clone()], 2, true),
         (vec![b, c], 1, true),
     ] {
         let mut voter = Bench::new("a", 1, 1);
@@ -62,7 +63,7 @@ fn a_level_that_a_voter_may_not_follow_is_not_proposed() {
         voter.hear(2, Message::Request { owner, number: 1, wish });
         voter.wait(MS);
         let proposal = voter.proposal(1).map(|delta| pack(&delta));
-        assert_eq!(proposal, proposed.then(|| pack(&raise(1))), "{what}");
+        assert_eq!(proposal, proposed.then(|| pack(&raise(level))), "{what}");
     }
 }
 
@@ -117,7 +118,7 @@ fn is_outdated(event: &Event) -> bool {
 #[test]
 fn a_node_that_cannot_follow_stays_where_it_is_and_says_so_once() {
     let mut voter = Bench::new("a", 1, 1);
-    voter.learn(raise(2));
+    voter.learn(raise(3));
     voter.write(true);
     assert_eq!(voter.events().iter().filter(|event| is_outdated(event)).count(), 1);
     voter.learn(Delta::SetVouch(VouchFor::clamped(2000 * MS)));

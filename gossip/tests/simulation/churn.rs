@@ -384,12 +384,11 @@ fn a_member_that_few_nodes_hear_does_not_come_and_go() {
 
 #[test]
 fn nodes_whose_pools_stay_wrong_are_caught() {
-    let mut scenario =
-        (10..30).fold(Scenario::calm(1, 30, 100), |scenario, host| scenario.with(50, 51, Fault::Kill(host)));
+    let mut scenario = Scenario::calm(1, 30, 100).with(50, 51, Fault::Kill(10));
     scenario.full_mesh_max = 8;
     let keeps_findings_to_itself = |world: &mut World| {
         let drop_reports = |_, _: &mut _, items: &mut Vec<Item>| {
-            items.retain(|item| !matches!(item, Item::More(More::Reachability(_))));
+            items.retain(|item| !matches!(item, Item::Opinions(_) | Item::More(More::Reachability(_))));
         };
         world.tamper = Some(forge(&world.config.clone(), drop_reports));
     };

@@ -95,8 +95,8 @@ fn however_many_die_together_they_are_on_record_within_five_seconds() {
         let killed = random_hosts(nodes, count, &mut rng);
         let took = evicted_within(longest(count), acquainted(nodes, seed, &mut |_, _| ()), &killed);
         println!("{count} of {nodes}: {:.2?} s", took.as_ref().map(|took| *took as f64 / 1e9));
-        // One decision evicts at most eight nodes, so beyond five hundred the time grows with their
-        // number.
+        // At cluster version 0, one decision evicts at most eight nodes, so beyond five hundred the
+        // time grows with their number.
         assert!(
             took.is_ok_and(|took| took <= count.max(500) as u64 * SECOND / 100),
             "{count} of {nodes}, seed {seed}"

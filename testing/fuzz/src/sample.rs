@@ -41,6 +41,35 @@ pub fn datagram(from: u8, head: &Head) -> Vec<u8> {
     buf[..len].to_vec()
 }
 
+/// From node 1: failure reports about node 2 and their refutation, a batch, and a decision with more than eight subjects.
+pub fn mass_failure() -> [(&'static str, Vec<u8>); 3] {
+    use gossip::wire::{Level, Minor, More, pack, unpack};
+
+    let write = |head: &Head, list: Option<(u16, Vec<u8>)>| {
+        let (config, mut buf) = (config(), [0; DATAGRAM_MAX]);
+        let mut encoder =
+            Encoder::new(&config, &mut buf, life(1), life(0).tag(), head).to_reader(Minor::OURS);
+        let more = list.and_then(|list| unpack::<More>(&pack(&list)).ok());
+        assert!(more.is_none_or(|more| encoder.push(&Item::More(more))));
+        let len = encoder.finish();
+        buf[..len].to_vec()
+    };
+    let reports = [Some((life(1).tag(), Level::of(8.0))), None].map(|suspicion| (life(2).tag(), suspicion));
+    let subject = gossip::core::quorum::Subject {
+        id: record(2).identity.id.clone(),
+        incarnation: record(2).identity.incarnation,
+    };
+    let ask = Message::Ask { question: 1, subject };
+    let subjects: Vec<(String, u64)> = (10..30).map(|number| (format!("n{number}"), 1)).collect();
+    let large = unpack(&pack(&(0_u32, subjects))).unwrap_or(gossip::core::quorum::Delta::Unseal);
+    let decided = Message::Decided { epoch: Epoch::GENESIS.next(), before: 0, delta: large };
+    [
+        ("failure_reports", write(&Head::Delta, Some((10, pack(&reports))))),
+        ("batch", write(&quorum_head(ask.clone()), Some((11, pack(&[&ask, &ask]))))),
+        ("large_delta", write(&quorum_head(decided), None)),
+    ]
+}
+
 /// An exit notice about node 1, which comes alone in a delta.
 pub fn exit_notice() -> Vec<u8> {
     let notice = gossip::wire::ExitNotice::new(record(1).identity.clone(), true);

@@ -1,7 +1,7 @@
 //! Mutants for the checkers of decisions: nodes, disks and networks that break one rule each.
 
 use gossip::core::quorum::{Delta, Envelope, Message, VouchFor, Wish};
-use gossip::wire::{Frame, Head, Item, RegisterMessage};
+use gossip::wire::{Frame, Head, Item, More, RegisterMessage};
 use gossip::{Epoch, NodeId, Opinion};
 
 use super::mutant::forge;
@@ -10,11 +10,20 @@ use super::world::{Kept, World};
 /// Changes the messages about views that nodes send. `change` gets the sender's index.
 fn forge_message(world: &mut World, mut change: impl FnMut(usize, &mut Message) + Clone + Send + 'static) {
     let config = world.config.clone();
-    world.tamper = Some(forge(&config, move |from, frame, _| {
-        if let Head::Quorum(envelope) = &mut frame.head {
-            change(from, &mut envelope.message);
-        }
+    world.tamper = Some(forge(&config, move |from, frame, items| {
+        for_each_message(frame, items, |message| change(from, message));
     }));
+}
+
+/// Changes the quorum messages of a datagram. One in a batch that is changed to [`Message::Enlist`], which stands for a lost message
+/// here, is removed.
+fn for_each_message(frame: &mut Frame, items: &mut [Item], mut change: impl FnMut(&mut Message)) {
+    let Head::Quorum(envelope) = &mut frame.head else { return };
+    change(&mut envelope.message);
+    if let [Item::More(More::Batch(batch))] = items {
+        batch.messages.iter_mut().for_each(change);
+        batch.messages.retain(|message| *message != Message::Enlist);
+    }
 }
 
 /// Changes datagrams from and to one node. `change` gets the sender's index, and whether the datagram is for that node.
@@ -88,15 +97,17 @@ pub fn suspects_everybody(world: &mut World) {
 /// Voters that receive no reply to their probes, and count that as evidence against a healthy node.
 pub fn hears_no_answer(world: &mut World) {
     let config = world.config.clone();
-    world.tamper = Some(forge(&config, |_, frame, _| match &mut frame.head {
-        Head::Pong { .. } => frame.head = Head::Who,
-        Head::Quorum(envelope) => match &mut envelope.message {
-            Message::Answer { opinion, .. } | Message::Testimony { opinion, .. } => {
+    world.tamper = Some(forge(&config, |_, frame, items| {
+        if let Head::Pong { .. } = frame.head {
+            frame.head = Head::Who;
+            // Any datagram from a member would show that it runs.
+            frame.from.0 = !frame.from.0;
+        }
+        for_each_message(frame, items, |message| {
+            if let Message::Answer { opinion, .. } | Message::Testimony { opinion, .. } = message {
                 *opinion = Opinion::Suspect;
             }
-            _ => {}
-        },
-        _ => {}
+        });
     }));
 }
 

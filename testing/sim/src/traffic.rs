@@ -35,6 +35,8 @@ fn kind(head: &Head, items: &[Item]) -> &'static str {
         Head::Heartbeat(_) => "heartbeats",
         Head::Ping { .. } | Head::Pong { .. } | Head::Probe { .. } | Head::Alive { .. } => "probes",
         Head::Delta if items.iter().all(|item| matches!(item, Item::Opinions(_))) => "opinions",
+        Head::Delta if matches!(items, [Item::More(More::FailureReports(_))]) => "failure reports",
+        Head::Delta if matches!(items, [Item::More(More::ProbeRefused(_))]) => "probes",
         Head::Delta | Head::Summary { .. } | Head::Versions { .. } | Head::Want => "anti-entropy",
         Head::Quorum(envelope) => match envelope.message {
             Message::Inquire { .. } | Message::Testimony { .. } => "observer polls",

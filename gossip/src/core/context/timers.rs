@@ -18,10 +18,14 @@ pub(crate) enum Timer {
     Heartbeats = 5,
     /// When to send pending suspicion broadcasts.
     Suspicions = 6,
+    /// When to forward failure reports.
+    Reports = 7,
+    /// When a voter sends the next probes of its sweep.
+    Sweep = 8,
 }
 
 impl Timer {
-    const ALL: [Self; 7] = [
+    const ALL: [Self; 9] = [
         Self::Tick,
         Self::Detection,
         Self::Join,
@@ -29,6 +33,8 @@ impl Timer {
         Self::Quorum,
         Self::Heartbeats,
         Self::Suspicions,
+        Self::Reports,
+        Self::Sweep,
     ];
 }
 

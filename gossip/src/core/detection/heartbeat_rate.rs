@@ -30,6 +30,10 @@ impl HeartbeatRate {
         self.full_rate_until = seq + FULL_RATE_INTERVALS;
     }
 
+    pub(super) fn end_full_rate(&mut self) {
+        self.full_rate_until = 0;
+    }
+
     /// Whether to send heartbeat `seq`, if this node may skip `spares` in a row. An `urgent` one is always sent and shifts no other.
     pub(super) fn sends(&mut self, seq: u64, wall_offset: u8, spares: Option<u8>, urgent: bool) -> bool {
         let spares = spares.filter(|_| !self.vouchers);

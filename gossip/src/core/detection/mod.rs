@@ -23,7 +23,7 @@ mod refusals;
 mod retired_peers;
 mod suspicion;
 mod suspicion_broadcast;
-mod sweep;
+pub(crate) mod sweep;
 
 use std::collections::VecDeque;
 use std::net::SocketAddr;
@@ -68,6 +68,8 @@ pub(crate) struct Detection {
     relayed: RelayedProbes,
     retired: Retired,
     sweep: Sweep,
+    /// Whether a mass failure is under way.
+    pub(crate) mass_failure: bool,
     suspicions: SuspicionBroadcast,
     /// The heartbeat number at the last call of [`assign_rates`](Self::assign_rates).
     rates_seq: u64,
@@ -108,17 +110,21 @@ impl Detection {
         if let Some(turn) = self.schedule.take_turn(cx.now.into(), interval) {
             let (seq, skips_max) = (self.schedule.seq(), cx.config.heartbeats_spared());
             // Some neighbour must expect a heartbeat in every interval, or a crash would be detected later.
-            let few = self.trusted().count() < 2 * usize::from(skips_max);
+            // That is given up during a mass failure, when the full rate would be a large part of the traffic.
+            let few = self.trusted().count() < if self.mass_failure { 1 } else { 2 } * usize::from(skips_max);
             // Most guests have only sent or answered a join request. One that regards this node as a neighbour soon sends heartbeats.
             let waits = |peer: &Peer| peer.neighbour || peer.heard.is_some() || seq <= peer.added_at_seq + 1;
             for peer in self.peers.iter_mut().filter(|peer| peer.turn == turn && waits(peer)) {
-                if few || peer.opinion != Opinion::Trust || peer.probe.is_some() {
+                if peer.agreed && !few {
+                    peer.rate.end_full_rate();
+                } else if few || peer.opinion != Opinion::Trust || peer.probe.is_some() {
                     peer.rate.use_full_rate(seq);
                 }
                 let same_interval = skips_max > 0 && peer.detector.interval() == interval;
                 // If the peer's process has ended, this heartbeat is refused. A probe would wait until lateness is unusual.
                 let overdue = cx.config.icmp
-                    && peer.opinion == Opinion::Trust
+                    && peer.stated_opinion() == Opinion::Trust
+                    && !peer.reported
                     && cx.now.boot >= peer.silent_for(interval + interval / 50);
                 if peer.rate.sends(
                     seq,

@@ -77,9 +77,8 @@ impl Detection {
         }
     }
 
-    /// Records a pong, for the sweep and for name conflicts.
+    /// Records a pong, for name conflicts.
     pub(crate) fn on_pong(&mut self, instance: InstanceId, now: Duration) {
-        self.on_sweep_reply(instance);
         if let Some(probe) = self.name_probes.0.iter_mut().find(|probe| probe.instance == instance) {
             (probe.since, probe.answered) = (now, true);
         }

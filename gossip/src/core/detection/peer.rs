@@ -58,6 +58,12 @@ pub(crate) struct Peer {
     pub(crate) epoch: Option<Epoch>,
     /// The newest view that the peer has sent to this node. The peer may not have stored it yet.
     pub(crate) offered: Option<Epoch>,
+    /// Until when the peer gets the views that are not flooded.
+    pub(crate) child_until: Duration,
+    /// Whether some observer has reported the peer during a mass failure. Its relays have failed, so this node asks none.
+    pub(crate) reported: bool,
+    /// Whether two have. The peer then gets no updates, and heartbeats at the reduced rate.
+    pub(crate) agreed: bool,
     pub(crate) rtt: Option<Duration>,
     pub(crate) added_at: Duration,
     /// The opinion that follows from heartbeats and silence alone. It is all that the quorum sees.
@@ -120,6 +126,9 @@ impl Peer {
             restored: None,
             epoch: None,
             offered: None,
+            child_until: Duration::ZERO,
+            reported: false,
+            agreed: false,
             rtt: None,
             added_at: now,
             opinion: Opinion::Unsure,

@@ -48,6 +48,11 @@ pub(super) fn missed_at(peer: &Peer, interval: Duration) -> Duration {
     peer.silent_for(interval + between_looks(interval))
 }
 
+/// No peer is suspected after a shorter silence: its heartbeat is [missed](missed_at), and so are the replies to some probes.
+pub(super) fn shortest_silence(interval: Duration) -> Duration {
+    interval + (1 + ROUNDS_MIN) * between_looks(interval)
+}
+
 /// How soon a relay normally replies. Both the relay and the target may leave the datagram unread for a while.
 pub(super) fn relay_timeout(peer: &Peer, interval: Duration) -> Duration {
     let rtt = peer.rtt.unwrap_or_default();
@@ -63,9 +68,9 @@ impl Detection {
         let (peers, evidence) = (self.peers.len(), self.loss.relay_evidence());
         let peer = self.peers.at(at);
         let wait = relay_timeout(peer, interval);
-        // While the neighbour is trusted, the reply is urgent.
+        // While the neighbour is trusted, the reply is urgent, unless two other observers have probed it in vain.
         let gap = match peer.opinion {
-            Opinion::Trust => reply_timeout(peer, interval),
+            Opinion::Trust if !peer.agreed => reply_timeout(peer, interval),
             _ => REPROBE_INTERVALS * interval,
         };
         let probe = peer.probe.get_or_insert_default();
@@ -80,7 +85,7 @@ impl Detection {
             return look_at(probe, now + gap);
         }
         let nonce = probe.start_round(now, fresh);
-        let indirect = indirect && probe.relays_due(wait).is_none();
+        let indirect = indirect && !peer.reported && probe.relays_due(wait).is_none();
         peer.detector.on_probe_sent(now);
         let (addr, instance, target) = (peer.addr, peer.instance, peer.key);
         cx.counters.probes += 1;

@@ -32,7 +32,7 @@ pub(super) struct Checks {
 /// The address and tag of a node that is asked to probe.
 type Relay = (SocketAddr, Tag);
 
-/// ProbeKind to probe, and why.
+/// Whom to probe, and why.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Target {
     pub(crate) key: Key,
@@ -98,7 +98,7 @@ impl Detection {
         let Check { target, nonce, rounds, .. } = *check;
         cx.counters.probes += 1;
         cx.send(target.addr, target.instance.tag(), &Head::Ping { nonce, origin: cx.key }, &[]);
-        if rounds == 1 {
+        if rounds == 1 || self.neighbour(key).is_some_and(|peer| peer.agreed) {
             return;
         }
         // The observers' checks are the first opinion, and ask every peer in the course of their rounds.
@@ -187,10 +187,12 @@ impl Detection {
             .filter(move |peer| peer.neighbour && peer.is_silent(now, silence) && is_doubtful(peer))
     }
 
-    /// Whether at least half of the neighbours have left two rounds of probes unanswered.
+    /// Whether two thirds of the neighbours are reported by two observers, or have left two rounds of probes unanswered.
     pub(crate) fn sees_mass_failure(&self) -> bool {
         let neighbours = || self.peers.iter().filter(|peer| peer.neighbour);
-        let lost = |peer: &&Peer| self.checks.open.get(&peer.key).is_some_and(|check| check.rounds > 2);
-        !self.checks.open.is_empty() && 2 * neighbours().filter(lost).count() >= neighbours().count().max(1)
+        let lost = |peer: &&Peer| {
+            peer.agreed || self.checks.open.get(&peer.key).is_some_and(|check| check.rounds > 2)
+        };
+        3 * neighbours().filter(lost).count() >= 2 * neighbours().count().max(1)
     }
 }

@@ -78,7 +78,7 @@ impl Detection {
     pub(super) fn start_check(&mut self, cx: &mut Context, at: usize) {
         let (now, peers) = (cx.now.boot, self.peers.len());
         let peer = self.peers.at(at);
-        let wanted = cx.config.icmp && peer.refusals.check.is_none() && is_checked(peer, now);
+        let wanted = cx.config.icmp && !peer.agreed && peer.refusals.check.is_none() && is_checked(peer, now);
         if !wanted || !self.budget.try_spend(ProbeKind::Direct, peers) {
             return;
         }
@@ -89,7 +89,9 @@ impl Detection {
         cx.counters.probes += 1;
         cx.send(addr, instance.tag(), &Head::Ping { nonce, origin: cx.key }, &[]);
         let reports = |relay: &Peer| relay.reads >= Minor::REFUSALS && relay.refusals.check.is_none();
-        let (relays, _) = self.pick_relays(cx, instance, reports);
+        // The relays of the observer that reported the peer have been refused already.
+        let relays =
+            if self.peers.at(at).reported { Vec::new() } else { self.pick_relays(cx, instance, reports).0 };
         let (needs_relay, mut pending) = (!relays.is_empty(), Vec::new());
         for (addr, relay, reads) in relays {
             if self.budget.try_spend(ProbeKind::Indirect, peers) {

@@ -9,7 +9,7 @@ use std::time::Duration;
 use super::local_health::between_looks;
 use super::peer::Peer;
 use super::probe_state::Probe;
-use super::probing::{ROUNDS_MIN, first_probe_at, missed_at, reply_timeout};
+use super::probing::{ROUNDS_MIN, first_probe_at, missed_at, reply_timeout, shortest_silence};
 use super::{Detection, OpinionChange};
 use crate::core::context::Context;
 use crate::core::context::timers::Timer;
@@ -129,13 +129,15 @@ impl Detection {
             (None, _) => {
                 peer.silent_for(MIN_HALF_INTERVALS * interval / 2 + peer.rate.skips_max() * interval)
             }
+            // The relays of another observer have failed already.
+            (Some(since), _) if peer.reported => since + ROUNDS_MIN * round,
             // If only the link is bad, a relay will still reach the peer.
             (Some(_), Some(false)) => again.max(now + Duration::from_nanos(1)),
             (Some(since), Some(true)) => since + ROUNDS_MIN * round,
             (Some(since), None) => (since + ROUNDS_MIN * round).max(again),
         };
         // Whatever other observers report, the heartbeat must be late here too. A local pause may have been too short to notice.
-        let silent = missed_at(peer, interval) + ROUNDS_MIN * between_looks(interval);
+        let silent = peer.silent_for(shortest_silence(interval));
         let earliest = earliest.max(silent).max(peer.next_due() + allowance);
         let at_threshold = peer.detector.deadline(threshold).min(peer.detector.unheard_at(threshold));
         let due = at_threshold.max(earliest).min(overdue);
@@ -172,7 +174,8 @@ impl Detection {
         }
         let is_late = |p: &Peer| p.neighbour && !p.is_pausing(now) && now >= missed_at(p, interval);
         let waits = now < allowed_until && self.trusted().any(|p| p.instance != instance && is_late(p));
-        (!waits).then_some(Opinion::Suspect)
+        // During a mass failure, other late neighbours are to be expected.
+        (!waits || self.mass_failure).then_some(Opinion::Suspect)
     }
 
     /// Whether all neighbours have been silent `since` then, so that this node may be cut off itself. One or two are too few to tell.

@@ -51,9 +51,10 @@ impl Detection {
         }
     }
 
-    pub(crate) fn flush_suspicions(&mut self, cx: &mut Context) {
+    /// Sends the queued suspicions, or drops them if failure reports have `replaced` them.
+    pub(crate) fn flush_suspicions(&mut self, cx: &mut Context, replaced: bool) {
         let waiting = std::mem::take(&mut self.suspicions.waiting);
-        if !self.budget.may_broadcast() {
+        if replaced || !self.budget.may_broadcast() {
             return;
         }
         self.suspicions.not_before = cx.now.boot + between_looks(cx.config.interval) / 4;

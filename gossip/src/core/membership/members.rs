@@ -2,6 +2,8 @@
 //!
 //! Only the owner's incarnation and version decide which record is newer. The effects of a change are in `merge`.
 
+mod opinions;
+
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -9,14 +11,14 @@ use std::time::Duration;
 
 use super::digest::Digest;
 use super::dirty_set::DirtySet;
+use super::failure_reports::FailureReports;
 use super::slot::Slot;
 use super::table::Table;
 use super::trie::Trie;
 use super::unreachable::Unreachable;
 use crate::core::types::identity::{BootId, Incarnation, InstanceId, Key};
-use crate::core::types::opinion::{Doubt, Opinion, Opinions};
 use crate::core::types::record::{Record, Status};
-use crate::wire::Minor;
+use crate::wire::{Minor, Tag};
 
 /// The members of the cluster, including this node. Methods cover only reachable members unless they say otherwise.
 #[derive(Debug, Clone)]
@@ -36,7 +38,11 @@ pub(crate) struct Members {
     doubted: BTreeSet<Key>,
     /// Members whose incarnation has changed, or the doubts about them.
     pub(crate) dirty: DirtySet,
+    pub(crate) reports: FailureReports,
     digest: Digest,
+    /// Added to `digest`, this takes the void opinions out of it. The shares are those of their observers.
+    void: Digest,
+    void_shares: BTreeMap<Key, u64>,
     max: usize,
 }
 
@@ -86,7 +92,10 @@ impl Members {
             doubters: BTreeSet::new(),
             doubted: BTreeSet::new(),
             dirty: DirtySet::default(),
+            reports: FailureReports::default(),
             digest: Digest::default(),
+            void: Digest::default(),
+            void_shares: BTreeMap::new(),
             max,
         }
     }
@@ -164,6 +173,7 @@ impl Members {
                     self.digest.remove(key, slot.hash(key));
                     slot.record = record;
                     self.digest.add(key, slot.hash(key));
+                    self.update_void(key);
                 }
                 None => self.unreachable.update(key, |slot| slot.record = record),
             }
@@ -231,6 +241,7 @@ impl Members {
     pub(crate) fn remove(&mut self, key: Key) -> Option<Arc<Record>> {
         let slot = self.take(key).or_else(|| self.unreachable.remove(key))?;
         self.instances.remove(slot.record.identity.instance_id().0);
+        self.reports.remove(key);
         Some(slot.record)
     }
 
@@ -249,146 +260,23 @@ impl Members {
         }
     }
 
-    /// Merges a set of opinions if it is newer and from the observer's current incarnation. Returns `None` if it is
-    /// rejected, and otherwise the set that it replaces, if any.
-    pub(crate) fn learn_opinions(&mut self, set: &Arc<Opinions>) -> Option<Option<Arc<Opinions>>> {
-        let key = set.observer;
-        if self.unreachable.slot(key).is_some_and(|slot| slot.lacks(set)) {
-            // They are stored for anti-entropy with legacy members, and do not count.
-            self.unreachable.update(key, |slot| slot.opinions = Some(set.clone()));
-        }
-        let slot = self.slots.get_mut(key.0).filter(|slot| slot.lacks(set))?;
-        self.digest.remove(key, slot.hash(key));
-        let before = slot.opinions.replace(set.clone());
-        self.digest.add(key, slot.hash(key));
-        self.recount_after(key, before.as_ref(), Some(set));
-        Some(before)
-    }
-
-    fn recount_after(
-        &mut self,
-        observer: Key,
-        before: Option<&Arc<Opinions>>,
-        after: Option<&Arc<Opinions>>,
-    ) {
-        // Skip unchanged doubts: in a mass failure, each set mostly repeats the previous one.
-        let is_in = |set: Option<&Arc<Opinions>>, doubt: &Doubt| {
-            set.and_then(|set| set.of(doubt.target)).is_some_and(|same| same.counts_like(doubt))
-        };
-        for doubt in before.iter().flat_map(|o| o.doubts.iter()).filter(|doubt| !is_in(after, doubt)) {
-            self.count(doubt, |n| n.saturating_sub(1));
-        }
-        for doubt in after.iter().flat_map(|o| o.doubts.iter()).filter(|doubt| !is_in(before, doubt)) {
-            self.count(doubt, |n| n.saturating_add(1));
-        }
-        if after.is_some_and(|o| o.doubts.iter().next().is_some()) {
-            self.doubters.insert(observer);
-        } else {
-            self.doubters.remove(&observer);
-        }
-    }
-
-    /// Recounts the observers that doubt a member, since opinions may arrive before the record of their target.
-    fn recount(&mut self, key: Key) {
-        let Some(slot) = self.slots.get(key.0) else { return };
-        let incarnation = slot.record.identity.incarnation;
-        let published = self.doubters.iter().filter_map(|o| self.slots.get(o.0)?.opinions.as_ref()?.of(key));
-        let (mut doubters, mut accusers) = (0, 0);
-        for doubt in published.filter(|doubt| doubt.incarnation == incarnation) {
-            doubters += 1;
-            accusers += u16::from(doubt.opinion == Opinion::Suspect);
-        }
-        if let Some(slot) = self.slots.get_mut(key.0) {
-            (slot.suspected_by, slot.doubted_by) = (accusers, doubters);
-        }
-        self.dirty.note(key, self.max);
-        self.note_doubted(key, doubters);
-    }
-
-    /// Applies `change` to the counters of a doubt's target, if the doubt concerns its current incarnation.
-    fn count(&mut self, doubt: &Doubt, change: impl Fn(u16) -> u16) {
-        let slot = self.slots.get_mut(doubt.target.0);
-        let Some(slot) = slot.filter(|slot| slot.record.identity.incarnation == doubt.incarnation) else {
-            return;
-        };
-        self.dirty.note(doubt.target, self.max);
-        let before = slot.doubted_by;
-        slot.doubted_by = change(before);
-        if doubt.opinion == Opinion::Suspect {
-            slot.suspected_by = change(slot.suspected_by);
-        }
-        let doubters = slot.doubted_by;
-        if (before > 0) != (doubters > 0) {
-            self.note_doubted(doubt.target, doubters);
-        }
-    }
-
-    fn note_doubted(&mut self, key: Key, doubters: u16) {
-        if doubters > 0 {
-            self.doubted.insert(key);
-        } else {
-            self.doubted.remove(&key);
-        }
-    }
-
-    /// The doubt that an observer publishes about a member's current incarnation, if any.
-    pub(crate) fn doubt(&self, observer: Key, member: Key) -> Option<&Doubt> {
-        let doubt = self.slots.get(observer.0)?.opinions.as_ref()?.of(member)?;
-        let incarnation = self.listed(member)?.record.identity.incarnation;
-        (doubt.incarnation == incarnation).then_some(doubt)
-    }
-
-    /// Whether newly merged `opinions` contain the only suspicion of some member, and `before` did not contain it.
-    pub(crate) fn has_first_suspicion(&self, before: Option<&Opinions>, opinions: &Opinions) -> bool {
-        let repeated = |target| before.and_then(|before| before.of(target)).is_some_and(Doubt::is_suspicion);
-        let alone = |target: Key| self.slots.get(target.0).is_some_and(|slot| slot.suspected_by == 1);
-        let accused = opinions.doubts.iter().filter(|doubt| doubt.is_suspicion());
-        accused.into_iter().any(|doubt| alone(doubt.target) && !repeated(doubt.target))
-    }
-
-    /// All published doubts about a member's current incarnation. Linear in the number of members that publish doubts.
-    pub(crate) fn doubts_about(&self, member: Key) -> impl Iterator<Item = (Key, &Doubt)> {
-        self.doubters.iter().filter_map(move |&observer| Some((observer, self.doubt(observer, member)?)))
-    }
-
-    /// The members whose current incarnation some observer doubts, in key order.
-    pub(crate) fn doubt_targets(&self) -> impl ExactSizeIterator<Item = Key> {
-        self.doubted.iter().copied()
-    }
-
-    /// The members whose current incarnation at least `by_at_least` observers doubt, in key order.
-    pub(crate) fn doubted(&self, by_at_least: usize) -> Vec<Key> {
-        let tally = self.tally(|_| true, |_| true).into_iter();
-        tally.filter(|&(key, by)| by >= by_at_least && self.of(key).is_some()).map(|(key, _)| key).collect()
-    }
-
-    /// For each member, how many `counted` observers suspect its current incarnation. Zero counts are omitted.
-    pub(crate) fn suspicion_counts(&self, counted: impl Fn(Key) -> bool) -> BTreeMap<Key, usize> {
-        self.tally(counted, |doubt| doubt.opinion == Opinion::Suspect)
-    }
-
-    /// Counts published doubts by target, in one pass over all of them.
-    fn tally(&self, by: impl Fn(Key) -> bool, wanted: impl Fn(&Doubt) -> bool) -> BTreeMap<Key, usize> {
-        let mut tally: BTreeMap<Key, usize> = BTreeMap::new();
-        let observers = self.doubters.iter().filter(|&&observer| by(observer));
-        let published = observers.filter_map(|observer| self.slots.get(observer.0)?.opinions.as_ref());
-        for doubt in published.flat_map(|opinions| opinions.doubts.iter()).filter(|doubt| wanted(doubt)) {
-            let known = self.listed(doubt.target).map(|slot| slot.record.identity.incarnation);
-            if known == Some(doubt.incarnation) {
-                *tally.entry(doubt.target).or_default() += 1;
-            }
-        }
-        tally
-    }
-
     pub(crate) fn by_instance(&self, instance: InstanceId) -> Option<Key> {
         self.instances.get(instance.0).copied()
     }
 
+    /// The member whose instance id has this upper half, unless several have.
+    pub(crate) fn by_tag(&self, tag: Tag) -> Option<Key> {
+        let first = u64::from(tag.0) << 32;
+        let mut found = self.instances.range(first..=first | u64::from(u32::MAX));
+        found.next().map(|(_, key)| *key).filter(|_| found.next().is_none())
+    }
+
     /// The part of the table that anti-entropy compares with a peer of this minor version.
     pub(crate) fn table_for(&self, reads: Minor) -> Table<'_> {
-        let unreachable = (reads < Minor::REACHABILITY).then(|| self.unreachable.table());
-        Table::new((&self.slots, &self.digest), unreachable)
+        match reads < Minor::REACHABILITY {
+            true => Table::legacy((&self.slots, &self.digest), self.unreachable.table()),
+            false => Table::new((&self.slots, &self.digest), &self.void),
+        }
     }
 }
 
@@ -431,6 +319,7 @@ impl Members {
     pub(super) fn forget(&mut self, key: Key) -> Option<Arc<Record>> {
         let record = self.unreachable.forget(key, self.max)?;
         self.instances.remove(record.identity.instance_id().0);
+        self.reports.remove(key);
         Some(record)
     }
 
@@ -457,6 +346,9 @@ impl Members {
         self.doubted.remove(&key);
         self.dirty.note(key, self.max);
         self.recount_after(key, slot.opinions.as_ref(), None);
+        if slot.doubted_by > 0 {
+            self.update_void_about(key);
+        }
         Some(slot)
     }
 }

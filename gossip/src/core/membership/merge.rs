@@ -66,7 +66,7 @@ impl Membership {
     }
 
     /// Merges another observer's opinions if they are newer, reports the changes, and queues them for dissemination if
-    /// `forward` is set. Returns whether they contain the first suspicion of some member.
+    /// `forward` is set. Returns whether they are to be broadcast.
     pub(crate) fn learn_opinions(
         &mut self,
         cx: &mut Context,
@@ -75,7 +75,7 @@ impl Membership {
     ) -> bool {
         let Some(before) = self.members.learn_opinions(opinions) else { return false };
         self.changed(cx);
-        if forward {
+        if forward && !self.mass_failure.is_active() {
             let (key, stamp) = (opinions.observer, opinions.stamp());
             self.updates.push(Topic { key, kind: Kind::Opinions, stamp });
         }
@@ -87,11 +87,17 @@ impl Membership {
             self.report_opinion(cx, before.as_deref(), opinions, target);
             self.report_reason(cx, before.as_deref(), opinions, target);
         }
-        self.members.has_first_suspicion(before.as_deref(), opinions)
+        self.is_for_broadcast(cx, before.as_deref(), opinions)
     }
 
     /// Reports another observer's new reason, other than silence, to suspect one target.
-    fn report_reason(&self, cx: &mut Context, before: Option<&Opinions>, after: &Opinions, target: Key) {
+    pub(super) fn report_reason(
+        &self,
+        cx: &mut Context,
+        before: Option<&Opinions>,
+        after: &Opinions,
+        target: Key,
+    ) {
         let of = |set: &Opinions| {
             set.of(target).filter(|d| d.is_suspicion()).map(|d| (d.incarnation, d.level.reason()))
         };
@@ -106,11 +112,20 @@ impl Membership {
     }
 
     /// Reports a change in another observer's opinion of one target.
-    fn report_opinion(&self, cx: &mut Context, before: Option<&Opinions>, after: &Opinions, target: Key) {
+    pub(super) fn report_opinion(
+        &self,
+        cx: &mut Context,
+        before: Option<&Opinions>,
+        after: &Opinions,
+        target: Key,
+    ) {
         let before = before.and_then(|set| set.of(target));
         let after_doubt = after.of(target);
         let summary = |doubt: Option<&Doubt>| doubt.map(|d| (d.incarnation, d.opinion));
-        let (Some(subject), true) = (self.members.of(target), summary(before) != summary(after_doubt)) else {
+        // A doubt about an unreachable member is no news, but its withdrawal is.
+        let subject =
+            if after_doubt.is_some() { self.members.of(target) } else { self.members.listed(target) };
+        let (Some(subject), true) = (subject, summary(before) != summary(after_doubt)) else {
             return;
         };
         let Some(observer) = self.members.of(after.observer) else { return };

@@ -7,7 +7,9 @@ pub(crate) mod anti_entropy;
 pub(crate) mod broadcast;
 mod digest;
 pub(crate) mod dirty_set;
+mod failure_reports;
 pub(crate) mod join;
+pub(crate) mod mass_failure;
 pub(crate) mod members;
 mod merge;
 mod name_conflicts;
@@ -26,6 +28,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use self::anti_entropy::AntiEntropy;
+use self::mass_failure::MassFailure;
 use self::members::{Members, Merged};
 use self::retransmit_queue::{Kind, Topic, UpdateQueue};
 use self::rings::Rings;
@@ -46,6 +49,7 @@ pub(crate) struct Membership {
     rings: Rings,
     pub(crate) updates: UpdateQueue,
     pub(crate) anti_entropy: AntiEntropy,
+    pub(crate) mass_failure: MassFailure,
     pub(crate) rollbacks: Rollbacks,
     /// Previous incarnations of restarted nodes, until a view has their tombstones.
     pub(crate) superseded: Vec<Subject>,
@@ -68,6 +72,7 @@ impl Membership {
             rings: Rings::new(cx.config.cluster.hash, cx.config.rings, cx.key),
             updates: UpdateQueue::new(2 * cx.config.members_max),
             anti_entropy: AntiEntropy::default(),
+            mass_failure: MassFailure::default(),
             rollbacks: Rollbacks::default(),
             superseded: Vec::new(),
             voter_addrs: VoterAddrs::default(),
@@ -94,12 +99,12 @@ impl Membership {
         self.changed(cx);
     }
 
-    /// Publishes this node's own opinions. Returns whether they contain the first suspicion of some member.
+    /// Publishes this node's own opinions. Returns whether they are to be broadcast.
     pub(crate) fn publish(&mut self, cx: &mut Context, opinions: &Arc<Opinions>) -> bool {
         let before = self.members.learn_opinions(opinions).flatten();
-        self.updates.push(Topic { key: self.own, kind: Kind::Opinions, stamp: opinions.stamp() });
+        self.spread_own(cx, before.as_deref(), opinions);
         self.changed(cx);
-        self.members.has_first_suspicion(before.as_deref(), opinions)
+        self.is_for_broadcast(cx, before.as_deref(), opinions)
     }
 
     pub(crate) fn own_opinions(&self) -> Option<Arc<Opinions>> {
@@ -147,6 +152,14 @@ impl Membership {
             self.members.keys().filter(|&key| key != target).collect()
         } else {
             self.rings.neighbours_of(target, self.members.keys())
+        }
+    }
+
+    /// The observers of several members, at less than the cost of asking for each.
+    pub(crate) fn observers_of_each(&self, targets: &[Key]) -> Vec<Vec<Key>> {
+        match targets.len() < 16 || self.is_full_mesh() {
+            true => targets.iter().map(|target| self.observers_of(*target)).collect(),
+            false => self.rings.neighbours_of_each(targets, &self.members.keys()),
         }
     }
 

@@ -25,6 +25,9 @@ impl Membership {
         let moved = self.members.mark_reachable(key);
         if moved {
             self.rings.add(key);
+            if self.members.reports.of(key).is_some() {
+                self.refute_reports(cx, key);
+            }
             self.report_reach(cx, key, Reach::Reachable);
         }
         moved
@@ -63,7 +66,10 @@ impl Membership {
             Reach::Reachable => Event::Reachable { id, incarnation },
             _ => Event::Unreachable { id, incarnation },
         });
-        self.updates.push(Topic { key, kind: Kind::Reach(reach), stamp: (incarnation, Version::FIRST) });
+        // Every node draws the same conclusion from two failure reports. They are refuted when the member is reachable again.
+        if !self.members.reports.is_agreed(key) {
+            self.updates.push(Topic { key, kind: Kind::Reach(reach), stamp: (incarnation, Version::FIRST) });
+        }
         self.changed(cx);
     }
 }

@@ -71,6 +71,12 @@ impl UpdateQueue {
         self.insert(0, topic);
     }
 
+    /// Drops all queued opinions.
+    pub(super) fn drop_opinions(&mut self) {
+        self.by_transmits.iter_mut().for_each(|topics| topics.retain(|topic| topic.kind != Kind::Opinions));
+        self.len = self.by_transmits.iter().map(VecDeque::len).sum();
+    }
+
     fn insert(&mut self, transmits: usize, topic: Topic) {
         if self.by_transmits.len() <= transmits {
             self.by_transmits.resize_with(transmits + 1, VecDeque::new);

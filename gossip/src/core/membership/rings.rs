@@ -88,6 +88,28 @@ impl Rings {
         }
         Self { rings: seen_from }.neighbours()
     }
+
+    /// The same for several of the `members`, by sorting each ring once.
+    pub(crate) fn neighbours_of_each(
+        &self,
+        keys: &[Key],
+        members: &(impl Iterator<Item = Key> + Clone),
+    ) -> Vec<Vec<Key>> {
+        let mut all = vec![Vec::new(); keys.len()];
+        for Ring { seed, .. } in &self.rings {
+            let mut ring: Vec<(u64, Key)> = members.clone().map(|key| (position(*seed, key), key)).collect();
+            ring.sort_unstable();
+            for (key, neighbours) in keys.iter().zip(&mut all) {
+                let Ok(at) = ring.binary_search(&(position(*seed, *key), *key)) else { continue };
+                neighbours.extend([at + 1, at + ring.len() - 1].map(|near| ring[near % ring.len()].1));
+            }
+        }
+        for neighbours in &mut all {
+            neighbours.sort_unstable();
+            neighbours.dedup();
+        }
+        all
+    }
 }
 
 #[cfg(test)]
@@ -133,5 +155,7 @@ mod tests {
         let all = keys(100);
         let rings = rings_of(all[0], &all);
         assert_eq!(rings.neighbours_of(all[9], all.iter().copied()), rings_of(all[9], &all).neighbours());
+        let each: Vec<Vec<Key>> = all.iter().map(|key| rings_of(*key, &all).neighbours()).collect();
+        assert_eq!(rings.neighbours_of_each(&all, &all.iter().copied()), each);
     }
 }

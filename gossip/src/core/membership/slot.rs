@@ -36,8 +36,15 @@ impl Slot {
     }
 
     pub(super) fn hash(&self, key: Key) -> u64 {
+        self.hash_with(key, self.opinions.as_ref().map_or(0, |o| o.version.get()))
+    }
+
+    pub(super) fn hash_without_opinions(&self, key: Key) -> u64 {
+        self.hash_with(key, 0)
+    }
+
+    fn hash_with(&self, key: Key, opinions: u64) -> u64 {
         let (incarnation, version) = self.record.stamp();
-        let opinions = self.opinions.as_ref().map_or(0, |o| o.version.get());
         hash::words(&[key.0, incarnation.get(), version.get(), opinions])
     }
 

@@ -1,7 +1,8 @@
 //! The part of the member table that anti-entropy compares with one peer.
 //!
 //! It omits unreachable members, so that crashed members cost no traffic and a new node never learns of them. It
-//! includes them for a peer below wire minor version 2, which keeps all members in its digest.
+//! includes them for a peer below wire minor version 2, which keeps all members in its digest. Only such a peer compares
+//! the versions of void opinions.
 
 use super::digest::Digest;
 use super::slot::Slot;
@@ -14,16 +15,23 @@ pub(super) type Part<'a> = (&'a Trie<Slot>, &'a Digest);
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Table<'a> {
     reachable: Part<'a>,
-    unreachable: Option<Part<'a>>,
+    unreachable: Option<&'a Trie<Slot>>,
+    /// What is added to the digest of the reachable members.
+    addend: &'a Digest,
 }
 
 impl<'a> Table<'a> {
-    pub(super) fn new(reachable: Part<'a>, unreachable: Option<Part<'a>>) -> Self {
-        Self { reachable, unreachable }
+    /// `void` takes the void opinions out of the digest.
+    pub(super) fn new(reachable: Part<'a>, void: &'a Digest) -> Self {
+        Self { reachable, unreachable: None, addend: void }
+    }
+
+    pub(super) fn legacy(reachable: Part<'a>, (unreachable, addend): Part<'a>) -> Self {
+        Self { reachable, unreachable: Some(unreachable), addend }
     }
 
     pub(crate) fn of(self, key: Key) -> Option<&'a Slot> {
-        self.reachable.0.get(key.0).or_else(|| self.unreachable?.0.get(key.0))
+        self.reachable.0.get(key.0).or_else(|| self.unreachable?.get(key.0))
     }
 
     /// The upper half of the root digest. [`Self::sums`] uses lower halves, so that collisions are independent.
@@ -37,13 +45,13 @@ impl<'a> Table<'a> {
     }
 
     fn add_up(self, sum: impl Fn(&Digest) -> u64) -> u64 {
-        sum(self.reachable.1).wrapping_add(self.unreachable.map_or(0, |(_, digest)| sum(digest)))
+        sum(self.reachable.1).wrapping_add(sum(self.addend))
     }
 
     /// The members in a range of keys, in order.
     pub(super) fn range(self, first: Key, last: Key) -> impl Iterator<Item = (Key, &'a Slot)> {
-        let within = move |(slots, _): Part<'a>| slots.range(first.0..=last.0);
-        let mut reachable = within(self.reachable).peekable();
+        let within = move |slots: &'a Trie<Slot>| slots.range(first.0..=last.0);
+        let mut reachable = within(self.reachable.0).peekable();
         let mut unreachable = self.unreachable.into_iter().flat_map(within).peekable();
         std::iter::from_fn(move || {
             let next = reachable.peek().map(|(key, _)| *key);

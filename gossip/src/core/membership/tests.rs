@@ -156,3 +156,41 @@ fn exchange(from: &mut (Context, Membership), to: &mut (Context, Membership)) ->
     }
     sent.len()
 }
+
+#[test]
+fn opinions_about_a_removed_member_count_only_in_the_digest_for_earlier_releases() {
+    let [(mut cx, mut informed), (_, mut ignorant)] =
+        [0, 0].map(|number| node(number, &Config::builder("members")));
+    for number in 1..4 {
+        informed.learn(&mut cx, None, &record(number));
+        ignorant.learn(&mut cx, None, &record(number));
+    }
+    let (target, incarnation) = (identity(3).id.key(), Incarnation::FIRST);
+    let doubts =
+        Doubts::sorted(vec![Doubt { target, incarnation, opinion: Opinion::Suspect, level: Level::of(8.0) }]);
+    let opinions = Opinions { observer: identity(2).id.key(), incarnation, version: Version::FIRST, doubts };
+    informed.learn_opinions(&mut cx, &Arc::new(opinions), false);
+    let agree = |one: &Membership, other: &Membership| {
+        [Minor::OURS, Minor::MORE]
+            .map(|reads| one.members.table_for(reads).digest() == other.members.table_for(reads).digest())
+    };
+    assert_eq!(agree(&informed, &ignorant), [false, false]);
+
+    for membership in [&mut informed, &mut ignorant] {
+        membership.mark_unreachable(&mut cx, target, addr(3));
+    }
+    assert_eq!(agree(&informed, &ignorant), [true, false]);
+    for membership in [&mut informed, &mut ignorant] {
+        membership.mark_reachable(&mut cx, target);
+    }
+    assert_eq!(agree(&informed, &ignorant), [false, false]);
+    for membership in [&mut informed, &mut ignorant] {
+        membership.remove_ended(target, None);
+        membership.learn(
+            &mut cx,
+            None,
+            &Arc::new(Record { version: Version::FIRST.next(), ..Record::clone(&record(2)) }),
+        );
+    }
+    assert_eq!(agree(&informed, &ignorant), [true, false]);
+}

@@ -272,14 +272,14 @@ impl Node {
         Ok(())
     }
 
-    /// Requests this release's [cluster version](crate::View::level), if the cluster lacks it, without waiting for non-voters or for
+    /// Requests the highest [cluster version](crate::View::level) that all voters support, without waiting for non-voters or for
     /// [`raise_after`](crate::ConfigBuilder::raise_after). This rules out a downgrade to releases that do not support it. A
     /// [view](crate::Event::View) reports the change.
     ///
     /// # Errors
     ///
-    /// [`CommandError::Behind`] if a voter is outdated or absent (see [`level`](Self::level)). [`CommandError`] if the node has
-    /// stopped.
+    /// [`CommandError::Behind`] if a voter is absent or supports no higher version (see [`level`](Self::level)). [`CommandError`] if
+    /// the node has stopped.
     pub fn raise_level(&mut self, now: Now) -> Result<(), CommandError> {
         self.advance(now);
         self.check_running()?;
@@ -287,10 +287,8 @@ impl Node {
         if view.level() >= Minor::LEVEL {
             return Ok(());
         }
-        if !cluster_version::voters_support(&view, &self.membership, Minor::LEVEL) {
-            return Err(CommandError::Behind);
-        }
-        self.quorum.raise_cluster_version(Minor::LEVEL);
+        let version = cluster_version::supported_by_voters(&view, &self.membership);
+        self.quorum.raise_cluster_version(version.ok_or(CommandError::Behind)?);
         self.drain_quorum();
         Ok(())
     }

@@ -31,6 +31,10 @@ impl Node {
             // The datagram may be a replay, so the sender must answer a probe before it counts as reachable.
             self.check_rumour(key, frame.from);
         }
+        self.note_heard(frame.from);
+        if let Head::Alive { life, .. } = frame.head {
+            self.note_heard(life);
+        }
         let (cx, members) = (&mut self.cx, self.membership.members.table_for(frame.reads));
         // Anti-entropy runs only between peers.
         let peer = || self.detection.address(frame.from);
@@ -66,7 +70,7 @@ impl Node {
             Head::Delta => self.on_delta(from, frame, items),
             Head::Leave => self.on_leave(from, frame, items),
             Head::LeaveAck { version } => self.lifecycle.on_leave_ack(frame.from, *version),
-            Head::Quorum(envelope) => self.on_quorum(from, frame, envelope),
+            Head::Quorum(envelope) => self.on_quorum(from, frame, envelope, items),
         }
         self.publish_changed_opinions();
     }
@@ -132,6 +136,9 @@ impl Node {
             }
             if let Item::More(More::ProbeRefused(nonce)) = item {
                 self.detection.on_probe_refused(&mut self.cx, frame.from, *nonce);
+            }
+            if let Item::More(More::FailureReports(reports)) = item {
+                self.on_failure_reports((key, frame.from), reports);
             }
             let own = matches!(item, Item::Opinions(opinions) if opinions.observer == key);
             // Other nodes that list the member as unreachable have missed its leave too.

@@ -119,7 +119,10 @@ impl Node {
         }
         let since = *peer.differs_since.get_or_insert(self.cx.now.boot);
         let to = (peer.addr, peer.instance.tag());
-        let state = (self.seeds.ready, self.membership.updates.is_flood());
+        let state = (
+            self.seeds.ready,
+            self.membership.updates.is_flood() || self.membership.mass_failure.is_active(),
+        );
         self.membership.anti_entropy.on_difference(&mut self.cx, members, to, since, state);
     }
 

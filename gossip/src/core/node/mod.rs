@@ -1,6 +1,7 @@
 //! [`Node`]: its state, its inputs and its periodic work. It owns the core's components, and only it routes between them.
 
 mod auto_voters;
+mod batches;
 mod commands;
 mod datagrams;
 mod end_of_incarnation;
@@ -8,6 +9,7 @@ mod exits;
 pub(crate) mod handover;
 mod heartbeats;
 mod join;
+mod mass_failure;
 pub(crate) mod member;
 mod neighbours;
 mod next_holder;
@@ -19,6 +21,7 @@ mod refusals;
 mod state;
 mod store;
 mod transmit;
+mod view_tree;
 mod views;
 mod vouchers;
 
@@ -26,9 +29,11 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use self::auto_voters::AutoVoters;
+use self::batches::Batches;
 use self::observations::LocalObservations;
 use self::reachability::Retries;
 use self::store::StoreState;
+use self::view_tree::ViewTree;
 use super::context::Context;
 use super::quorum::{Durable, Quorum, Start};
 use super::register::Paxos;
@@ -50,7 +55,7 @@ use crate::core::types::metadata::Metadata;
 use crate::core::types::record::{Record, Status};
 use crate::core::types::time::{Moment, Now};
 use crate::core::view::View;
-use crate::wire::{self, Heartbeat, Item, Minor, More};
+use crate::wire::{self, Heartbeat, Item, More};
 
 /// What a node needs to start.
 #[derive(Debug, Clone)]
@@ -145,6 +150,8 @@ pub struct Node {
     upgrade: VersionUpgrade,
     own_address: OwnAddress,
     retries: Retries,
+    view_tree: ViewTree,
+    batches: Batches,
     clocks: Clocks,
     state: state::State,
     /// When a datagram other than a heartbeat was last sent or received.
@@ -196,6 +203,8 @@ impl Node {
             upgrade: VersionUpgrade::default(),
             own_address: OwnAddress::new(addr),
             retries: Retries::default(),
+            view_tree: ViewTree::default(),
+            batches: Batches::default(),
             clocks: Clocks::default(),
             state: state::State::default(),
             last_exchange: now.boot,
@@ -271,7 +280,11 @@ impl Node {
                     self.detection.on_timeout(&mut self.cx);
                     self.publish_opinions();
                 }
-                Timer::Suspicions => self.detection.flush_suspicions(&mut self.cx),
+                Timer::Suspicions => {
+                    self.detection.flush_suspicions(&mut self.cx, self.membership.mass_failure.is_active());
+                }
+                Timer::Reports => self.forward_failure_reports(),
+                Timer::Sweep => self.advance_sweep(),
                 Timer::Join => {
                     let absent = !self.absent_voters().is_empty();
                     self.seeds.contact(&mut self.cx, &self.membership, &self.detection, absent);
@@ -326,9 +339,9 @@ impl Node {
         self.update_clocks();
         self.tick_state();
         self.membership.members.forget_left(self.cx.now.boot, self.cx.config.left_kept);
-        if self.is_voter() && !self.membership.is_full_mesh() {
-            self.detection.sweep_members(&mut self.cx, &self.membership.members);
-        }
+        self.membership.review_mass_failure(&mut self.cx);
+        self.apply_failure_reports();
+        self.verify_failure_reports();
         if !self.membership.is_full_mesh() && !self.is_voter() && self.detection.lacks_neighbours() {
             self.quorum.poll_voters(self.detection.schedule.seq().wrapping_add(self.cx.instance.0));
         }
@@ -374,8 +387,10 @@ impl Node {
     fn update_cluster_version(&mut self, view: &View) {
         self.upgrade.report_outdated(&mut self.cx, view, &self.membership, &self.detection);
         let standing = self.quorum.standing();
-        if self.is_voter() && self.upgrade.is_due(&self.cx, view, &self.membership, standing) {
-            self.quorum.raise_cluster_version(Minor::LEVEL);
+        if self.is_voter()
+            && let Some(version) = self.upgrade.due(&self.cx, view, &self.membership, standing)
+        {
+            self.quorum.raise_cluster_version(version);
             self.drain_quorum();
         }
     }

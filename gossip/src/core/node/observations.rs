@@ -5,10 +5,12 @@ use std::time::Duration;
 use crate::core::context::Context;
 use crate::core::detection::Detection;
 use crate::core::detection::peer::Peer;
+use crate::core::detection::sweep::Finding;
 use crate::core::membership::Membership;
 use crate::core::quorum::{Sighting, Subject, Witness};
 use crate::core::types::identity::{Identity, Key, NodeId, StorageId};
 use crate::core::types::opinion::Opinion;
+use crate::core::types::record::Status;
 
 /// The components from which the observations come.
 pub(crate) struct LocalObservations<'a> {
@@ -25,7 +27,20 @@ const UNREACHABLE_SUSPECTS_MAX: usize = 128;
 impl LocalObservations<'_> {
     /// Since when a member has not replied to the probe sweep.
     fn absence(&self, key: Key) -> Option<Duration> {
-        self.detection.absent_since(key, self.cx.now.boot, self.cx.config.interval)
+        self.detection.absent_since(key)
+    }
+
+    /// What the probe sweep has observed of a member that is no neighbour. Only its observers know when an announced pause ends.
+    fn swept(&self, subject: &Subject) -> Option<Sighting> {
+        let (key, now) = (subject.id.key(), self.cx.now.boot);
+        let (opinion, heard) = match self.detection.finding(key, now, self.cx.config.interval)? {
+            Finding::Failed(silence) => (Opinion::Suspect, now.saturating_sub(silence)),
+            Finding::Undecided if self.membership.mass_failure.is_active() => (Opinion::Unsure, now),
+            Finding::Undecided => return None,
+        };
+        let record = &self.membership.members.of(key)?.record;
+        let applies = record.identity.incarnation == subject.incarnation && record.status == Status::Running;
+        applies.then_some(Sighting { opinion, heard, outlived: false, deaf: false, isolated: false })
     }
 
     /// The neighbour with this name, if it can be judged: it has been heard, or has announced a pause.
@@ -57,7 +72,7 @@ impl LocalObservations<'_> {
 
 impl Witness for LocalObservations<'_> {
     fn sight(&self, subject: &Subject) -> Option<Sighting> {
-        let peer = self.observed(&subject.id)?;
+        let Some(peer) = self.observed(&subject.id) else { return self.swept(subject) };
         if peer.incarnation < subject.incarnation {
             return None;
         }
@@ -89,7 +104,7 @@ impl Witness for LocalObservations<'_> {
         let others = self.membership.members.doubted((self.cx.config.rings / 2).max(2));
         let observed = |key: &Key| self.detection.peers.iter().any(|p| p.neighbour && p.key == *key);
         let others = others.into_iter().filter(|key| !observed(key) && *key != self.cx.identity.id.key());
-        let others = others.chain(self.detection.absent(self.cx.now.boot, self.cx.config.interval));
+        let others = others.chain(self.detection.absent());
         let unreachable = self.membership.members.unreachable().oldest_first().map(|mark| mark.key);
         let others = others.chain(unreachable.take(if self.judges_unreachable {
             UNREACHABLE_SUSPECTS_MAX

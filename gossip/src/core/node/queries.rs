@@ -60,7 +60,8 @@ impl Node {
     pub fn member(&self, id: &NodeId) -> Option<Member> {
         let key = id.key();
         let slot = self.membership.members.listed(key).filter(|slot| slot.record.identity.id == *id)?;
-        let accused = slot.suspected_by > 0 || self.membership.members.of(key).is_none();
+        let members = &self.membership.members;
+        let accused = slot.suspected_by > 0 || members.reports.of(key).is_some() || members.of(key).is_none();
         let accusers = if accused { self.credible_suspicions() } else { BTreeMap::new() };
         Some(self.member_of(key, slot, &accusers))
     }

@@ -9,7 +9,7 @@ use crate::core::events::event::{Event, Refusal};
 use crate::core::quorum::{Durable, Envelope, Message, Names, Output, Recipient, Standing, Voters};
 use crate::core::types::identity::{Identity, InstanceId, Key, NodeId, StorageId};
 use crate::core::types::time::Now;
-use crate::wire::{Frame, Head, Heartbeat, Minor, Tag};
+use crate::wire::{Frame, Head, Heartbeat, Item, Minor, More, Tag};
 
 /// The shortest time between two runs of the quorum's timer.
 const TIMER_GAP_MIN: Duration = Duration::from_millis(1);
@@ -37,7 +37,7 @@ impl Node {
         self.drain_quorum();
     }
 
-    pub(super) fn on_quorum(&mut self, from: SocketAddr, frame: &Frame, envelope: &Envelope) {
+    pub(super) fn on_quorum(&mut self, from: SocketAddr, frame: &Frame, envelope: &Envelope, items: &[Item]) {
         let addressed = frame.to == self.cx.instance.tag();
         // Ignore messages for an earlier incarnation. An unaddressed one may be a replay, which is harmless except for a request.
         let request = matches!(envelope.message, Message::Request { .. });
@@ -77,12 +77,18 @@ impl Node {
         if addressed {
             self.membership.voter_addrs.note(self.quorum.view().map(|view| &**view), envelope.from, from);
         }
-        if let Message::Decided { epoch, .. } = envelope.message
-            && let Some(peer) = self.detection.peers.by_instance(frame.from)
-        {
-            peer.offered = peer.offered.max(Some(epoch));
+        if let Some(at) = self.detection.peers.position(frame.from) {
+            self.note_view_message(at, &envelope.message);
         }
         self.deliver_quorum(sender, envelope);
+        if let [Item::More(More::Batch(batch))] = items {
+            for message in batch.messages.iter().cloned() {
+                self.deliver_quorum(
+                    sender,
+                    &Envelope { genesis: envelope.genesis, from: envelope.from, message },
+                );
+            }
+        }
         self.drain_quorum();
     }
 
@@ -112,6 +118,7 @@ impl Node {
                 }
             }
         }
+        self.send_batches();
         match self.quorum.poll_timeout() {
             // Everything that is due now has just been handled.
             Some(at) if !self.is_stopped() => {
@@ -139,7 +146,9 @@ impl Node {
                 None => return,
             },
         };
-        self.cx.send(addr, tag, &Head::Quorum(Box::new(envelope)), &[]);
+        if let Some(message) = self.batch((addr, tag), envelope.message) {
+            self.cx.send(addr, tag, &Head::Quorum(Box::new(Envelope { message, ..envelope })), &[]);
+        }
     }
 
     /// A voter's address as a member, or else its last known one. `None` also if it might take this cluster version for corruption.
@@ -188,7 +197,9 @@ impl Node {
         };
         peer.epoch = beat.epoch;
         let to = Recipient::Sender(from, peer.instance.tag());
-        self.quorum.handle_epoch(to, beat.epoch);
+        if !self.views_flow() {
+            self.quorum.handle_epoch(to, beat.epoch);
+        }
     }
 
     /// Warns a node of another cluster that has the name of a voter in this one (I5).

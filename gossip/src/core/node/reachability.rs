@@ -28,6 +28,8 @@ use crate::wire::{Head, Item, Minor, More, Reach, Reachability, Tag};
 
 /// A neighbour that is not trusted is checked after this much silence.
 const CHECK_AFTER_INTERVALS: u32 = 3;
+/// Without a majority, a member that two observers have reported is unreachable if no node refutes that for this long.
+const UNREFUTED_INTERVALS: u32 = 6;
 /// While a majority of the voters is available, they get a lease length and this much more to decide before a check starts.
 const VERDICT_TIMEOUT_INTERVALS: u32 = 300;
 /// How long an observer goes on publishing its doubt about an unreachable member.
@@ -59,6 +61,10 @@ impl Node {
         for target in failed {
             changed |= self.on_check_failed(target);
         }
+        for key in self.unrefuted() {
+            self.detection.give_up_on(&mut self.cx, key);
+            changed |= self.mark_unreachable(key);
+        }
         if changed {
             self.update_neighbours();
         }
@@ -78,6 +84,20 @@ impl Node {
         if self.detection.withdraw_doubts(is_wanted) {
             self.publish_opinions();
         }
+    }
+
+    /// The members that are unreachable by their failure reports. Their observers probe them meanwhile, so this node need not.
+    fn unrefuted(&self) -> Vec<Key> {
+        let members = &self.membership.members;
+        if members.reports.is_empty() || self.has_majority() {
+            return Vec::new();
+        }
+        let due = |since| self.cx.now.boot >= since + UNREFUTED_INTERVALS * self.cx.config.interval;
+        members
+            .reported()
+            .filter(|(_, entry)| entry.is_agreed() && due(entry.since))
+            .map(|(key, _)| key)
+            .collect()
     }
 
     fn check_silent_neighbours(&mut self) {
@@ -100,16 +120,28 @@ impl Node {
         let silent: Vec<Key> =
             self.detection.silent_neighbours(&self.cx, silence).map(|peer| peer.key).collect();
         silent.into_iter().for_each(|key| self.check_reachable(key, Cause::Silent));
-        if !has_majority && !self.membership.is_full_mesh() && self.detection.sees_mass_failure() {
+        if !has_majority && !self.membership.is_full_mesh() && self.misses_observers() {
             self.sweep();
         }
+    }
+
+    /// Whether so many members have failed that some may have lost all their observers.
+    fn misses_observers(&self) -> bool {
+        let timeout = CHECK_AFTER_INTERVALS * self.cx.config.interval;
+        let reported = self.membership.members.reported();
+        let mut by_one =
+            reported.filter(|(_, entry)| !entry.is_agreed() && self.cx.now.boot >= entry.since + timeout);
+        self.detection.sees_mass_failure() || by_one.nth(1).is_some()
     }
 
     /// A suspicion also ends when its observer crashes or gets other neighbours. So without a majority, a suspected member has to answer a
     /// check before it takes work again.
     fn check_formerly_suspected(&mut self) {
         let members = &self.membership.members;
-        if self.retries.unconfirmed.is_empty() && members.doubt_targets().len() == 0 {
+        if self.retries.unconfirmed.is_empty()
+            && members.doubt_targets().len() == 0
+            && members.reports.is_empty()
+        {
             return;
         }
         let has_majority = self.has_majority();
@@ -122,7 +154,10 @@ impl Node {
         let mut unconfirmed: BTreeSet<Key> =
             self.retries.unconfirmed.iter().copied().filter(is_open).collect();
         let lapsed: Vec<Key> = unconfirmed.iter().copied().filter(|key| !is_suspected(key)).collect();
-        unconfirmed.extend(members.doubt_targets().filter(|key| !has_majority && is_suspected(key)));
+        let is_refuted = |key: Key| members.reports.of(key).is_some_and(|entry| entry.is_refuted());
+        let is_new = |key: &Key| !has_majority && is_suspected(key) && !is_refuted(*key);
+        unconfirmed
+            .extend(members.doubt_targets().chain(members.reported().map(|(key, _)| key)).filter(is_new));
         self.cx.revision += u64::from(unconfirmed != self.retries.unconfirmed);
         self.retries.unconfirmed = unconfirmed;
         lapsed.into_iter().for_each(|key| self.check_reachable(key, Cause::Silent));
@@ -208,6 +243,7 @@ impl Node {
         let is_well = |key: Key| {
             key == self.cx.key
                 || self.membership.members.of(key).is_some_and(|slot| slot.suspected_by < 2)
+                    && !self.membership.members.reports.is_agreed(key)
                     && !self.detection.doubts(key)
         };
         let voters = &view.electorate.voters;
@@ -224,6 +260,10 @@ impl Node {
     /// Starts a check of a member that counts as reachable. Reports about a neighbour that this node trusts are ignored.
     fn check_reachable(&mut self, key: Key, cause: Cause) {
         let Some(slot) = self.membership.members.of(key).filter(|_| key != self.cx.key) else { return };
+        if cause == Cause::Silent && self.membership.members.reports.is_agreed(key) && !self.has_majority() {
+            // The member becomes unreachable unless its reports are refuted.
+            return;
+        }
         if cause == Cause::Silent || self.detection.trusted().all(|peer| peer.key != key) {
             let addr = self.detection.peers.by_key(key).map_or(slot.record.addr, |peer| peer.addr);
             self.detection.check(

@@ -5,9 +5,8 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 
 use super::Node;
-use crate::core::detection::peer::Peer;
 use crate::core::events::event::Event;
-use crate::core::quorum::{Cause, Gone, Recipient, View};
+use crate::core::quorum::{Cause, Gone, View};
 use crate::core::types::identity::{Identity, Key, NodeId};
 
 /// The number of intervals between two join requests to an absent voter. A sole initial voter listens for twice as long (I5).
@@ -25,8 +24,11 @@ impl Node {
         };
         let recent = view.gone.iter().filter(|(_, gone)| view.is_new_since(gone.epoch, before));
         let removed: BTreeMap<Key, bool> = recent.filter_map(over).collect();
-        for (key, left) in removed {
-            self.remove_ended(key, left);
+        for (&key, &left) in &removed {
+            self.remove_member(key, left);
+        }
+        if !removed.is_empty() {
+            self.update_neighbours();
         }
         self.forget_outranked(view);
         self.membership.superseded.retain(|former| !view.is_gone(&former.id, former.incarnation));
@@ -34,7 +36,7 @@ impl Node {
             self.inform_next_holders(view, before);
         }
         self.note_restored(view, before);
-        self.disseminate_view(view, decided_here);
+        self.disseminate_view(view, before, decided_here);
         let electorate = |view: &View| view.electorate.since;
         if before.map(electorate) != Some(electorate(view)) {
             self.update_neighbours();
@@ -68,6 +70,12 @@ impl Node {
 
     /// Removes a member whose incarnation has ended. If it has `left`, reports that as if its leave message had arrived first.
     pub(super) fn remove_ended(&mut self, key: Key, left: bool) {
+        self.remove_member(key, left);
+        self.update_neighbours();
+    }
+
+    /// The same, but the caller has to choose the neighbours anew.
+    fn remove_member(&mut self, key: Key, left: bool) {
         let view = self.quorum.view().map(|view| &**view);
         let Some(record) = self.membership.remove_ended(key, view) else { return };
         let Identity { id, incarnation, storage, .. } = &record.identity;
@@ -79,7 +87,6 @@ impl Node {
         if let Some(peer) = self.detection.peers.remove(key) {
             self.membership.voter_addrs.note(view, *storage, peer.addr);
         }
-        self.update_neighbours();
     }
 
     /// Removes members that a lease holder of the same name outranks (I2). They can rejoin only above the holder's incarnation.
@@ -89,24 +96,6 @@ impl Node {
             if former.incarnation < owner.incarnation {
                 self.membership.note_superseded(self.quorum.view().map(|view| &**view), &former);
             }
-        }
-    }
-
-    /// Sends a view to the neighbours that may lack it. In a full mesh, only the node that decided the view does so.
-    fn disseminate_view(&mut self, view: &View, decided_here: bool) {
-        let Some(step) = self.quorum.newest_decision() else { return };
-        if self.membership.is_full_mesh() && !decided_here {
-            return;
-        }
-        // The delta may already belong to a later view.
-        let level = view.level().max(step.level());
-        let lacks = |peer: &&Peer| {
-            peer.neighbour && peer.epoch.max(peer.offered) < Some(view.epoch) && peer.reads.can_be_sent(level)
-        };
-        let peers = self.detection.peers.iter().filter(lacks);
-        let to: Vec<_> = peers.map(|peer| Recipient::Sender(peer.addr, peer.instance.tag())).collect();
-        for to in to {
-            self.send_quorum(to, step.clone());
         }
     }
 

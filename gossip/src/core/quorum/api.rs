@@ -69,6 +69,11 @@ impl<R: Register> Quorum<R> {
         self.catchup.poll_voter(&mut self.cx, turn);
     }
 
+    /// The decision that made this view, if it is still in memory.
+    pub(crate) fn decision(&self, epoch: Epoch) -> Option<Message> {
+        self.catchup.decision(epoch)
+    }
+
     /// The newest decision, for nodes that have the view before it.
     #[doc(alias = "newest_step")]
     pub fn newest_decision(&self) -> Option<Message> {

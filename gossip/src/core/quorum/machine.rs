@@ -271,7 +271,7 @@ impl<R: Register> Quorum<R> {
             }
             Message::Fetch { after, snapshot } => self.catchup.on_fetch(cx, sender, after, snapshot),
             Message::Decided { epoch, before, ref delta } => {
-                if self.catchup.accepts_decision(cx, sender, epoch, before) {
+                if self.catchup.accepts_decision(cx, sender, (epoch, before), delta) {
                     self.learn(delta, false);
                 } else if let Some(store) = &mut self.store
                     && cx.hard_state.newest_epoch().map(Epoch::next) == Some(epoch)
@@ -316,6 +316,7 @@ impl<R: Register> Quorum<R> {
     fn propose(&mut self, seen: &dyn Witness) {
         // A voter that cannot propose now need not wake up when a reservation ends.
         self.requests.clear_timer();
+        self.eviction.clear_timer();
         self.cx.exits.set_due(None);
         let may_decide = self.run_store(seen);
         let Some(view) = self.cx.voting().cloned() else { return };
@@ -326,6 +327,8 @@ impl<R: Register> Quorum<R> {
         let applies =
             |delta: &Delta| view.after(delta).is_ok() && self.store.iter().all(|store| store.allows(delta));
         let delta = self.requests.next_failover(cx, seen, &view).filter(applies);
+        let delta =
+            delta.or_else(|| self.eviction.next_urgent_suspension(cx, evidence, &view).filter(applies));
         let delta = delta.or_else(|| self.eviction.next_eviction(cx, evidence, &view).filter(applies));
         let delta = delta.or_else(|| Eviction::next_release(cx, evidence, &view).filter(applies));
         let delta = delta.or_else(|| self.eviction.next_suspension(cx, evidence, &view).filter(applies));
@@ -399,6 +402,9 @@ impl<R: Register> Quorum<R> {
     pub(super) fn learn(&mut self, delta: &Delta, decided_here: bool) {
         if let Some(view) = self.catchup.append(&mut self.cx, delta) {
             self.adopt(view, decided_here);
+        }
+        if let Some(next) = self.catchup.take_early(&self.cx) {
+            self.learn(&next, false);
         }
     }
 

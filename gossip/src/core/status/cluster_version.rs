@@ -9,6 +9,7 @@ use crate::core::context::Context;
 use crate::core::detection::Detection;
 use crate::core::events::event::Event;
 use crate::core::membership::Membership;
+use crate::core::membership::slot::Slot;
 use crate::core::types::identity::{Identity, InstanceId, NodeId};
 use crate::core::types::standing::Standing;
 use crate::core::view::View;
@@ -55,20 +56,27 @@ fn absent_voters<'a>(view: &'a View, membership: &'a Membership) -> impl Iterato
     voters.filter(|(storage, name)| !membership.runs_from(name.key(), **storage)).map(|(_, name)| name)
 }
 
-/// Whether all voters are present and support this cluster version.
-pub(crate) fn voters_support(view: &View, membership: &Membership, level: Minor) -> bool {
-    let reads = |name: &NodeId| {
-        membership.members.of(name.key()).is_some_and(|slot| reads(&slot.record.identity, level))
-    };
-    absent_voters(view, membership).next().is_none()
-        && view.electorate.voters.iter().all(|(_, name)| reads(name))
+/// The highest cluster version that all voters support, if they are all present and it is above the view's.
+pub(crate) fn supported_by_voters(view: &View, membership: &Membership) -> Option<Minor> {
+    let voters = view.electorate.voters.iter().map(|(_, name)| membership.members.of(name.key()));
+    supported(view, membership, voters)
+}
+
+fn supported<'a>(
+    view: &View,
+    membership: &Membership,
+    by: impl Iterator<Item = Option<&'a Slot>>,
+) -> Option<Minor> {
+    let reads = by.map(|slot| slot.map_or(Minor::FIRST, |slot| Minor::announced(slot.record.identity.boot)));
+    let version = reads.fold(Minor::LEVEL, Minor::min);
+    (version > view.level() && absent_voters(view, membership).next().is_none()).then_some(version)
 }
 
 /// The progress towards the next cluster version.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct VersionUpgrade {
-    /// Since when all members have supported the next version.
-    supported_since: Option<Duration>,
+    /// The higher version that all members support, and since when.
+    supported_since: Option<(Minor, Duration)>,
     /// When to check all members again.
     check_at: Duration,
     /// The neighbours already reported as outdated.
@@ -76,29 +84,29 @@ pub(crate) struct VersionUpgrade {
 }
 
 impl VersionUpgrade {
-    /// Whether all members have supported the next version for long enough. Voters call this once per interval.
-    pub(crate) fn is_due(
+    /// The higher version that all members have supported for long enough, if any. Voters call this once per interval.
+    pub(crate) fn due(
         &mut self,
         cx: &Context,
         view: &View,
         membership: &Membership,
         standing: Standing,
-    ) -> bool {
+    ) -> Option<Minor> {
         if standing != Standing::InQuorum {
             // Without a majority, this node's knowledge of the others' releases may be stale.
             self.supported_since = None;
-            return false;
+            return None;
         }
         let (now, after) = (cx.now.boot, cx.config.raise_after);
         if view.level() >= Minor::LEVEL || after == Duration::MAX || now < self.check_at {
-            return false;
+            return None;
         }
         self.check_at = now + after / CHECKS_PER_WAIT;
-        if view.electorate.next.is_some() || !ViewLevel::of(view, membership).behind.is_empty() {
-            self.supported_since = None;
-            return false;
-        }
-        now >= *self.supported_since.get_or_insert(now) + after
+        let members = membership.members.iter().map(|(_, slot)| Some(slot));
+        let version = supported(view, membership, members).filter(|_| view.electorate.next.is_none());
+        let known = self.supported_since.filter(|(known, _)| Some(*known) == version);
+        self.supported_since = known.or(version.map(|version| (version, now)));
+        self.supported_since.filter(|(_, since)| now >= *since + after).map(|(version, _)| version)
     }
 
     /// Reports each neighbour that does not support the current cluster version, once per incarnation.

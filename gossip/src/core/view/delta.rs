@@ -1,12 +1,12 @@
 //! Deltas: the changes that the voters can decide, each leading from one view to the next.
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, de};
 
 use super::epoch::Epoch;
 use super::lease_length::VouchFor;
 use super::table::Table;
 use super::voters::Voters;
-use crate::codec::Minor;
+use crate::codec::{Minor, pack};
 use crate::core::types::identity::{Identity, Incarnation, NodeId};
 
 /// All incarnations of a node up to and including a given one (X@i in `docs/protocol.md`). Suspensions, vouchers, certificates
@@ -19,8 +19,40 @@ pub struct Subject {
     pub incarnation: Incarnation,
 }
 
-/// The subjects of one delta, limited to what fits in a datagram.
-pub type Subjects = Table<NodeId, Incarnation, 8>;
+/// The subjects of one delta, limited to what fits in a datagram. Eight always do. From cluster version 2 on, the voters decide deltas
+/// with up to 64, if their names are short enough.
+pub type Subjects = Table<NodeId, Incarnation, SMALL_MAX>;
+
+const SMALL_MAX: usize = 8;
+/// As many as can be suspended at once. That is less than the half of the tombstones that an eviction leaves alone.
+const LARGE_MAX: usize = 64;
+/// The most bytes that the subjects of a delta take. A promise that repeats them then fits in an encrypted datagram.
+const BYTES_MAX: usize = 1_000;
+
+impl Subjects {
+    /// The first of `subjects` that fit in one delta at this cluster version.
+    pub(crate) fn first_of<'a>(subjects: impl IntoIterator<Item = &'a Subject>, version: Minor) -> Self {
+        let (mut chosen, mut bytes) = (Table::<_, _, LARGE_MAX>::default(), 0);
+        for Subject { id, incarnation } in subjects.into_iter().take(Self::max_at(version)) {
+            bytes += pack(&(id, incarnation)).len();
+            if bytes >= BYTES_MAX || !chosen.insert(id.clone(), *incarnation) {
+                break;
+            }
+        }
+        chosen.with_limit()
+    }
+
+    pub(crate) fn max_at(version: Minor) -> usize {
+        if version >= Minor::LARGE_DELTAS { LARGE_MAX } else { SMALL_MAX }
+    }
+}
+
+fn deserialize_subjects<'de, D: Deserializer<'de>>(from: D) -> Result<Subjects, D::Error> {
+    let subjects = Table::<NodeId, Incarnation, LARGE_MAX>::deserialize(from)?;
+    let fits = subjects.len() <= SMALL_MAX || pack(&subjects).len() <= BYTES_MAX;
+    fits.then(|| subjects.with_limit())
+        .ok_or_else(|| de::Error::custom("the subjects of a delta are too long"))
+}
 
 /// The name of a lease: 1 to 64 bytes of UTF-8 without control characters, like a [`NodeId`].
 pub type LeaseName = NodeId;
@@ -32,11 +64,11 @@ pub type LeaseName = NodeId;
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Delta {
     /// Voters that have stored this stop vouching for these subjects.
-    Suspend(Subjects),
+    Suspend(#[serde(deserialize_with = "deserialize_subjects")] Subjects),
     /// Voters vouch for this subject again.
     Restore(Subject),
     /// Declares these subjects permanently dead, and frees their leases.
-    Evict(Subjects),
+    Evict(#[serde(deserialize_with = "deserialize_subjects")] Subjects),
     /// Grants a lease. Its fencing token is the epoch of the resulting view.
     Acquire {
         /// The lease.
@@ -89,6 +121,26 @@ impl Delta {
             }
             Self::Leave(subject) => subject.id == node.id && node.incarnation <= subject.incarnation,
             _ => false,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::codec::unpack;
+
+    #[test]
+    fn a_delta_takes_as_many_subjects_as_its_version_and_a_datagram_allow() {
+        for (version, width, count) in [(Minor::MORE, 4, 8), (Minor::LEVEL, 4, 64), (Minor::LEVEL, 64, 13)] {
+            let subject = |number| Subject {
+                id: NodeId::new(format!("{number:0width$}")).expect("a name"),
+                incarnation: Incarnation::MAX,
+            };
+            let subjects = Subjects::first_of(&(0..100).map(subject).collect::<Vec<_>>(), version);
+            assert_eq!(subjects.len(), count);
+            let delta = Delta::Evict(subjects);
+            assert_eq!(unpack(&pack(&delta)), Ok(delta));
         }
     }
 }

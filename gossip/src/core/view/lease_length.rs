@@ -124,7 +124,7 @@ mod tests {
         let second = VouchFor::clamped(Duration::from_secs(1));
         assert_eq!(pack(&second), pack(&1000_u32));
         let raised = second.at(Minor::LEVEL);
-        assert_eq!(pack(&raised), pack(&(1000 | 1_u32 << 24)));
+        assert_eq!(pack(&raised), pack(&(1000 | 2_u32 << 24)));
         assert!(VouchFor::try_from(1000 | 1 << 24).is_err(), "a node without cluster versions rejects it");
 
         let read: VouchFor = unpack(&pack(&raised)).expect("it is read");

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::delta::{Delta, LeaseName, Subject};
+use super::delta::{Delta, LeaseName, Subject, Subjects};
 use super::epoch::{Epoch, GenesisId};
 use super::lease_length::VouchFor;
 use super::table::Table;
@@ -98,7 +98,7 @@ pub enum Inapplicable {
     EarlierLife,
     /// A voter cannot leave before it is replaced.
     Votes,
-    /// The view's table for this kind of entry is full.
+    /// The view's table for this kind of entry is full, or the delta has more subjects than the cluster version allows.
     Full,
     /// The cluster version cannot be raised during a joint configuration.
     Sealed,
@@ -171,6 +171,11 @@ impl View {
     pub fn after(&self, delta: &Delta) -> Result<Arc<Self>, Inapplicable> {
         let mut next = Self { epoch: self.epoch.next(), ..self.clone() };
         match delta {
+            Delta::Suspend(subjects) | Delta::Evict(subjects)
+                if subjects.len() > Subjects::max_at(self.level()) =>
+            {
+                return Err(Inapplicable::Full);
+            }
             Delta::Suspend(subjects) => next.suspend(subjects.iter())?,
             Delta::Restore(subject) => next.restore(subject)?,
             Delta::Evict(subjects) => next.evict(subjects.iter())?,

@@ -5,7 +5,7 @@ use std::marker::PhantomData;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
-/// A map of at most `MAX` entries, sorted by key.
+/// A map of at most `MAX` entries, sorted by key. Only the [`Subjects`](super::Subjects) of a delta can have more.
 ///
 /// It is a sorted vector, because the tables are small and equal contents must serialise and hash to equal bytes.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -68,6 +68,11 @@ impl<K: Ord, V, const MAX: usize> Table<K, V, MAX> {
     /// Keeps only the entries that are `wanted`.
     pub fn retain(&mut self, mut wanted: impl FnMut(&K, &V) -> bool) {
         self.0.retain(|(k, v)| wanted(k, v));
+    }
+
+    /// The same entries under another limit, which they may exceed.
+    pub(super) fn with_limit<const OTHER: usize>(self) -> Table<K, V, OTHER> {
+        Table(self.0)
     }
 
     /// The entries in the order of their keys.

@@ -20,13 +20,15 @@ const INCARNATION: u64 = 1_700_000_000_000;
 const HOLDERS: usize = 3;
 /// The event lasts this long after the last survivor has removed the last victim.
 const AFTERMATH: Nanos = 3 * SECOND;
-const LIMIT: Nanos = 60 * SECOND;
+const LIMIT: Nanos = 20 * SECOND;
 
 /// The cluster and its failure.
 #[derive(Debug, Clone, Copy)]
 pub struct Zone {
     pub nodes: usize,
     pub victims: usize,
+    /// Whether the victims' hosts stay up and refuse datagrams, instead of going silent.
+    pub killed: bool,
     /// The first nodes vote. None of them fails.
     pub voters: usize,
     /// Whether the cluster version is raised first.
@@ -53,6 +55,8 @@ pub struct Outcome {
     pub bytes: f64,
     /// The share of the CPU time that was used before the failure, and in the busiest second.
     pub busy: (f64, f64),
+    /// The views that the failure took.
+    pub views: u64,
     /// Datagrams that found a socket full.
     pub dropped: u64,
     /// Datagrams and bytes in the whole event, by kind.
@@ -77,11 +81,12 @@ impl Sample {
 }
 
 impl Zone {
-    /// Three voters, unlimited CPU time and no loss.
+    /// Silent victims, three voters, unlimited CPU time and no loss.
     pub fn new(nodes: usize, victims: usize) -> Self {
         Self {
             nodes,
             victims,
+            killed: false,
             voters: 3,
             raised: false,
             cores: 0,
@@ -91,7 +96,7 @@ impl Zone {
         }
     }
 
-    /// Fails if some survivor still lists a victim after a minute.
+    /// Fails if some survivor still lists a victim after 20 s.
     pub fn measure(&self) -> Result<Outcome, String> {
         let mut world = self.cluster();
         let before = Sample::of(&world);
@@ -104,15 +109,15 @@ impl Zone {
         outcome.idle.1 = per_second(samples[0].sent.bytes - before.sent.bytes);
         outcome.busy.0 = (samples[0].cpu - before.cpu) as f64 / 2.0 / capacity;
 
+        let epoch = |world: &World| world.view(0).map_or(0, |view| view.epoch.get());
+        let first_epoch = epoch(&world);
         let (victims, began) = (self.fail(&mut world), world.now);
         let mut removed = vec![BTreeSet::new(); self.nodes];
         let survivors = self.nodes - self.victims;
         let mut done = 0;
         while done < survivors || world.now < began + outcome.all + AFTERMATH {
             if world.now > began + LIMIT {
-                return Err(format!(
-                    "after a minute, {done} of {survivors} survivors have removed all victims"
-                ));
+                return Err(format!("after 20 s, {done} of {survivors} survivors have removed all victims"));
             }
             let until = world.now + INTERVAL;
             while let Some(step) = world.step(until) {
@@ -135,6 +140,7 @@ impl Zone {
             outcome.busy.1 = outcome.busy.1.max((to.cpu - from.cpu) as f64 / capacity);
         }
         outcome.bytes = mean(Sample::of(&world).sent.bytes - samples[0].sent.bytes);
+        outcome.views = epoch(&world) - first_epoch;
         outcome.dropped = world.cpu.as_ref().map_or(0, |cpu| cpu.dropped);
         let kinds = world.traffic.iter().flat_map(|traffic| &traffic.0);
         outcome.kinds = kinds.map(|(kind, sent)| (*kind, mean(sent.datagrams), mean(sent.bytes))).collect();
@@ -142,7 +148,7 @@ impl Zone {
     }
 
     /// A cluster that has settled to its idle traffic.
-    fn cluster(&self) -> World {
+    pub fn cluster(&self) -> World {
         let config = config(INTERVAL / MS).voters((0..self.voters).map(|n| format!("n{n}")));
         let config = config.members_max(2 * self.nodes.max(8_192)).build().expect("valid");
         let mut world = World::new(config, self.nodes, self.seed);
@@ -174,7 +180,7 @@ impl Zone {
         while victims.len() < self.victims {
             let host = spared + rng.index(self.nodes - spared);
             if victims.insert(world.hosts[host].id.clone()) {
-                world.crash(host);
+                if self.killed { world.kill(host) } else { world.crash(host) }
             }
         }
         world.network.rules.push((0, Rule::Loss(self.loss)));
@@ -202,11 +208,11 @@ impl Outcome {
 
 impl fmt::Display for Outcome {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { idle, peak, busy, dropped, harmed, .. } = self;
+        let Self { idle, peak, busy, views, dropped, harmed, .. } = self;
         let [first, all] = [self.first, self.all].map(|time| time as f64 / 1e9);
         writeln!(
             f,
-            "  removed after {first:.2} s, everywhere after {all:.2} s; {} survivors harmed",
+            "  removed after {first:.2} s, everywhere after {all:.2} s, in {views} views; {} survivors harmed",
             harmed.len()
         )?;
         writeln!(f, "  idle: {:.0} datagrams and {:.1} kB a second", idle.0, idle.1 / 1e3)?;

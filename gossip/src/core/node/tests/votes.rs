@@ -98,7 +98,7 @@ impl Voter {
             reads: Minor::OURS,
             head,
         };
-        self.node.on_quorum(addr(2), &frame, &envelope);
+        self.node.on_quorum(addr(2), &frame, &envelope, &[]);
         self.wait(Duration::from_millis(20)).into_iter().find_map(|message| match message {
             Message::Testimony { question: 4, opinion, .. } => Some(opinion),
             _ => None,
@@ -132,7 +132,7 @@ impl Voter {
             let (from, to) = (identity(by).instance_id(), self.node.cx.instance.tag());
             let frame =
                 Frame { from, to, reads: Minor::OURS, head: Head::Quorum(Box::new(envelope.clone())) };
-            self.node.on_quorum(addr(by), &frame, &envelope);
+            self.node.on_quorum(addr(by), &frame, &envelope, &[]);
         }
         let said = self.wait(Duration::from_millis(20));
         said.iter().any(|message| matches!(message, Message::Register { .. }))

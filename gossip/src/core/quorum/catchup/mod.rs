@@ -2,7 +2,7 @@
 
 mod snapshot;
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -27,6 +27,8 @@ const DELTA_WAIT_TIMEOUTS: u32 = 10;
 pub(super) struct Catchup {
     /// The latest decisions, oldest first.
     log: VecDeque<Decision>,
+    /// Decisions that have overtaken earlier ones on the way, each with the hash of the previous view.
+    early: BTreeMap<Epoch, (u64, Delta)>,
     snapshots: Snapshots,
     /// Until when this node rejects snapshots that would end its incarnation. The first such snapshot sets it.
     snapshot_wait_until: Option<Duration>,
@@ -72,13 +74,13 @@ impl Catchup {
         self.not_before = not_before;
     }
 
-    /// Whether a decision directly follows the newest view. If there is a gap, fetches the missing ones.
+    /// Whether a decision directly follows the newest view. If there is a gap, keeps the decision and fetches the missing ones.
     pub(super) fn accepts_decision(
         &mut self,
         cx: &mut Context,
         from: Recipient,
-        epoch: Epoch,
-        before: u64,
+        (epoch, before): (Epoch, u64),
+        delta: &Delta,
     ) -> bool {
         match cx.hard_state.newest_epoch() {
             Some(known) if epoch <= known => {}
@@ -88,9 +90,20 @@ impl Catchup {
             }
             // The decision belongs to another cluster, or is corrupt.
             Some(known) if epoch == known.next() => cx.refused += 1,
+            Some(known) if epoch.get() - known.get() <= BATCH_MAX as u64 => {
+                self.fetch(cx, from);
+                self.early.insert(epoch, (before, delta.clone()));
+            }
             _ => self.fetch(cx, from),
         }
         false
+    }
+
+    /// The kept decision that directly follows the newest view, if any.
+    pub(super) fn take_early(&mut self, cx: &Context) -> Option<Delta> {
+        let next = cx.hard_state.newest_epoch()?.next();
+        self.early.retain(|epoch, _| *epoch >= next);
+        self.early.remove(&next).filter(|(before, _)| *before == cx.newest_hash).map(|(_, delta)| delta)
     }
 
     /// Logs a decision about the newest view, and returns the next view.
@@ -215,6 +228,10 @@ impl Catchup {
 
     pub(super) fn newest_decision(&self) -> Option<Message> {
         self.log.back().map(Decision::message)
+    }
+
+    pub(super) fn decision(&self, epoch: Epoch) -> Option<Message> {
+        self.log.iter().rev().find(|entry| entry.epoch == epoch).map(Decision::message)
     }
 
     /// The length of the log, and the size of the snapshots in bytes.

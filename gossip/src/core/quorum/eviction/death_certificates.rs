@@ -8,7 +8,7 @@ use super::state::Eviction;
 use crate::core::quorum::{context::Context, message::Message, observations::Sighting, vouchers::Vouchers};
 use crate::core::types::identity::StorageId;
 use crate::core::types::opinion::Opinion;
-use crate::core::view::{Delta, Epoch, Subject, Subjects, View, majority};
+use crate::core::view::{Delta, Epoch, Subject, View, majority};
 
 impl Eviction {
     /// Certifies every suspended subject for which all of these hold:
@@ -71,7 +71,7 @@ impl Eviction {
 
     /// The eviction of all subjects whose current suspension a majority has certified, once it is this voter's turn.
     pub(crate) fn next_eviction(&mut self, cx: &Context, ev: Evidence<'_>, view: &View) -> Option<Delta> {
-        let mut dead = Subjects::default();
+        let mut dead = Vec::new();
         for (subject, since) in suspended(view) {
             let Some(round) = self.rounds.get(&subject) else { continue };
             // Silences at different times do not add up: a voter that has heard the subject since does not count (D7).
@@ -79,13 +79,12 @@ impl Eviction {
                 |id: &StorageId| round.certificates.get(id) == Some(&since) && !round.is_heard_by(id);
             // A voter that hears the subject leaves its eviction to others.
             if ev.allows(cx, view, &subject, Opinion::Suspect) && majority(&view.electorate.voters, counts) {
-                // Subjects that do not fit are left for the next view.
-                let _ = dead.insert(subject.id, subject.incarnation);
+                dead.push(subject);
             }
         }
         self.eviction_ready = (!dead.is_empty()).then(|| self.eviction_ready.unwrap_or(cx.now.boot));
         // All voters have the certificates at about the same time, so they propose in rank order.
-        let due = self.eviction_ready? + cx.rank_delay(cx.rank(view, ev.seen)) + self.batch_delay(cx, &dead);
-        (cx.now.boot >= due).then_some(Delta::Evict(dead))
+        let turn = (self.eviction_ready?, cx.rank(view, ev.seen));
+        self.next_batch(cx, view, dead, view.suspended.len(), turn).map(Delta::Evict)
     }
 }

@@ -7,7 +7,7 @@
 use std::time::Duration;
 
 use super::opinion::Evidence;
-use super::state::{Eviction, ROUNDS_MAX, SLOW_QUERY_INTERVALS};
+use super::state::{Eviction, ROUNDS_MAX};
 use super::tally::ObserverPoll;
 use crate::core::quorum::message::{Message, Recipient};
 use crate::core::quorum::{context::Context, output::Output, vouchers::Vouchers};
@@ -105,14 +105,15 @@ impl Eviction {
             // An eviction needs probes of its own: a suspended node may have come back between those of the sweep.
             let suspended = cx.voting().is_some_and(|view| subject.suspended_since(view).is_some());
             let absent = || mass_failure && !suspended && ev.seen.absent_since(&subject).is_some();
-            let probed =
-                (poll.probes >= TRIES || polled && absent()).then(|| match poll.after_failed_probes() {
-                    // No probe was sent: this voter has just started, and does not know the members yet.
-                    Opinion::Suspect if poll.address_unknown && now < cx.started + cx.deaf_after() => {
-                        Opinion::Unsure
-                    }
-                    opinion => opinion,
-                });
+            let probed = (poll.probes >= TRIES
+                || (polled || poll.replies.len() >= poll.observers.len()) && absent())
+            .then(|| match poll.after_failed_probes() {
+                // No probe was sent: this voter has just started, and does not know the members yet.
+                Opinion::Suspect if poll.address_unknown && now < cx.started + cx.deaf_after() => {
+                    Opinion::Unsure
+                }
+                opinion => opinion,
+            });
             if let Some(opinion) = poll.unanimous().filter(|_| polled).or(probed) {
                 self.conclude_from_silence(cx, ev, &subject, opinion);
                 continue;
@@ -156,8 +157,6 @@ impl Eviction {
         let (now, silent) = (cx.now.boot, self.polls.get(subject).and_then(ObserverPoll::silence));
         let absent = ev.seen.absent_since(subject).unwrap_or(now);
         self.conclude(cx, subject, opinion);
-        // Observers listen continuously, but infrequent probes would miss that the subject was back in between (D7).
-        let may_skip_queries = self.is_mass_failure() && silent.is_some();
         let Some(round) = self.rounds.get_mut(subject) else { return };
         // Only probes can be unanswered. The observers' replies do not count here.
         round.unanswered_since = silent.is_none().then(|| round.unanswered_since.unwrap_or(now).min(absent));
@@ -167,14 +166,7 @@ impl Eviction {
             self.certify_polled(cx, ev.vouchers, subject);
         } else if subject.suspended_since(&view).is_some() {
             // Query again when the silence is long enough, with a margin because the next reply may take longer.
-            let due = long_enough + cx.settings.interval / 8;
-            round.next_query = if may_skip_queries {
-                // Each query makes all voters poll all observers, which would be most of the traffic in a mass failure.
-                let delay = cx.rank_delay(cx.rank(&view, ev.seen)) / 4;
-                due.min(now + SLOW_QUERY_INTERVALS * cx.settings.interval) + delay
-            } else {
-                round.next_query.min(due)
-            };
+            round.next_query = round.next_query.min(long_enough + cx.settings.interval / 8);
         }
     }
 

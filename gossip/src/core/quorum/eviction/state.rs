@@ -31,6 +31,8 @@ pub(crate) struct Eviction {
     pub(super) suspension_ready: Option<Duration>,
     /// When a view last changed the suspensions.
     pub(super) last_verdict: Option<Duration>,
+    /// When a proposal that waits for more subjects, or for this voter's turn, is due during a mass failure.
+    proposal_due: Option<Duration>,
     /// Whether there are more subjects than rounds. Subjects then take turns, and `cursor` is the last to get a round.
     pub(super) overloaded: bool,
     pub(super) cursor: Option<Subject>,
@@ -64,7 +66,7 @@ impl Eviction {
 
     pub(crate) fn due(&self) -> Option<Duration> {
         let rounds = self.rounds.values().flat_map(|round| [Some(round.next_query), round.certifiable]);
-        rounds.flatten().chain(self.polls.values().map(|poll| poll.until)).min()
+        rounds.flatten().chain(self.polls.values().map(|poll| poll.until)).chain(self.proposal_due).min()
     }
 
     /// The round of a subject, opened at `now` if there is none. The subject must be suspended, or it must be its turn.
@@ -78,10 +80,32 @@ impl Eviction {
         self.rounds.len() > MASS_FAILURE_ROUNDS
     }
 
-    /// How long to wait during a mass failure for more subjects to fill a delta.
-    pub(super) fn batch_delay(&self, cx: &Context, subjects: &Subjects) -> Duration {
-        let more = self.is_mass_failure() && !subjects.is_full();
-        if more { cx.settings.ballot_timeout / 16 } else { Duration::ZERO }
+    /// The subjects of the next delta, if it is due. `ready` have been ready `since` then, and the view has `room` for so many.
+    ///
+    /// Voters propose in rank order. During a mass failure, a delta that has room for more subjects waits a little for them.
+    pub(super) fn next_batch(
+        &mut self,
+        cx: &Context,
+        view: &View,
+        mut ready: Vec<Subject>,
+        room: usize,
+        (since, rank): (Duration, u32),
+    ) -> Option<Subjects> {
+        ready.sort_by_cached_key(|subject| !is_urgent(view, subject));
+        let subjects = Subjects::first_of(ready.iter().take(room), view.level());
+        let is_full =
+            subjects.len() < ready.len() || subjects.len() >= Subjects::max_at(view.level()).min(room);
+        let waits = self.is_mass_failure() && !is_full;
+        let due =
+            since + cx.rank_delay(rank) + if waits { cx.settings.ballot_timeout / 4 } else { Duration::ZERO };
+        if cx.now.boot < due && self.is_mass_failure() {
+            self.proposal_due = Some(self.proposal_due.map_or(due, |other| other.min(due)));
+        }
+        (cx.now.boot >= due).then_some(subjects)
+    }
+
+    pub(crate) fn clear_timer(&mut self) {
+        self.proposal_due = None;
     }
 
     /// Drops all answers and polls about the subjects that a newly stored view suspends or restores.
@@ -92,7 +116,9 @@ impl Eviction {
         // Evictions are making progress, so the first voter gets its head start again. Other views do not restart that
         // wait, or an eviction that the first voter cannot propose would be starved by lease requests.
         self.eviction_ready.take_if(|_| before.is_none_or(|before| before.gone != view.gone));
-        self.suspension_ready.take_if(|_| before.is_none_or(|before| before.suspended != view.suspended));
+        // Evictions do not restart the wait of a suspension, which they would starve.
+        let suspends = |before: &View| before.suspended != view.suspended && before.gone == view.gone;
+        self.suspension_ready.take_if(|_| before.is_none_or(suspends));
         if before.is_some_and(|before| before.suspended != view.suspended) {
             self.last_verdict = Some(now);
         }
@@ -131,6 +157,13 @@ impl Eviction {
             }
         }
     }
+}
+
+/// Whether a subject owns a lease or votes. Such subjects go first if there is no room for all.
+pub(super) fn is_urgent(view: &View, subject: &Subject) -> bool {
+    let mut owners = view.leases.iter().map(|(_, grant)| &grant.owner.id);
+    owners.any(|owner| *owner == subject.id)
+        || view.electorate.voters.iter().any(|(_, name)| *name == subject.id)
 }
 
 impl SuspicionRound {

@@ -7,12 +7,12 @@
 use std::collections::BTreeSet;
 
 use super::opinion::{Evidence, suspended};
-use super::state::{Eviction, ROUNDS_MAX, SLOW_QUERY_INTERVALS, SuspicionRound};
+use super::state::{Eviction, ROUNDS_MAX, SLOW_QUERY_INTERVALS, SuspicionRound, is_urgent};
 use crate::core::quorum::message::{Message, Recipient};
 use crate::core::quorum::{context::Context, observations::Witness};
 use crate::core::types::identity::{Identity, StorageId};
 use crate::core::types::opinion::Opinion;
-use crate::core::view::{Delta, SUSPENDED_MAX, Subject, Subjects, View};
+use crate::core::view::{Delta, SUSPENDED_MAX, Subject, View};
 
 /// The number of intervals between two queries in a new round.
 const QUERY_INTERVALS: u32 = 2;
@@ -67,6 +67,7 @@ impl Eviction {
             others.into_iter().partition(|subject| self.rounds.get(subject).is_some_and(continues));
         let next = waiting.partition_point(|subject| Some(subject) <= self.cursor.as_ref());
         waiting.rotate_left(next);
+        waiting.sort_by_cached_key(|subject| !is_urgent(view, subject));
         let room = ROUNDS_MAX - chosen.len();
         let kept = open.len().min(room);
         waiting.truncate(room - kept);
@@ -78,16 +79,18 @@ impl Eviction {
     /// Queries all voters, including this one, about a subject if the next query is due.
     fn query(&mut self, cx: &mut Context, seen: &dyn Witness, view: &View, subject: &Subject, rank: u32) {
         let (now, interval, question) = (cx.now.boot, cx.settings.interval, self.last_query.wrapping_add(1));
-        let takes_turns = self.overloaded && subject.suspended_since(view).is_none();
+        let overloaded = self.overloaded;
         let round = self.round(subject, now);
         round.next_query = round.next_query.max(round.opened + cx.rank_delay(rank));
         if now < round.next_query {
             return;
         }
+        round.suspected = seen.sight(subject).is_some_and(|seen| seen.opinion != Opinion::Trust);
+        // Queries that need polls are rare while subjects take turns.
+        let takes_turns = overloaded && !round.suspected && subject.suspended_since(view).is_none();
         let slow = takes_turns || now > round.opened + OLD_INTERVALS * interval;
         let pace = if slow { SLOW_QUERY_INTERVALS } else { QUERY_INTERVALS };
         round.next_query = now + (pace * interval).max(cx.settings.ballot_timeout) * (1 + rank);
-        round.suspected = seen.sight(subject).is_some_and(|seen| seen.opinion != Opinion::Trust);
         round.queries.push_front((question, now));
         round.queries.truncate(QUERIES_MAX);
         self.last_query = question;
@@ -134,6 +137,17 @@ impl Eviction {
         }
     }
 
+    /// In a mass failure, suspensions go before evictions, because they take members out of service. The view has room for only so
+    /// many, so they cannot starve the evictions.
+    pub(crate) fn next_urgent_suspension(
+        &mut self,
+        cx: &Context,
+        ev: Evidence<'_>,
+        view: &View,
+    ) -> Option<Delta> {
+        self.is_mass_failure().then(|| self.next_suspension(cx, ev, view)).flatten()
+    }
+
     /// The restoration or suspension that fresh answers from a majority call for, if any.
     pub(crate) fn next_suspension(&mut self, cx: &Context, ev: Evidence<'_>, view: &View) -> Option<Delta> {
         // This voter does not act on the answers of others if its own current opinion contradicts them.
@@ -146,18 +160,16 @@ impl Eviction {
         {
             return Some(Delta::Restore(subject.clone()));
         }
-        let mut suspects = Subjects::default();
-        for (subject @ Subject { id, incarnation }, round) in &self.rounds {
-            // A previous incarnation must be evicted or restored first (D5), so no current suspension is replaced.
-            if view.suspended.len() + suspects.len() < SUSPENDED_MAX
-                && !view.suspended.contains(id)
-                && view.is_good(id, *incarnation)
+        let room = SUSPENDED_MAX - view.suspended.len();
+        // A previous incarnation must be evicted or restored first (D5), so no current suspension is replaced.
+        let is_ready = |(subject, round): &(&Subject, &SuspicionRound)| {
+            room > 0
+                && !view.suspended.contains(&subject.id)
+                && view.is_good(&subject.id, subject.incarnation)
                 && agreed(subject, round, Opinion::Suspect)
-            {
-                // Subjects that do not fit are left for the next view.
-                let _ = suspects.insert(id.clone(), *incarnation);
-            }
-        }
+        };
+        let suspects: Vec<Subject> =
+            self.rounds.iter().filter(is_ready).map(|(subject, _)| subject.clone()).collect();
         // A voter that is suspended or has a tombstone itself leaves suspensions to the others, which see more, unless
         // its rank is 0. A voter that is recovering from a partition proposes none (D6).
         let (now, rank) = (cx.now.boot, cx.rank(view, ev.seen));
@@ -170,8 +182,8 @@ impl Eviction {
         // A few suspects are proposed at once: voters query in rank order, so the first voter knows first. In a mass
         // failure all know at about the same time and must not compete, and each delta should be as full as possible.
         self.suspension_ready = self.is_mass_failure().then(|| self.suspension_ready.unwrap_or(now));
-        let delay = cx.rank_delay(rank) + self.batch_delay(cx, &suspects);
-        self.suspension_ready.is_none_or(|since| now >= since + delay).then_some(Delta::Suspend(suspects))
+        let turn = self.suspension_ready.map_or((now, 0), |since| (since, rank));
+        self.next_batch(cx, view, suspects, room, turn).map(Delta::Suspend)
     }
 
     /// Whether this voter knows of a verdict in progress (D2). An old round counts only if its subject is suspended,

@@ -177,6 +177,7 @@ impl Verdicts {
             let decided = view.suspended.keys().chain(view.gone.keys()).map(NodeId::key);
             keys.extend(decided.filter(is_member));
             keys.extend(membership.members.doubt_targets());
+            keys.extend(membership.members.reported().map(|(key, _)| key));
         }
         // The keys are mostly sorted runs already.
         keys.sort();

@@ -15,6 +15,7 @@ pub(super) struct VoterOpinions<'a> {
     /// The members that any of them doubts, in any incarnation, sorted.
     doubted: Vec<Key>,
     own: Key,
+    membership: &'a Membership,
     detection: &'a Detection,
     /// Beyond a full mesh: the number of published suspicions that counts as the voters' distrust.
     accusers: Option<usize>,
@@ -39,6 +40,7 @@ impl<'a> VoterOpinions<'a> {
             heard,
             doubted,
             own: cx.key,
+            membership,
             detection,
             accusers: (!membership.is_full_mesh()).then_some(cx.config.rings),
         }
@@ -46,7 +48,9 @@ impl<'a> VoterOpinions<'a> {
 
     /// Whether a majority of all voters is in touch and trusts a member. A voter in touch counts as trusting itself.
     pub(super) fn trust(&self, member: Key, slot: &Slot) -> bool {
-        if self.accusers.is_some_and(|enough| usize::from(slot.suspected_by) >= enough) {
+        if self.accusers.is_some_and(|enough| usize::from(slot.suspected_by) >= enough)
+            || self.membership.members.reports.is_agreed(member)
+        {
             return false;
         }
         if self.doubted.binary_search(&member).is_err() {
