@@ -382,7 +382,7 @@ fn a_suspended_node_is_acknowledged_without_a_voucher() {
 /// V2, S4: the holder may have been evicted in a view that it has not seen yet, and its tombstone
 /// may have been dropped since.
 #[test]
-fn who_has_yet_to_see_the_floor_that_has_passed_it_is_not_vouched_for() {
+fn a_node_that_has_yet_to_see_the_floor_that_has_passed_it_is_not_vouched_for() {
     let ever_in_quorum = |floor: Option<u64>| {
         let floor = floor.map(|floor| Incarnation::new(floor).expect("in range"));
         let mut pair = Pair::met(View { epoch: view().epoch.next(), floor, ..view() });

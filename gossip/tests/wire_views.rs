@@ -498,7 +498,7 @@ fn answer_to(node: &mut Node, incarnation: u64) -> Option<Head> {
     record.identity.incarnation = Incarnation::new(incarnation).expect("in range");
     // A welcome may be no longer than the introduction that it answers.
     record.metadata.set("padding", &"x".repeat(100)).expect("fits");
-    let (from, to) = (record.identity.life(), node.identity().life().tag());
+    let (from, to) = (record.identity.instance_id(), node.identity().instance_id().tag());
     let hello = Frame { from, to, reads: Minor::OURS, head: Head::Hello { reply: true } };
     let bytes = gossip_sim::frame::encoded(&config(), &hello, &[Item::Record(Arc::new(record))]);
     let mut out = [0; DATAGRAM_MAX];
@@ -524,9 +524,9 @@ fn a_stranger_below_the_floor_is_told_where_that_is() {
 /// The node reports the refusal to its driver, which then starts a new incarnation above the
 /// low-water mark.
 #[test]
-fn who_is_told_that_it_is_below_the_floor_says_so() {
+fn a_node_that_is_told_that_it_is_below_the_floor_says_so() {
     let mut node = fixture::node(Disk::None);
-    let (from, to) = (fixture::life(1), node.identity().life().tag());
+    let (from, to) = (fixture::instance(1), node.identity().instance_id().tag());
     let reason = Refusal::BelowFloor { highest: Incarnation::new(7).expect("in range") };
     let bytes = gossip_sim::frame::encoded(
         &config(),

@@ -168,7 +168,7 @@ fn among_many_dead() -> Bench {
 /// S2: a view that evicts this incarnation counts even if the node goes straight to storing a later
 /// one, from which that tombstone has already been dropped.
 #[test]
-fn who_has_seen_its_own_end_decided_counts_itself_out_for_ever() {
+fn a_node_that_has_seen_its_own_end_decided_counts_itself_out_for_ever() {
     for at_once in [false, true] {
         let mut node = among_many_dead();
         node.vouched();
@@ -282,7 +282,7 @@ fn a_stranger_does_not_end_an_incarnation_that_has_outlived_the_floor() {
 /// L2: most nodes of a large cluster never get vouchers. One that joined above the low-water mark,
 /// and has seen each decision since, is as healthy as any other when the mark passes it.
 #[test]
-fn a_stranger_does_not_end_an_incarnation_that_nobody_vouches_for_and_that_the_floor_has_passed() {
+fn a_stranger_does_not_end_an_incarnation_without_vouchers_that_the_floor_has_passed() {
     let full = |floor: Option<u64>| {
         let mut view = later(7, floor);
         for number in 0..GONE_MAX {
@@ -394,7 +394,7 @@ fn a_snapshot_that_is_being_read_is_not_swapped_for_another() {
 /// L4: a node that has applied a snapshot has no deltas to send. The snapshot that it served before
 /// is of no use to readers that already have that view.
 #[test]
-fn nobody_is_served_the_view_that_it_has() {
+fn no_node_is_served_the_view_that_it_has() {
     let (old, new) = (later(100, None), later(101, None));
     let mut server = Bench::new("b", 2, 1);
     hear_part(&mut server, 1, &old, 0, 1000);

@@ -6,7 +6,7 @@ use gossip::wire::{Bytes, Minor, pack, unpack};
 use gossip::{BootId, Denial, Epoch, Event, Identity};
 
 use crate::bench::Bench;
-use crate::names::{MS, disk, genesis, id, lease, life, voters};
+use crate::names::{MS, disk, genesis, id, incarnation_of, lease, voters};
 
 /// A lease length together with a cluster version, as they are encoded.
 fn beside(level: u8, ms: u32) -> VouchFor {
@@ -18,7 +18,7 @@ fn raise(level: u8) -> Delta {
 }
 
 fn process(name: &str, number: u8, boot: BootId) -> Identity {
-    Identity { id: id(name), storage: disk(number), incarnation: life(1), boot }
+    Identity { id: id(name), storage: disk(number), incarnation: incarnation_of(1), boot }
 }
 
 const OLD: BootId = BootId([9; 16]);
@@ -89,7 +89,7 @@ fn a_level_is_not_raised_while_a_voter_is_silent() {
 
 /// It would never learn of its lease, which would be blocked for as long as it runs.
 #[test]
-fn who_cannot_follow_is_granted_nothing() {
+fn a_node_that_cannot_follow_is_granted_nothing() {
     for (boot, asks_before, granted) in [(OLD, false, false), (OLD, true, false), (new(), false, true)] {
         let mut voter = Bench::new("a", 1, 1);
         let owner = process("x", 8, boot);

@@ -166,7 +166,7 @@ fn founders_that_are_missing_are_named() {
 /// I1: an initial voter that is configured with other names reports that to its user and to the
 /// others, which are waiting for it.
 #[test]
-fn founders_that_were_told_other_names_never_found() {
+fn initial_voters_with_different_lists_never_bootstrap() {
     let mut three = Three::new([(ALL, 1000 * MS), (ALL, 1000 * MS), (&["b", "c"], 1000 * MS)], blank());
     three.run();
     assert_eq!(three.founded(), [None; 3]);
@@ -181,7 +181,7 @@ fn founders_that_were_told_other_names_never_found() {
 /// I1: the lease length is part of the list. The report shows that the names agree, and gives both
 /// lengths.
 #[test]
-fn founders_that_were_told_another_lease_never_found() {
+fn initial_voters_with_different_lease_lengths_never_bootstrap() {
     let mut three = Three::new([(ALL, 1000 * MS), (ALL, 1000 * MS), (ALL, 2000 * MS)], blank());
     three.run();
     assert_eq!(three.founded(), [None; 3]);

@@ -73,7 +73,7 @@ fn each_gets_its_turn_however_early_others_ask_again() {
 /// A node that no longer wants the lease does not delay others for long, and a single contender
 /// does not wait at all.
 #[test]
-fn a_lease_is_not_kept_for_those_who_have_given_up() {
+fn a_lease_is_not_kept_for_waiters_that_have_given_up() {
     let mut voter = Bench::new("a", 1, 1);
     ask(&mut voter, 20);
     ask(&mut voter, 21);

@@ -37,7 +37,7 @@ fn no_node_leaves_while_its_previous_incarnation_owns_a_lease() {
 /// when the second joined. The leave of one does not end the lease of the other, whether that was
 /// granted before the leave or after it.
 #[test]
-fn nobody_ends_what_another_process_of_its_name_owns() {
+fn a_process_does_not_end_what_another_of_its_name_owns() {
     for granted_first in [true, false] {
         let mut voter = Bench::new("a", 1, 1);
         let other = Identity { boot: BootId([10; 16]), ..voter.owner() };

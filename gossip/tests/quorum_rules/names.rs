@@ -16,8 +16,6 @@ pub fn disk(number: u8) -> StorageId {
     StorageId([number; 16])
 }
 
-pub use self::incarnation_of as life;
-
 pub fn incarnation_of(number: u64) -> Incarnation {
     Incarnation::new(number).expect("in range")
 }

@@ -161,7 +161,7 @@ fn a_voter_that_has_just_come_back_certifies_no_silence() {
 /// D4: when a view suspends or restores a node, all answers to earlier queries are void, however fresh. Otherwise a
 /// voter that still has the old ones would suspend a node again that another voter has just had restored.
 #[test]
-fn an_answer_from_before_a_restoration_suspends_nobody() {
+fn an_answer_from_before_a_restoration_suspends_no_node() {
     let mut voter = Bench::new("a", 1, 1);
     voter.sees.whom = Some((subject("x", 1), Opinion::Suspect));
     voter.wait(MS);
@@ -272,7 +272,7 @@ fn observers_that_do_not_answer_leave_the_count() {
 /// decide. *Unsure* is a reply too. Otherwise one more or fewer unsure observer would get a node
 /// suspended and restored repeatedly, although it replies to every probe.
 #[test]
-fn observers_that_do_not_agree_have_the_node_called() {
+fn a_node_is_probed_if_its_observers_disagree() {
     use Opinion::{Suspect, Trust, Unsure};
     for divided in [
         [Suspect, Suspect, Trust, Unsure],
@@ -297,7 +297,7 @@ fn observers_that_do_not_agree_have_the_node_called() {
 /// E1: where observers disagree, a single reply could decide, and one may be lost. So the voter
 /// probes the node.
 #[test]
-fn a_lost_testimony_does_not_decide_where_observers_do_not_agree() {
+fn a_lost_poll_reply_does_not_decide_where_observers_disagree() {
     use Opinion::{Suspect, Trust, Unsure};
     let halves = [Suspect, Suspect, Suspect, Trust, Trust];
     assert_eq!(answer_of_observers(6, &halves, true), (None, true, Some(Trust)));
@@ -424,7 +424,7 @@ fn a_node_is_not_lost_with_one_call() {
 /// D1: an observer poll does not answer a second query that arrives during it. A voter that asks
 /// again meanwhile gets a reply to its first query, and may ask a third time.
 #[test]
-fn a_later_question_is_not_answered_with_testimony_from_before_it() {
+fn a_later_query_is_not_answered_with_earlier_poll_replies() {
     let mut voter = Bench::new("b", 2, 1);
     voter.sees.observers = (1..=4).map(Key).collect();
     voter.hear(1, Message::Ask { question: 2, subject: subject("y", 1) });
@@ -467,7 +467,7 @@ fn a_node_that_could_not_be_probed_is_not_suspected_by_a_voter_that_has_just_sta
 /// E1, D1: a reply counts only if it comes from an observer that was polled, not from another node
 /// that knows the poll's id.
 #[test]
-fn testimony_of_who_was_not_asked_is_not_counted() {
+fn a_reply_from_a_node_that_was_not_polled_is_not_counted() {
     let mut voter = Bench::new("b", 2, 1);
     voter.sees.observers = (1..=3).map(Key).collect();
     voter.hear(1, Message::Ask { question: 2, subject: subject("y", 1) });

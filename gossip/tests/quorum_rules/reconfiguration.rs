@@ -61,7 +61,7 @@ fn answer(voter: &mut Bench, who: &[u8]) {
 
 /// They crashed a moment ago, and are not suspected yet.
 #[test]
-fn a_last_question_finds_those_that_nobody_has_missed_yet() {
+fn a_final_poll_finds_failed_voters_that_no_node_has_missed_yet() {
     let mut voter = sealed();
     say_sealed(&mut voter, &[1, 4, 5]);
     for _ in 0..4 {
@@ -103,7 +103,7 @@ fn names(list: &[&str]) -> Names {
 
 /// A request that cannot be met must not take effect unexpectedly much later.
 #[test]
-fn a_wish_for_voters_that_are_not_there_lapses() {
+fn a_request_for_absent_voters_lapses() {
     let mut owner = Bench::new("x", 8, 1);
     owner.quorum.change_voters(names(&["a", "misspelt"]));
     let asks = |owner: &mut Bench| {
@@ -121,7 +121,7 @@ fn a_wish_for_voters_that_are_not_there_lapses() {
 
 /// A request for other voters and one for another lease length are independent.
 #[test]
-fn two_wishes_do_not_replace_each_other() {
+fn two_requests_do_not_replace_each_other() {
     let mut owner = Bench::new("x", 8, 1);
     owner.quorum.change_voters(names(&["a", "b"]));
     owner.quorum.set_lease_length(1500 * MS).expect("allowed");

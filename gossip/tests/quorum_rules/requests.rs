@@ -208,7 +208,7 @@ fn others_decisions_do_not_keep_a_request_with_a_voter_that_is_out_of_reach() {
 /// A node that requests the current voters, with their current disks, gets a denial. Otherwise it
 /// would keep asking, and undo another node's next change.
 #[test]
-fn who_asks_for_the_voters_that_there_are_is_told_so() {
+fn a_request_for_the_current_voters_is_reported_as_unchanged() {
     let mut wanted = Names::default();
     assert!(["a", "b", "c"].into_iter().all(|name| wanted.insert(id(name), ())));
     let mut voter = Bench::new("a", 1, 1);

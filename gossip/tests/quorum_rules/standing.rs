@@ -10,7 +10,7 @@ use crate::names::{MS, disk, id, incarnation_of, lease, subject, subjects};
 /// node gets its lease before they have expired at a majority. If it is restored in time, it is
 /// unaffected.
 #[test]
-fn who_is_suspended_keeps_its_lease_for_as_long_as_it_was_promised() {
+fn a_node_that_is_suspended_keeps_its_lease_for_as_long_as_it_was_promised() {
     for restored in [false, true] {
         let mut node = Bench::new("x", 8, 3);
         node.vouched();

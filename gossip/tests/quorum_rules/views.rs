@@ -84,7 +84,7 @@ fn a_tombstone_or_suspension_covers_all_previous_incarnations() {
 /// one of the same view, no later view would say that this incarnation has ended, and it would get
 /// vouchers again.
 #[test]
-fn those_who_end_together_are_all_on_record_in_that_view() {
+fn nodes_that_end_together_all_have_tombstones_in_that_view() {
     let mut view = View { epoch: Epoch::GENESIS.next(), ..genesis() };
     for number in 0..GONE_MAX {
         let gone = Gone {

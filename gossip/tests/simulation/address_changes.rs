@@ -88,7 +88,7 @@ fn two_voters_that_move_together_find_each_other_through_the_third() {
 
 /// Nodes that are told their old addresses.
 #[test]
-fn nodes_that_nobody_tells_where_they_are_are_caught() {
+fn nodes_that_never_learn_their_address_are_caught() {
     let keeps_it_back = |world: &mut World| {
         let config = world.config.clone();
         world.tamper = Some(forge(&config, |_, frame, _| {

@@ -192,7 +192,7 @@ fn records_that_are_undone_are_caught() {
 
 /// Clusters that have not recovered at the end, each because of one host.
 #[test]
-fn what_is_not_well_in_the_end_is_caught() {
+fn a_cluster_that_has_not_recovered_is_caught() {
     let world = run(&Scenario::calm(1, 5, 100), false, &|_| {}).unwrap_or_else(|f| panic!("{}", f.what));
     let cases: [(&str, Mutation<'_>); 4] = [
         ("n0 does not know n1", &|world| world.start(0, 2)),
@@ -268,11 +268,11 @@ fn rules_that_nothing_else_breaks_are_caught() {
     let killed = Scenario::calm(3, 5, 100).voters(3).with(50, 51, Fault::Kill(4));
     let isolates = |world: &mut World| loses_vouchers(world, 100..u64::MAX);
     let cases: [Case<'_>; 10] = [
-        (&killed, &broken::founds_nothing, &["L3"], "never bootstraps"),
-        (&killed, &broken::trusts_everybody, &["L1"], "trusts all nodes"),
-        (&owner_forgotten(), &broken::trusts_everybody, &["L1"], "trusts an owner that no node remembers"),
+        (&killed, &broken::never_bootstraps, &["L3"], "never bootstraps"),
+        (&killed, &broken::trusts_all, &["L1"], "trusts all nodes"),
+        (&owner_forgotten(), &broken::trusts_all, &["L1"], "trusts an owner that no node remembers"),
         (&silenced(3), &isolates, &["L2"], "isolates all nodes"),
-        (&silenced_by_all(), &broken::forgives_nobody, &["L2"], "restores no node"),
+        (&silenced_by_all(), &broken::restores_no_node, &["L2"], "restores no node"),
         (&one_dies(), &broken::keeps_decisions_from_one, &["L4"], "keeps decisions from one"),
         (&heard_by_one_of_three(), &broken::are_two_faced, &["flapping"], "are two-faced"),
         (&waited_for(), &broken::gives_back_for_another, &["S5"], "gives back for another"),

@@ -148,7 +148,7 @@ fn who(said: &[(Nanos, usize, Event)], wanted: impl Fn(&Event) -> bool) -> BTree
 /// When a clock is set wrong by a second, its own host and all others report that within two
 /// seconds, and likewise when it is corrected. No other clock is reported.
 #[test]
-fn a_wrong_clock_is_reported_by_everybody_until_it_is_good_again() {
+fn a_wrong_clock_is_reported_by_all_nodes_until_it_is_good_again() {
     let scenario = Scenario::calm(1, 7, 100).voters(5).with(100, 101, Fault::WallJump(2, 1)).with(
         200,
         201,
@@ -170,7 +170,7 @@ fn a_wrong_clock_is_reported_by_everybody_until_it_is_good_again() {
 
 /// The clocks of two of three voters are set to different times. No node can tell which is right.
 #[test]
-fn clocks_that_all_differ_accuse_nobody() {
+fn no_clock_is_reported_if_all_differ() {
     let scenario = Scenario::calm(1, 5, 100)
         .voters(3)
         .with(100, 101, Fault::WallJump(1, 5))

@@ -31,7 +31,7 @@ fn incarnations_after(scenario: &Scenario) -> Vec<u64> {
 /// S2, S4: several nodes are cut off together and evicted in one view, with incarnations lower than
 /// all tombstones. Each of them learns of its eviction.
 #[test]
-fn who_is_evicted_together_with_others_does_not_go_on_as_before() {
+fn a_node_that_is_evicted_together_with_others_does_not_go_on_as_before() {
     let hosts = 14;
     for seed in 1..6 {
         // They reconnect right after that. If they stayed away for longer, a node without a
@@ -90,7 +90,7 @@ fn a_lease_is_kept_while_many_leave() {
 /// the others are unknown nodes at or below the stored low-water mark. An incarnation that has
 /// survived the mark says so; otherwise both sides would stay partitioned for ever.
 #[test]
-fn those_who_all_restart_at_once_and_those_who_do_not_meet_again() {
+fn nodes_that_restart_at_once_meet_the_others_again() {
     for seed in 1..6 {
         let mut scenario = calm(seed, 5).voters(3).with(30, 31, Fault::Kill(4));
         // These are the only seeds.

@@ -151,7 +151,7 @@ fn an_owner_that_voters_reach_again_is_not_lost_with_a_few_datagrams() {
 /// restarts as if for the first time, with the same incarnation number that owns the lease. Only
 /// the view remembers the owner, and other nodes must not wait for the lease for ever.
 #[test]
-fn the_lease_of_an_owner_that_begins_anew_while_nobody_remembers_it_passes_on() {
+fn the_lease_of_an_owner_that_restarts_while_no_node_remembers_it_passes_on() {
     for seed in 1..21 {
         let mut scenario = Scenario::calm(seed, 6, 100).voters(3).with(20, 60, Fault::Lease(5, 0)).with(
             70,

@@ -88,7 +88,7 @@ fn nor_do_readings_flicker_where_a_third_of_all_datagrams_is_lost() {
 }
 
 #[test]
-fn who_cannot_reach_the_voters_reads_nobody_as_alive_and_nobody_as_dead() {
+fn a_node_that_cannot_reach_the_voters_reports_no_member_as_alive_or_dead() {
     let mut world = cluster(config(100), 60);
     let apart = 20..60;
     world.network.rules.push((0, Rule::Partition((0..20).collect())));
@@ -133,7 +133,7 @@ fn a_majority_of_voters_is_enough_and_less_is_not() {
 /// I3: a vote belongs to a storage id. A node with a voter's name and another storage id does not
 /// count as a voter.
 #[test]
-fn who_has_the_name_of_a_voter_and_another_disk_does_not_count_as_one() {
+fn a_node_that_has_the_name_of_a_voter_and_another_disk_does_not_count_as_one() {
     let mut world = cluster(config(100), 40);
     world.crash(0);
     world.run_for(Duration::from_secs(10));

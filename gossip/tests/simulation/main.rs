@@ -349,7 +349,7 @@ fn broken_quorums_are_caught_by_the_checker_they_are_meant_for() {
         (&decisive(3), &broken::promises_before_writing, &["S9"], "promises before writing"),
         (&rivals, &broken::accepts_everything, &["S1", "S9"], "accepts everything"),
         (&holder_cut_off(3), &broken::stretches_vouchers, &["S4"], "stretches vouchers"),
-        (&one_bad_link, &broken::suspects_everybody, &["S3"], "suspects all nodes"),
+        (&one_bad_link, &broken::suspects_all, &["S3"], "suspects all nodes"),
         (&contended(3), &broken::invents_decisions, &["S1", "S9"], "invents decisions"),
         (&killed, &broken::certifies_nothing, &["L1, L2"], "certifies nothing"),
         (&asking, &broken::asks_for_nothing, &["L3"], "asks for nothing"),
@@ -456,7 +456,7 @@ fn loses_vouchers(world: &mut World, heartbeats: std::ops::Range<u64>) {
 /// a majority does not count that against other nodes, although it could poll and vote. Otherwise
 /// all would be suspended, and no node would get vouchers any more.
 #[test]
-fn while_everybody_is_isolated_nobody_is_suspended() {
+fn no_node_is_suspended_while_all_are_isolated() {
     let mut scenario = Scenario::calm(1, 5, 100).voters(5);
     scenario.end = 40_000 * gossip_sim::MS;
     let world = run(&scenario, false, &|world| loses_vouchers(world, 100..200));
@@ -468,7 +468,7 @@ fn while_everybody_is_isolated_nobody_is_suspended() {
 /// voters survive, and probe the nodes themselves. The end of the run checks that all crashed nodes
 /// are evicted.
 #[test]
-fn who_dies_together_with_all_observers_is_found() {
+fn a_node_that_dies_together_with_all_observers_is_found() {
     let mut scenario = Scenario::calm(2, 40, 100).voters(5);
     scenario.full_mesh_max = 8;
     let scenario = (10..40).fold(scenario, |scenario, host| scenario.with(120, 121, Fault::Kill(host)));
@@ -493,7 +493,7 @@ fn a_node_that_is_suspended_by_mistake_is_restored() {
 /// T4: a node that was isolated for a long time is heard again and restored. Its isolation until
 /// then does not count against it, since it could get no vouchers while it was suspended.
 #[test]
-fn who_was_isolated_is_let_in_again_and_left_alone() {
+fn a_node_that_was_isolated_is_let_in_again_and_left_alone() {
     for seed in 1..21 {
         let scenario = Scenario::calm(seed, 6, 100).voters(4);
         let scenario = scenario.with(100, 170, Fault::Net(Rule::OneWay(vec![1, 2], vec![5])));

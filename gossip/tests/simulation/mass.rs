@@ -114,7 +114,7 @@ fn observers(world: &World, host: usize) -> BTreeSet<usize> {
 /// Some nodes survive all their observers. None of them is evicted, however many other nodes the
 /// voters have to examine first.
 #[test]
-fn who_survives_all_its_observers_is_left_alone() {
+fn a_node_that_survives_all_its_observers_is_left_alone() {
     for seed in 0..env("SIM_ORPHANS", 1) {
         let mut world = acquainted(300, seed, &mut |_, _| ());
         world.run_for(10 * world.config.interval());
@@ -135,7 +135,7 @@ fn who_survives_all_its_observers_is_left_alone() {
 
 /// Otherwise, after thousands of evictions, it could not know whether it has been evicted itself.
 #[test]
-fn who_hears_no_neighbour_learns_of_views_from_the_voters() {
+fn a_node_that_hears_no_neighbour_learns_of_views_from_the_voters() {
     let mut world = acquainted(100, 1, &mut |_, _| ());
     world.run_for(50 * world.config.interval());
     let far_from_voters = |host: &usize| observers(&world, *host).iter().all(|observer| *observer >= 5);

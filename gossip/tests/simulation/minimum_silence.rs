@@ -19,7 +19,7 @@ fn dead(scenario: &Scenario, until: u64) -> (usize, bool) {
 /// A node that neither votes nor holds a lease gets vouchers only from voters that happen to
 /// observe it. So its eviction depends on its observers' opinions.
 #[test]
-fn nobody_is_dead_who_was_stopped_for_less_than_a_promise() {
+fn no_node_is_dead_after_a_pause_shorter_than_a_lease_length() {
     let mut suspensions = 0;
     for seed in 1..=10 {
         for length in 5..=9 {
@@ -38,7 +38,7 @@ fn nobody_is_dead_who_was_stopped_for_less_than_a_promise() {
 /// Observers that were cut off say that they do not hear a node until its next heartbeat arrives, although all others
 /// hear it.
 #[test]
-fn nobody_is_dead_because_those_who_watched_it_were_cut_off_for_a_moment() {
+fn no_node_is_dead_because_its_observers_were_cut_off_for_a_moment() {
     let mut suspensions = 0;
     for seed in 1..=10 {
         for length in 3..=7 {

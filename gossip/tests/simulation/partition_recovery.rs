@@ -33,7 +33,7 @@ fn apart_seeds() -> u64 {
 ///
 /// `APART_SEEDS=n` runs the first n seeds.
 #[test]
-fn nobody_is_dead_because_three_parts_meet_again() {
+fn no_node_is_dead_because_three_parts_meet_again() {
     let mut dead = 0;
     for seed in 1..=apart_seeds() {
         let scenario = three_parts(Scenario::calm(seed, 20, 800).voters(5), 50, 80);
@@ -70,7 +70,7 @@ fn no_node_is_suspended_because_three_parts_meet_for_the_eighth_time() {
 /// their voters restarted during the partition. It counts as reconnected, although its current
 /// incarnation was never suspected.
 #[test]
-fn nobody_is_dead_because_one_that_meets_the_others_is_new() {
+fn no_node_is_dead_because_one_that_meets_the_others_is_new() {
     for seed in 1..=apart_seeds() {
         for restarts in [false, true] {
             let mut scenario = Scenario::calm(seed, 20, 800)

@@ -37,7 +37,7 @@ fn incarnations(seed: u64, large: bool, waits: bool) -> (u64, bool) {
 }
 
 #[test]
-fn a_node_that_hardly_anybody_hears_does_not_come_and_go_all_the_time() {
+fn a_node_that_few_others_hear_rejoins_with_backoff() {
     for (seed, large) in [(1, false), (2, false), (3, false), (1, true), (2, true)] {
         let (waiting, recovered) = incarnations(seed, large, true);
         println!("{waiting} incarnations in an hour");
@@ -59,7 +59,7 @@ fn a_node_that_comes_back_at_once_is_caught() {
 
 /// A node that is repeatedly paused for long enough to be evicted, and is healthy in between.
 #[test]
-fn who_was_well_comes_back_at_once_however_often_it_has_died() {
+fn a_node_that_was_healthy_rejoins_at_once_however_often_it_was_evicted() {
     for large in [false, true] {
         let mut world = cluster(12, large, true, 1);
         for round in 1..7 {

@@ -62,7 +62,7 @@ pub fn record(number: u8) -> Arc<Record> {
     })
 }
 
-pub fn life(number: u8) -> InstanceId {
+pub fn instance(number: u8) -> InstanceId {
     record(number).identity.instance_id()
 }
 

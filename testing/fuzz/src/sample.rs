@@ -10,7 +10,7 @@ use gossip::wire::{
 };
 use gossip::{DATAGRAM_MAX, Epoch, Incarnation, Opinion, Record, Refusal, Status, Version};
 
-use super::fixture::{self, addr, config, life, record};
+use super::fixture::{self, addr, config, instance, record};
 use super::messages;
 
 /// Every kind of head, in the order of the wire format. The last kind appears once for each kind of quorum message.
@@ -35,7 +35,7 @@ pub fn datagram(from: u8, head: &Head) -> Vec<u8> {
     }
     let mut buf = [0; DATAGRAM_MAX];
     let head = &head;
-    let mut encoder = Encoder::new(&config, &mut buf, life(from), life(0).tag(), head);
+    let mut encoder = Encoder::new(&config, &mut buf, instance(from), instance(0).tag(), head);
     assert!(after(head).0.iter().all(|item| encoder.push(item)));
     let len = encoder.finish();
     buf[..len].to_vec()
@@ -48,13 +48,14 @@ pub fn mass_failure() -> [(&'static str, Vec<u8>); 3] {
     let write = |head: &Head, list: Option<(u16, Vec<u8>)>| {
         let (config, mut buf) = (config(), [0; DATAGRAM_MAX]);
         let mut encoder =
-            Encoder::new(&config, &mut buf, life(1), life(0).tag(), head).to_reader(Minor::OURS);
+            Encoder::new(&config, &mut buf, instance(1), instance(0).tag(), head).to_reader(Minor::OURS);
         let more = list.and_then(|list| unpack::<More>(&pack(&list)).ok());
         assert!(more.is_none_or(|more| encoder.push(&Item::More(more))));
         let len = encoder.finish();
         buf[..len].to_vec()
     };
-    let reports = [Some((life(1).tag(), Level::of(8.0))), None].map(|suspicion| (life(2).tag(), suspicion));
+    let reports =
+        [Some((instance(1).tag(), Level::of(8.0))), None].map(|suspicion| (instance(2).tag(), suspicion));
     let subject = gossip::core::quorum::Subject {
         id: record(2).identity.id.clone(),
         incarnation: record(2).identity.incarnation,
@@ -74,7 +75,7 @@ pub fn mass_failure() -> [(&'static str, Vec<u8>); 3] {
 pub fn exit_notice() -> Vec<u8> {
     let notice = gossip::wire::ExitNotice::new(record(1).identity.clone(), true);
     let (config, mut buf) = (config(), [0; DATAGRAM_MAX]);
-    let encoder = Encoder::new(&config, &mut buf, life(9), Tag::default(), &Head::Delta);
+    let encoder = Encoder::new(&config, &mut buf, instance(9), Tag::default(), &Head::Delta);
     let mut encoder = encoder.to_reader(gossip::wire::Minor::OURS);
     assert!(encoder.push(&Item::More(gossip::wire::More::Exit(Box::new(notice)))));
     let len = encoder.finish();
@@ -127,7 +128,7 @@ fn after(head: &Head) -> (Vec<Item>, Option<Head>) {
         Head::Who => (Vec::new(), Head::Probe { nonce, target: key(2) }),
         Head::Probe { .. } => (Vec::new(), Head::Ping { nonce, origin: key(2) }),
         Head::Ping { .. } => (Vec::new(), Head::Pong { nonce, origin: key(2) }),
-        Head::Pong { .. } => (Vec::new(), Head::Alive { nonce, life: life(2) }),
+        Head::Pong { .. } => (Vec::new(), Head::Alive { nonce, life: instance(2) }),
         Head::Alive { .. } => {
             (Vec::new(), Head::Summary { bucket: Some(Bucket::of(63)), sums: Sums::from_fn(|i| i as u32) })
         }
@@ -179,8 +180,8 @@ fn stamp(number: u8) -> Stamp {
 /// The datagram in which node `from` sends this head and one extension item to node 0.
 pub fn extended(from: u8, head: &Head, more: gossip::wire::More) -> Vec<u8> {
     let (config, mut buf) = (config(), [0; DATAGRAM_MAX]);
-    let mut encoder =
-        Encoder::new(&config, &mut buf, life(from), life(0).tag(), head).to_reader(gossip::wire::Minor::OURS);
+    let mut encoder = Encoder::new(&config, &mut buf, instance(from), instance(0).tag(), head)
+        .to_reader(gossip::wire::Minor::OURS);
     assert!(encoder.push(&Item::More(more)));
     let len = encoder.finish();
     buf[..len].to_vec()

@@ -207,7 +207,7 @@ impl Driver {
     /// Corrects the checksum and the receiver, since a node without storage has a different instance id than in the samples.
     fn deliver(&mut self, now: Now, sender: u8, mut datagram: Vec<u8>) {
         let tag = |instance: InstanceId| instance.tag().0.to_le_bytes();
-        if let Some(to) = datagram.get_mut(16..20).filter(|to| **to == tag(fixture::life(0))) {
+        if let Some(to) = datagram.get_mut(16..20).filter(|to| **to == tag(fixture::instance(0))) {
             to.copy_from_slice(&tag(self.node.identity().instance_id()));
         }
         reseal(&config(), &mut datagram);

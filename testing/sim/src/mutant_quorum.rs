@@ -86,7 +86,7 @@ pub fn stretches_vouchers(world: &mut World) {
 }
 
 /// Voters that reply *suspect* to every poll.
-pub fn suspects_everybody(world: &mut World) {
+pub fn suspects_all(world: &mut World) {
     forge_message(world, |_, message| {
         if let Message::Answer { opinion, .. } = message {
             *opinion = Opinion::Suspect;
@@ -121,7 +121,7 @@ pub fn invents_decisions(world: &mut World) {
 }
 
 /// Initial voters that never receive each other's `Founding` message.
-pub fn founds_nothing(world: &mut World) {
+pub fn never_bootstraps(world: &mut World) {
     forge_message(world, |_, message| {
         if matches!(message, Message::Founding { .. }) {
             *message = Message::Enlist;
@@ -174,7 +174,7 @@ pub fn keeps_decisions_from_one(world: &mut World) {
 }
 
 /// Voters that never reply *trust*.
-pub fn forgives_nobody(world: &mut World) {
+pub fn restores_no_node(world: &mut World) {
     forge_message(world, |_, message| {
         if matches!(message, Message::Answer { opinion: Opinion::Trust, .. }) {
             *message = Message::Enlist;
@@ -199,7 +199,7 @@ pub fn are_two_faced(world: &mut World) {
 }
 
 /// Voters that reply *trust* to every poll.
-pub fn trusts_everybody(world: &mut World) {
+pub fn trusts_all(world: &mut World) {
     forge_message(world, |_, message| {
         if let Message::Answer { opinion, .. } = message {
             *opinion = Opinion::Trust;

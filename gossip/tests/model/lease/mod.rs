@@ -110,7 +110,7 @@ fn lease_together() {
 fn lease_is_valid() {
     let earlier = Scope { suspects: vec![("x", 2)], ..two() };
     check("lease, an earlier incarnation than the one suspected", earlier.clone());
-    mutant(Mutant::OldLifeForgotten, earlier.clone());
+    mutant(Mutant::OldIncarnationForgotten, earlier.clone());
     if full() {
         check("lease, two incarnations of a name", Scope { holders: vec![("x", 1), ("x", 2)], ..earlier });
     }

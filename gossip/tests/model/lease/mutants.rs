@@ -6,7 +6,7 @@ pub enum Mutant {
     /// A certificate counts for whatever suspension is in force when it arrives.
     CertificateUnbound,
     /// A voter that is asked about X@2 forgets the vouchers that it gave to X@1.
-    OldLifeForgotten,
+    OldIncarnationForgotten,
     /// A voter acts on a view before it is on the disk.
     VolatileView,
     /// A voter forgets its vouchers when it stores a view.

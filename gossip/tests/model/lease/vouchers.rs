@@ -18,7 +18,7 @@ impl Leases {
             receipt = Moment { boot: receipt.boot - pause, raw: receipt.raw - pause };
         }
         let mut given = None;
-        let forgets = self.scope.mutant == Some(Mutant::OldLifeForgotten)
+        let forgets = self.scope.mutant == Some(Mutant::OldIncarnationForgotten)
             && self
                 .scope
                 .suspects

@@ -79,14 +79,14 @@ impl Epochs {
             Some(Mutant::Amnesiac) => found.ballots = Ballots::default(),
             _ => {}
         }
-        let same = self.0.mutant == Some(Mutant::SameLife);
+        let same = self.0.mutant == Some(Mutant::SameIncarnation);
         let (storage, incarnation) = (old.storage, old.incarnation + u64::from(!same));
         if same {
             found.ballots = Ballots { promised: None, ..found.ballots };
         }
         state.hosts[at] = Host::of(Self::start(host, storage, incarnation, found), incarnation, storage);
         state.crashes += 1;
-        // The owner that asked before asks again. For `SameLife` another owner asks, so that the reused ballot gets
+        // The owner that asked before asks again. For `SameIncarnation` another owner asks, so that the reused ballot gets
         // another value.
         if self.0.asked.contains(&host) {
             let lease = if same { "Z".to_owned() } else { format!("L{host}") };

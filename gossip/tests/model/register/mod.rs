@@ -51,7 +51,7 @@ fn register_crashes() {
     // The first voter proposes in round 0, and the second one runs both phases.
     let second = Scope { asked: vec![1], ..one };
     check("register, one proposer with both phases, a crash during a write, a disk lost", second.clone());
-    mutant(Mutant::SameLife, second);
+    mutant(Mutant::SameIncarnation, second);
     mutant(Mutant::Unwritten, one);
     mutant(Mutant::ForgetsPromise, crashes.clone());
     mutant(Mutant::Amnesiac, crashes);

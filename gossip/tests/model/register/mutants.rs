@@ -15,7 +15,7 @@ pub enum Mutant {
     TwoValues,
     /// A restarted proposer reuses its ballots: they do not contain its incarnation, and it has
     /// forgotten them.
-    SameLife,
+    SameIncarnation,
     /// A voter reports what it has promised and accepted before that is on its disk.
     Unwritten,
     /// A proposer takes its own acceptance for that of a majority.
