@@ -63,7 +63,7 @@ pub struct Setup {
     /// The node's settings.
     pub config: Config,
     /// The node's identity. The incarnation must exceed all earlier ones of this name. The boot id must be random and come from
-    /// [`Minor::announce`], which advertises this release's wire version; otherwise the cluster version is never raised.
+    /// [`Minor::announce`](wire::Minor::announce), which advertises this release's wire version; otherwise the cluster version is never raised.
     pub identity: Identity,
     /// The address at which other nodes reach this one. An unspecified IP address is replaced by the one that the first reply reports.
     pub addr: SocketAddr,
