@@ -52,6 +52,21 @@ fn total(world: &World, count: impl Fn(gossip::Counters) -> u64) -> u64 {
     world.hosts.iter().filter_map(|host| host.node.as_ref()).map(|node| count(node.counters())).sum()
 }
 
+/// Four of these kills fall within ten intervals. If they counted as a mass failure, the later ones would spread more slowly.
+#[test]
+fn processes_that_are_killed_and_restarted_in_turn_are_each_known_at_once() {
+    let mut world = cluster(config(800).economy(), 20, 1);
+    for victim in 10..18 {
+        world.kill(victim);
+        let told = told_of_refusal(&events(&mut world, 900 * MS), victim);
+        let spread = told.values().max().zip(told.values().min()).map(|(last, first)| last - first);
+        assert!(told.len() == 19 && spread <= Some(30 * MS), "n{victim}: {told:?}");
+        world.start(victim, 1_000);
+        world.drain(victim);
+        world.run_for(Duration::from_millis(1_500));
+    }
+}
+
 #[test]
 fn all_know_of_a_killed_process_within_a_fraction_of_the_time_that_silence_takes() {
     let kills = env("REFUSAL_KILLS", 30);

@@ -142,8 +142,13 @@ impl Membership {
 
     fn note_subject(&mut self, cx: &mut Context, subject: Key) {
         let (now, window) = (cx.now.boot, WINDOW_INTERVALS * cx.config.interval);
-        let recent = &mut self.mass_failure.recent;
-        recent.retain(|(at, known)| *known != subject && now < *at + window);
+        let (recent, members) = (&mut self.mass_failure.recent, &self.members);
+        // Members that fail in turn, as in a rolling restart, are no mass failure.
+        let is_back = |key: Key| {
+            members.of(key).is_some_and(|slot| slot.suspected_by == 0)
+                && members.reports.of(key).is_none_or(Entry::is_refuted)
+        };
+        recent.retain(|(at, known)| *known != subject && now < *at + window && !is_back(*known));
         recent.push_back((now, subject));
         if recent.len() < SUBJECTS_MIN {
             return;
