@@ -3,9 +3,9 @@
 //! An incarnation ends with a permanent stop or with a rejoin. The end is kept as state, because the event queue is
 //! bounded and the driver must not miss it.
 
+pub(crate) mod join_retries;
 pub(crate) mod own_address;
 pub(crate) mod rejoin_backoff;
-pub(crate) mod seeds;
 
 use std::collections::{BTreeSet, VecDeque};
 use std::net::SocketAddr;

@@ -8,7 +8,7 @@ pub(crate) mod broadcast;
 mod digest;
 pub(crate) mod dirty_set;
 mod failure_reports;
-pub(crate) mod join;
+pub(crate) mod join_messages;
 pub(crate) mod mass_failure;
 pub(crate) mod members;
 mod merge;

@@ -7,7 +7,7 @@ use std::time::Duration;
 use super::Node;
 use crate::core::detection::Liveness;
 use crate::core::events::event::{Event, Refusal};
-use crate::core::membership::join::{caller, cluster_id_item};
+use crate::core::membership::join_messages::{caller, cluster_id_item};
 use crate::core::membership::members::Merged;
 use crate::core::quorum::Recipient;
 use crate::core::types::identity::{Identity, InstanceId};
