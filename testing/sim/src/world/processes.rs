@@ -1,0 +1,105 @@
+//! Starting, pausing, crashing and moving the process of a host.
+
+use std::net::SocketAddr;
+
+use gossip::Event;
+
+use super::World;
+use crate::Nanos;
+
+impl World {
+    pub fn start(&mut self, index: usize, incarnation: u64) {
+        let seeds = self.seeds();
+        self.hosts[index].start(self.now, &self.config, seeds, incarnation, &mut self.rng);
+        self.give_key(index);
+        self.disturbed = self.now;
+        self.say(|| format!("n{index} starts in incarnation {incarnation}"));
+    }
+
+    pub fn pause(&mut self, index: usize) {
+        let host = &mut self.hosts[index];
+        if host.is_up() && !host.paused {
+            host.paused = true;
+            self.pauses[index].push((self.now, Nanos::MAX));
+            self.say(|| format!("n{index} is paused"));
+        }
+    }
+
+    pub fn unpause(&mut self, index: usize) -> Vec<Event> {
+        let host = &mut self.hosts[index];
+        if !std::mem::take(&mut host.paused) {
+            return Vec::new();
+        }
+        if let Some(last) = self.pauses[index].last_mut() {
+            last.1 = self.now;
+        }
+        let waiting = host.inbox.len();
+        self.say(|| format!("n{index} goes on, {waiting} datagrams waiting"));
+        let naive = self.naive_driver;
+        if naive {
+            self.catch_up(index);
+        }
+        let last = self.pauses[index].last().map_or(self.now, |pause| pause.0);
+        let read = if self.early_clocks { last } else { self.now };
+        self.read_inbox(index, read);
+        self.time_out(index);
+        self.drain(index)
+    }
+
+    /// What a driver must not do: handle each missed timer as if it had not been paused.
+    fn catch_up(&mut self, index: usize) {
+        let host = &mut self.hosts[index];
+        let now = host.now(self.now);
+        while let Some(node) = &mut host.node
+            && let Some(due) = node.poll_timeout().filter(|&due| due < now.boot)
+        {
+            node.handle_timeout(gossip::Now { boot: due, raw: due, wall: None });
+        }
+    }
+
+    /// Ends a process together with its host, which is silent from then on. See also [`kill`](Self::kill).
+    pub fn crash(&mut self, index: usize) {
+        self.hosts[index].refuses = false;
+        // A write in progress may or may not have reached the disk.
+        if let Some(durable) = self.hosts[index].writing.take()
+            && self.rng.chance(0.5)
+        {
+            self.hosts[index].durable = durable;
+        }
+        self.hosts[index].crash_after_write = false;
+        self.hosts[index].node = None;
+        if std::mem::take(&mut self.hosts[index].paused)
+            && let Some(last) = self.pauses[index].last_mut()
+        {
+            last.1 = self.now;
+        }
+        self.hosts[index].inbox.clear();
+        self.disturbed = self.now;
+        self.say(|| format!("n{index} crashes"));
+    }
+
+    /// The time of the last fault: now, if a fault is active or a host is without power.
+    pub fn went_wrong(&self) -> Nanos {
+        if self.faults_on + self.powerless > 0 { self.now } else { self.disturbed }
+    }
+
+    /// Gives a host another address, and tells its node.
+    pub fn relocate(&mut self, index: usize, addr: SocketAddr) -> Vec<Event> {
+        self.addrs.insert(addr, index);
+        let host = &mut self.hosts[index];
+        host.addr = addr;
+        let now = host.now(self.now);
+        if let Some(node) = &mut host.node {
+            let _ = node.set_addr(now, addr);
+        }
+        self.say(|| format!("n{index} moves to {addr}"));
+        self.drain(index)
+    }
+
+    /// Gives a host another address, which its node has to find out.
+    pub fn displace(&mut self, index: usize, addr: SocketAddr) {
+        self.addrs.insert(addr, index);
+        self.hosts[index].addr = addr;
+        self.say(|| format!("n{index} is moved to {addr}"));
+    }
+}
