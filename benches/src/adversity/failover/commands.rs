@@ -5,7 +5,7 @@ use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 use std::{fs, thread};
 
-use anyhow::{Context as _, ensure};
+use anyhow::{Context as _, bail, ensure};
 
 use super::site::{Site, VOTERS, name, pause};
 
@@ -130,7 +130,12 @@ pub(super) fn measure(
             site.fleet.kill(host)?;
         }
         holder.kill()?;
-        times.push(await_work(&mut site)?.checked_sub(killed).context("the lock had two holders")?);
+        match (await_work(&mut site)?.checked_sub(killed), service) {
+            (Some(time), _) => times.push(time),
+            // `etcdctl lock` leaves its command running when its lease expires, for example during an election.
+            (None, Service::Etcd) => eprintln!("kill {kill} is left out: the next command ran before it"),
+            (None, Service::Gossipd { .. }) => bail!("the lock had two holders"),
+        }
         holder = waiter;
         if with_server {
             site.fleet.start(host, service.server(&site, host))?;
