@@ -20,7 +20,7 @@ pub(super) struct Wakeups {
     capacity: usize,
     /// Whether the latest datagram had a timestamp. Some systems accept the socket option but provide none.
     stamped: bool,
-    /// Everything that arrived before this time has been received.
+    /// All heartbeats that arrived before this time have been received.
     polled: Duration,
     /// When a poll last found a burst.
     burst: Option<Duration>,

@@ -8,6 +8,7 @@ use serde::Deserialize;
 use super::DATAGRAM_MAX;
 use super::message::{Head, Item};
 use crate::codec::bounded::Tag;
+use crate::codec::limits::CLAIM_MAX;
 use crate::codec::minor::Minor;
 use crate::config::{Cluster, Config};
 use crate::core::types::identity::InstanceId;
@@ -24,8 +25,6 @@ const NAME_LEN: usize = 4;
 const HEADER_LEN: usize = 8;
 pub(crate) const TRAILER_LEN: usize = 4;
 
-/// The most memory that a decoded value may claim. `bincode` charges eight bytes for a number that takes one in a datagram.
-const CLAIM_MAX: usize = 8 * DATAGRAM_MAX;
 /// Little-endian varints.
 const CODEC: config::Configuration<config::LittleEndian, config::Varint, config::Limit<CLAIM_MAX>> =
     config::standard().with_limit::<CLAIM_MAX>();
@@ -208,8 +207,12 @@ impl<'a> Encoder<'a> {
         buf[3] = 0;
         buf[4..HEADER_LEN].copy_from_slice(&config.cluster.tag.to_le_bytes());
         let end = config.datagram_max() - TRAILER_LEN;
-        let mut encoder = Self { config, buf, len: HEADER_LEN, end, reader: Minor::FIRST };
-        let fits = encoder.put(&(from, to, head));
+        // `bincode` would write these bytes one at a time.
+        let (from_at, to_at, len) = (HEADER_LEN, HEADER_LEN + 8, HEADER_LEN + 12);
+        buf[from_at..to_at].copy_from_slice(&from.0.to_le_bytes());
+        buf[to_at..len].copy_from_slice(&to.0.to_le_bytes());
+        let mut encoder = Self { config, buf, len, end, reader: Minor::FIRST };
+        let fits = encoder.put(head);
         debug_assert!(fits, "a head fits in an empty datagram");
         encoder
     }

@@ -5,7 +5,7 @@ use bincode::serde::borrow_decode_from_slice;
 use serde::{Deserialize, Serialize};
 
 use crate::codec::bounded::Tag;
-use crate::codec::limits::DATAGRAM_MAX;
+use crate::codec::limits::CLAIM_MAX;
 use crate::codec::pack::pack;
 use crate::core::quorum::Message;
 use crate::core::types::opinion::Level;
@@ -26,7 +26,7 @@ impl FailureReport {
     pub(crate) const PER_DATAGRAM: usize = 92;
 }
 
-/// Queries, answers and certificates that share the datagram and the envelope of another such message.
+/// Queries, answers, certificates and decisions that share the datagram and the envelope of another such message.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 #[non_exhaustive]
 pub struct Batch {
@@ -41,7 +41,13 @@ impl Batch {
 
     /// Whether a message may be part of a batch.
     pub(crate) fn takes(message: &Message) -> bool {
-        matches!(message, Message::Ask { .. } | Message::Answer { .. } | Message::Certificate { .. })
+        matches!(
+            message,
+            Message::Ask { .. }
+                | Message::Answer { .. }
+                | Message::Certificate { .. }
+                | Message::Decided { .. }
+        )
     }
 
     pub(super) fn of_bytes(bytes: &[u8]) -> Option<Self> {
@@ -60,7 +66,7 @@ pub(super) fn decode_list<'a, T: Deserialize<'a>>(mut bytes: &'a [u8]) -> Option
     let mut list = Vec::new();
     while !bytes.is_empty() {
         let (entry, used) =
-            borrow_decode_from_slice(bytes, config::standard().with_limit::<DATAGRAM_MAX>()).ok()?;
+            borrow_decode_from_slice(bytes, config::standard().with_limit::<CLAIM_MAX>()).ok()?;
         bytes = bytes.get(used..)?;
         list.push(entry);
     }

@@ -75,6 +75,15 @@ fn cluster_version_2_evicts_many_members_in_one_view() {
     assert!(small >= 2 * 60 / 8 && large < small, "{small} views, then {large}");
 }
 
+/// The voters send their views in bursts, which takes several datagrams or, at cluster version 2, large decisions in one.
+#[test]
+fn the_last_survivor_has_the_verdicts_soon_after_the_first() {
+    for raised in [false, true] {
+        let outcome = harmless(Zone { raised, ..Zone::new(260, 130) });
+        assert!(outcome.all - outcome.first <= 200 * MS);
+    }
+}
+
 /// The members on the other side are reported, and the reports are refuted when it comes back.
 #[test]
 fn a_zone_that_is_cut_off_for_a_moment_is_back_in_service_at_once() {

@@ -195,12 +195,7 @@ impl Clocks {
 /// The cluster time, and the detection of wrong clocks.
 impl Clocks {
     /// The current cluster clock.
-    pub(crate) fn clock(
-        &self,
-        cx: &Context,
-        sources: (&Membership, &Detection),
-        view: Option<&View>,
-    ) -> Clock {
+    pub(crate) fn clock(&self, cx: &Context, detection: &Detection, view: Option<&View>) -> Clock {
         let (drift, now) = (cx.config.clock_drift_max, offset::micros(cx.now.raw));
         let clock = Clock {
             middle: Middle::UNKNOWN,
@@ -211,7 +206,7 @@ impl Clocks {
         };
         if let Some(view) = view {
             let votes = view.electorate.votes(&cx.identity.storage);
-            let others = voters(cx, sources, view).map(|peer| wall_offset(cx, peer?));
+            let others = voters(cx, detection, view).map(|peer| wall_offset(cx, peer?));
             let middle = Middle::of(others, votes);
             if middle.with(wall_raw_offset(cx.now), 0).is_some() {
                 return Clock { middle, ..clock };
@@ -236,13 +231,13 @@ impl Clocks {
     pub(crate) fn on_tick(
         &mut self,
         cx: &mut Context,
-        sources: (&Membership, &Detection),
+        detection: &Detection,
         view: Option<&View>,
         surveys: bool,
     ) {
         let drift = cx.config.clock_drift_max;
         self.local.tick(cx.now.into(), drift);
-        self.clock = self.clock(cx, sources, view);
+        self.clock = self.clock(cx, detection, view);
         if !surveys {
             return;
         }
@@ -254,7 +249,7 @@ impl Clocks {
             return;
         };
         if let Some(view) = view {
-            let others = voters(cx, sources, view).flatten().filter_map(|peer| wall_offset(cx, peer));
+            let others = voters(cx, detection, view).flatten().filter_map(|peer| wall_offset(cx, peer));
             let wrong = others.filter(|wall| wall.minus(time).is_beyond(limit)).count();
             let own = view.electorate.votes(&cx.identity.storage) && own.is_beyond(limit);
             let voters = view.electorate.voters.iter().len();
@@ -283,12 +278,11 @@ impl Clocks {
     pub(crate) fn neighbours(
         &self,
         cx: &Context,
-        sources: (&Membership, &Detection),
+        (membership, detection): (&Membership, &Detection),
         view: Option<&View>,
         now: Now,
     ) -> Vec<MemberClock> {
-        let (membership, detection) = sources;
-        let time = self.clock(cx, sources, view).raw_offset(now);
+        let time = self.clock(cx, detection, view).raw_offset(now);
         let Some(own) = wall_raw_offset(now) else { return Vec::new() };
         let known = detection.peers.iter().filter(|peer| peer.neighbour).filter_map(|peer| {
             let (wall, age) = peer.clock.wall(offset::micros(now.raw), cx.config.clock_drift_max)?;
@@ -304,15 +298,11 @@ impl Clocks {
 /// The other voters, `None` for each that is not a peer. They are matched by storage id, so that no clock counts twice.
 fn voters<'a>(
     cx: &'a Context,
-    (membership, detection): (&'a Membership, &'a Detection),
+    detection: &'a Detection,
     view: &'a View,
 ) -> impl Iterator<Item = Option<&'a Peer>> {
     let others = view.electorate.voters.iter().filter(|(storage, _)| **storage != cx.identity.storage);
-    others.map(move |(storage, name)| {
-        let peer = detection.peers.iter().find(|peer| peer.key == name.key())?;
-        let identity = &membership.members.record(peer.key)?.identity;
-        (identity.storage == *storage && identity.instance_id() == peer.instance).then_some(peer)
-    })
+    others.map(move |(storage, name)| detection.peers.get(name.key()).filter(|peer| peer.storage == *storage))
 }
 
 /// How far a peer's wall clock is ahead of this node's `raw` clock, if the peer has sent a recent sample.

@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use super::Detection;
 use super::heartbeat_schedule::Turn;
+use super::peer::Peer;
 use crate::core::context::Context;
 use crate::core::context::timers::Timer;
-use crate::core::types::identity::Key;
 use crate::core::types::opinion::Opinion;
 use crate::core::types::time::Moment;
 use crate::wire::{Heartbeat, Pace};
@@ -103,8 +103,7 @@ impl Detection {
     }
 
     /// When this node sent the newest heartbeat that a peer has acknowledged.
-    pub(crate) fn answered(&self, key: Key, interval: Duration) -> Option<Duration> {
-        let peer = self.peers.iter().find(|peer| peer.key == key)?;
+    pub(crate) fn answered(&self, peer: &Peer, interval: Duration) -> Option<Duration> {
         Some(self.schedule.sent_at(peer.acked?, peer.turn, interval)?.boot)
     }
 }

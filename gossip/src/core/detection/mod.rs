@@ -55,6 +55,9 @@ use crate::core::types::opinion::{Doubts, Opinion, Opinions, SuspicionReason};
 use crate::core::types::record::Record;
 use crate::wire::Tag;
 
+/// The time between two heartbeats to a neighbour that was never heard, and that two observers have reported.
+const REPORTED_GAP_INTERVALS: u64 = 8;
+
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Detection {
     pub(crate) peers: Peers,
@@ -113,19 +116,27 @@ impl Detection {
             // That is given up during a mass failure, when the full rate would be a large part of the traffic.
             let few = self.trusted().count() < if self.mass_failure { 1 } else { 2 } * usize::from(skips_max);
             // Most guests have only sent or answered a join request. One that regards this node as a neighbour soon sends heartbeats.
-            let waits = |peer: &Peer| peer.neighbour || peer.heard.is_some() || seq <= peer.added_at_seq + 1;
+            // A new neighbour that is reported already would never agree to the reduced rate. It gets a heartbeat now and then.
+            let waits = |peer: &Peer| {
+                let is_spared =
+                    peer.agreed && !peer.rate.vouchers && !seq.is_multiple_of(REPORTED_GAP_INTERVALS);
+                peer.heard.is_some() || (!is_spared && (peer.neighbour || seq <= peer.added_at_seq + 1))
+            };
+            let overdue_if_silent_at =
+                cx.now.boot.checked_sub(interval + interval / 50).filter(|_| cx.config.icmp);
             for peer in self.peers.iter_mut().filter(|peer| peer.turn == turn && waits(peer)) {
+                let is_new = self.mass_failure && peer.heard.is_none();
+                let is_in_trouble = !is_new && (peer.opinion != Opinion::Trust || peer.probe.is_some());
                 if peer.agreed && !few {
                     peer.rate.end_full_rate();
-                } else if few || peer.opinion != Opinion::Trust || peer.probe.is_some() {
+                } else if few || is_in_trouble {
                     peer.rate.use_full_rate(seq);
                 }
                 let same_interval = skips_max > 0 && peer.detector.interval() == interval;
                 // If the peer's process has ended, this heartbeat is refused. A probe would wait until lateness is unusual.
-                let overdue = cx.config.icmp
+                let overdue = overdue_if_silent_at.is_some_and(|time| peer.was_silent_at(time))
                     && peer.stated_opinion() == Opinion::Trust
-                    && !peer.reported
-                    && cx.now.boot >= peer.silent_for(interval + interval / 50);
+                    && !peer.reported;
                 if peer.rate.sends(
                     seq,
                     self.wall_offset,
@@ -245,7 +256,10 @@ impl Detection {
         });
         peer.added_at_seq = self.schedule.seq();
         peer.turn = Turn::rarest(self.peers.iter().map(|peer| peer.turn), interval);
-        peer.rate.use_full_rate(self.schedule.seq());
+        // In a mass failure every node gets several new links. Their detectors then rely on the pooled statistics.
+        if !self.mass_failure {
+            peer.rate.use_full_rate(self.schedule.seq());
+        }
         peer.start_pause(record, cx.config.pause_max, cx.now.boot);
         self.peers.add(peer);
     }
@@ -266,7 +280,7 @@ impl Detection {
     }
 
     pub(crate) fn neighbour(&self, key: Key) -> Option<&Peer> {
-        self.peers.iter().find(|peer| peer.neighbour && peer.key == key)
+        self.peers.get(key).filter(|peer| peer.neighbour)
     }
 
     pub(crate) fn address(&self, instance: InstanceId) -> Option<(SocketAddr, Tag)> {

@@ -9,7 +9,7 @@ use super::heartbeat_schedule::Turn;
 use super::probe_state::Probe;
 use super::refusal_state::Refusals;
 use crate::core::peer_clock::PeerClock;
-use crate::core::types::identity::{Incarnation, InstanceId, Key};
+use crate::core::types::identity::{Incarnation, InstanceId, Key, StorageId};
 use crate::core::types::opinion::{Doubt, Level, Opinion, SuspicionReason};
 use crate::core::types::record::{Record, Status};
 use crate::core::types::time::Moment;
@@ -22,10 +22,13 @@ pub(crate) struct Peer {
     pub(crate) key: Key,
     pub(crate) instance: InstanceId,
     pub(crate) incarnation: Incarnation,
+    pub(crate) storage: StorageId,
     /// The address at which the peer was last heard, or a newer one from its record.
     pub(crate) addr: SocketAddr,
     /// The wire version that the peer can read.
     pub(crate) reads: Minor,
+    /// The wire version that its boot id announces to all members.
+    pub(crate) announced: Minor,
     /// False for a guest, whose heartbeats this node answers but does not judge.
     pub(crate) neighbour: bool,
     /// Whether the unheard peer counts as running: true for a few intervals after a ring change made a known member a neighbour.
@@ -107,8 +110,10 @@ impl Peer {
             key: record.identity.id.key(),
             instance: record.identity.instance_id(),
             incarnation: record.identity.incarnation,
+            storage: record.identity.storage,
             addr: record.addr,
             reads: Minor::announced(record.identity.boot),
+            announced: Minor::announced(record.identity.boot),
             neighbour,
             presumed: true,
             detector,
@@ -298,6 +303,12 @@ impl Peer {
         self.skip_end().saturating_add(self.stalled).saturating_add(length)
     }
 
+    /// Whether the peer's silence began at or before `time`. Each tick asks that about every peer, and the first test mostly answers it.
+    #[inline]
+    pub(super) fn was_silent_at(&self, time: Duration) -> bool {
+        self.last_contact() <= time && self.silent_for(Duration::ZERO) <= time
+    }
+
     /// Since when the peer has been silent, not counting local and announced pauses.
     pub(crate) fn silent_since(&self, now: Duration) -> Duration {
         let excused = self.paused_until.map_or(Duration::ZERO, |until| until.min(now));
@@ -366,10 +377,11 @@ impl Peer {
     }
 }
 
-/// All peers, indexed by instance id. There are usually a few dozen at most.
+/// All peers, indexed by instance id and by key. There are usually a few dozen at most.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Peers {
-    instances: Vec<InstanceId>,
+    /// The ids of the `peers`, so that a search touches little memory.
+    ids: Vec<(InstanceId, Key)>,
     peers: Vec<Peer>,
 }
 
@@ -378,7 +390,7 @@ impl Peers {
     pub(crate) const MAX: usize = 64 + LEASES_MAX;
 
     pub(crate) fn position(&self, instance: InstanceId) -> Option<usize> {
-        self.instances.iter().position(|&l| l == instance)
+        self.ids.iter().position(|id| id.0 == instance)
     }
 
     pub(crate) fn by_instance(&mut self, instance: InstanceId) -> Option<&mut Peer> {
@@ -386,7 +398,15 @@ impl Peers {
     }
 
     pub(crate) fn by_key(&mut self, key: Key) -> Option<&mut Peer> {
-        self.peers.iter_mut().find(|peer| peer.key == key)
+        self.position_of_key(key).map(|at| &mut self.peers[at])
+    }
+
+    pub(crate) fn get(&self, key: Key) -> Option<&Peer> {
+        self.position_of_key(key).map(|at| &self.peers[at])
+    }
+
+    fn position_of_key(&self, key: Key) -> Option<usize> {
+        self.ids.iter().position(|id| id.1 == key)
     }
 
     pub(crate) fn at(&mut self, at: usize) -> &mut Peer {
@@ -410,14 +430,14 @@ impl Peers {
         if self.peers.len() >= Self::MAX {
             return false;
         }
-        self.instances.push(peer.instance);
+        self.ids.push((peer.instance, peer.key));
         self.peers.push(peer);
         true
     }
 
     pub(crate) fn remove(&mut self, key: Key) -> Option<Peer> {
-        let at = self.peers.iter().position(|peer| peer.key == key)?;
-        self.instances.swap_remove(at);
+        let at = self.position_of_key(key)?;
+        self.ids.swap_remove(at);
         Some(self.peers.swap_remove(at))
     }
 }

@@ -182,9 +182,9 @@ impl Detection {
     pub(crate) fn silent_neighbours(&self, cx: &Context, silence: Duration) -> impl Iterator<Item = &Peer> {
         let (now, threshold) = (cx.now.boot, cx.config.threshold * self.local_health.threshold_factor());
         let is_doubtful = move |peer: &Peer| !peer.listens() || peer.detector.phi(now) >= threshold;
-        self.peers
-            .iter()
-            .filter(move |peer| peer.neighbour && peer.is_silent(now, silence) && is_doubtful(peer))
+        let since = now.saturating_sub(silence);
+        let quiet = self.peers.iter().filter(move |peer| peer.neighbour && peer.was_silent_at(since));
+        quiet.filter(move |peer| peer.is_silent(now, silence) && is_doubtful(peer))
     }
 
     /// Whether two thirds of the neighbours are reported by two observers, or have left two rounds of probes unanswered.

@@ -33,13 +33,15 @@ impl Detection {
     pub(super) fn find_late_peers(&mut self, cx: &mut Context) {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         let horizon = now + interval;
+        // Neither test below holds for a peer whose silence began after this time.
+        let recent = now.saturating_sub(interval).max(horizon.saturating_sub(cx.config.silence_max));
         for peer in self.peers.iter_mut().filter(|peer| peer.neighbour && peer.check_at == Duration::MAX) {
             let excused = peer.paused_until.unwrap_or_default();
             if peer.heard.is_none() {
                 peer.check_at = peer.silent_for(UNHEARD_INTERVALS * interval).max(excused);
             } else if excused > Duration::ZERO {
                 peer.check_at = excused;
-            } else {
+            } else if peer.was_silent_at(recent) {
                 let overdue = peer.silent_for(cx.config.silence_max);
                 if now >= first_probe_at(peer, interval) {
                     peer.check_at = peer.detector.deadline(LATE_PHI).min(overdue);
@@ -117,6 +119,8 @@ impl Detection {
         let indirect = level >= cx.config.probe_threshold || peer.opinion != Opinion::Trust;
         // A peer that has just replied is late again an interval later.
         let again = match level >= LATE_PHI || now >= overdue {
+            // Hundreds of nodes would probe in vain until the verdict. If the peer is alive, its heartbeats refute the reports.
+            true if peer.agreed && peer.opinion == Opinion::Suspect => now + RECHECK_INTERVALS * interval,
             true => self.probe_peer(cx, at, indirect),
             false => peer.detector.deadline(LATE_PHI),
         };

@@ -66,6 +66,11 @@ impl FailureReports {
         self.entries.is_empty()
     }
 
+    /// Whether there are neither entries nor outdated opinions.
+    pub(super) fn holds_nothing(&self) -> bool {
+        self.is_empty() && self.outdated.is_empty()
+    }
+
     pub(crate) fn of(&self, subject: Key) -> Option<&Entry> {
         self.entries.get(&subject)
     }

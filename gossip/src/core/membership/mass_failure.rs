@@ -33,6 +33,8 @@ const REFUTED_KEPT_INTERVALS: u32 = 20;
 const VERIFIED_AFTER_INTERVALS: u32 = 15;
 const DOUBTFUL_AFTER_INTERVALS: u32 = 3;
 const VERIFIED_MAX: usize = 16;
+/// The time between two verifications of reports while none is refuted.
+const VERIFY_GAP_INTERVALS: u32 = 4;
 /// Void opinions are kept this long, so that they are not learnt again while they are being disseminated.
 const VOID_KEPT_INTERVALS: u32 = 50;
 /// The neighbours get reports in so many groups, one group at each flush. That spreads them faster than the same datagrams all at once.
@@ -53,6 +55,7 @@ pub(crate) struct MassFailure {
     last_flush: Duration,
     flushes: u64,
     last_verified: Option<Key>,
+    next_verification: Duration,
     /// The observers whose opinions were void at the last check, with their versions.
     void: BTreeMap<Key, Version>,
     next_void_check: Duration,
@@ -169,6 +172,17 @@ impl Membership {
 
     /// Once an interval: drops old reports, and prolongs or ends the mass failure.
     pub(crate) fn review_mass_failure(&mut self, cx: &mut Context) {
+        if self.mass_failure.is_active() || !self.members.reports.holds_nothing() {
+            self.review_reports(cx);
+        }
+        self.release_opinions();
+        if cx.now.boot >= self.mass_failure.next_void_check {
+            self.mass_failure.next_void_check = cx.now.boot + VOID_KEPT_INTERVALS * cx.config.interval;
+            self.drop_void_opinions(cx);
+        }
+    }
+
+    fn review_reports(&mut self, cx: &mut Context) {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         let awaited = cx.deaf_after + VERDICT_INTERVALS * interval;
         let kept = |entry: &Entry| match entry.is_refuted() {
@@ -198,11 +212,6 @@ impl Membership {
                 false => until,
             };
             self.mass_failure.until = Some(until).filter(|until| now < *until && self.may_report());
-        }
-        self.release_opinions();
-        if now >= self.mass_failure.next_void_check {
-            self.mass_failure.next_void_check = now + VOID_KEPT_INTERVALS * interval;
-            self.drop_void_opinions(cx);
         }
     }
 
@@ -270,6 +279,8 @@ impl Membership {
         let mut first = None;
         match report.suspicion.filter(|_| target != self.own) {
             None => self.refute_reports(cx, target),
+            // Most reports are copies from other neighbours.
+            Some(_) if self.members.reports.is_agreed(target) => {}
             Some((observer, level)) => {
                 let observer = self.members.by_tag(observer).filter(|observer| *observer != target)?;
                 let incarnation = self.members.of(target)?.record.identity.incarnation;
@@ -322,10 +333,13 @@ impl Membership {
     /// The reported members whose turn it is to be probed: one, and one more for each that is refuted.
     pub(crate) fn reports_to_verify(&mut self, cx: &Context) -> Vec<Key> {
         let refuted = self.members.reports.refuted();
+        let mut due = Vec::new();
         let age = if refuted > 0 { DOUBTFUL_AFTER_INTERVALS } else { VERIFIED_AFTER_INTERVALS };
         let is_old = |entry: &Entry| cx.now.boot >= entry.since + age * cx.config.interval;
-        let mut due: Vec<Key> =
-            self.members.reported().filter(|(_, entry)| is_old(entry)).map(|(key, _)| key).collect();
+        if refuted > 0 || cx.now.boot >= self.mass_failure.next_verification {
+            self.mass_failure.next_verification = cx.now.boot + VERIFY_GAP_INTERVALS * cx.config.interval;
+            due.extend(self.members.reported().filter(|(_, entry)| is_old(entry)).map(|(key, _)| key));
+        }
         // A withdrawal that was on its way when the mass failure began is not forwarded.
         let published = self.members.doubt_targets().filter(|_| self.mass_failure.is_active());
         due.extend(
@@ -335,7 +349,7 @@ impl Membership {
         let next = due.partition_point(|key| Some(*key) <= self.mass_failure.last_verified);
         due.rotate_left(next);
         due.truncate((1 + refuted).min(VERIFIED_MAX));
-        self.mass_failure.last_verified = due.last().copied();
+        self.mass_failure.last_verified = due.last().copied().or(self.mass_failure.last_verified);
         due
     }
 

@@ -266,9 +266,8 @@ impl Members {
 
     /// The member whose instance id has this upper half, unless several have.
     pub(crate) fn by_tag(&self, tag: Tag) -> Option<Key> {
-        let first = u64::from(tag.0) << 32;
-        let mut found = self.instances.range(first..=first | u64::from(u32::MAX));
-        found.next().map(|(_, key)| *key).filter(|_| found.next().is_none())
+        let mut found = self.instances.with_upper_half(tag.0);
+        found.next().copied().filter(|_| found.next().is_none())
     }
 
     /// The part of the table that anti-entropy compares with a peer of this minor version.

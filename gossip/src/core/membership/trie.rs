@@ -52,6 +52,12 @@ impl<V> Trie<V> {
         self.buckets[bucket].as_ref()?.leaves[leaf].as_deref()
     }
 
+    /// The entries whose keys have this upper half. They are all in one leaf.
+    pub(super) fn with_upper_half(&self, half: u32) -> impl Iterator<Item = &V> {
+        let leaf = self.leaf(u64::from(half) << 32).into_iter().flatten();
+        leaf.filter(move |(key, _)| key >> 32 == u64::from(half)).map(|(_, value)| value)
+    }
+
     pub(super) fn iter(&self) -> impl DoubleEndedIterator<Item = (u64, &V)> + Clone {
         self.buckets.iter().flatten().flat_map(|bucket| entries(&bucket.leaves))
     }

@@ -1,4 +1,4 @@
-//! During a mass failure, a voter's queries, answers and certificates for another voter share datagrams.
+//! During a mass failure, the queries, answers, certificates and decisions for one peer share datagrams.
 
 use std::net::SocketAddr;
 

@@ -37,8 +37,18 @@ impl Node {
         }
     }
 
-    /// Once an interval: probes some reported members, in case this node has missed their refutations.
-    pub(super) fn verify_failure_reports(&mut self) {
+    /// Once an interval: the periodic work of a mass failure, and the sweep that a voter may need without one.
+    pub(super) fn tick_mass_failure(&mut self) {
+        self.membership.review_mass_failure(&mut self.cx);
+        self.tick_view_tree();
+        self.apply_failure_reports();
+        if self.detection.mass_failure || !self.membership.members.reports.is_empty() {
+            self.verify_failure_reports();
+        }
+    }
+
+    /// Probes some reported members, in case this node has missed their refutations.
+    fn verify_failure_reports(&mut self) {
         for key in self.membership.reports_to_verify(&self.cx) {
             sweep::ping(&mut self.cx, &self.membership.members, key);
         }

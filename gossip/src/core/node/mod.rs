@@ -339,9 +339,7 @@ impl Node {
         self.update_clocks();
         self.tick_state();
         self.membership.members.forget_left(self.cx.now.boot, self.cx.config.left_kept);
-        self.membership.review_mass_failure(&mut self.cx);
-        self.apply_failure_reports();
-        self.verify_failure_reports();
+        self.tick_mass_failure();
         if !self.membership.is_full_mesh() && !self.is_voter() && self.detection.lacks_neighbours() {
             self.quorum.poll_voters(self.detection.schedule.seq().wrapping_add(self.cx.instance.0));
         }
@@ -380,7 +378,7 @@ impl Node {
     fn update_clocks(&mut self) {
         let surveys = self.detection.schedule.surveys(self.cx.instance, 0);
         let view = self.quorum.view().map(|view| &**view);
-        self.clocks.on_tick(&mut self.cx, (&self.membership, &self.detection), view, surveys);
+        self.clocks.on_tick(&mut self.cx, &self.detection, view, surveys);
     }
 
     /// Reports outdated neighbours, and proposes the next cluster version when it is due.

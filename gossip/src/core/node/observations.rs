@@ -51,12 +51,7 @@ impl LocalObservations<'_> {
 
     /// The neighbour with this voter's name, if it can be judged and has the voter's storage id.
     fn voter(&self, voter: &StorageId, name: &NodeId) -> Option<&Peer> {
-        let runs = |peer: &Peer| {
-            let identity = self.membership.members.record(peer.key).map(|record| &record.identity);
-            identity
-                .is_some_and(|identity| identity.instance_id() == peer.instance && identity.storage == *voter)
-        };
-        self.observed(name).filter(|peer| runs(peer))
+        self.observed(name).filter(|peer| peer.storage == *voter)
     }
 
     /// Whether a peer that is heard has long acknowledged nothing, although it was sent enough heartbeats.

@@ -165,7 +165,13 @@ impl Node {
     /// next [timeout](Self::poll_timeout). The driver must still learn their arrival times, and wake up for any other datagram.
     ///
     /// True if this node's vouchers are far from expiry and no reply is due: only heartbeats have passed for five intervals or 0.5 s.
+    /// Also true during a mass failure, when CPU time is scarce, unless this node relies on vouchers.
     pub fn heartbeats_can_wait(&self, now: Duration) -> bool {
+        self.is_idle(now) || (self.membership.mass_failure.is_active() && !self.quorum.relies_on_vouchers())
+    }
+
+    /// Whether only heartbeats have passed for a while, and this node's vouchers are far from expiry.
+    pub(crate) fn is_idle(&self, now: Duration) -> bool {
         let interval = self.cx.config.interval;
         let is_busy = now < self.last_exchange + 10 * between_looks(interval);
         let needs_vouchers = self.quorum.warns_of_expiry_by(now + 3 * interval);
@@ -173,13 +179,13 @@ impl Node {
     }
 
     /// Whether a driver that cannot recognise heartbeats, but learns arrival times, may leave all datagrams unread for
-    /// [`between_looks`]. True if [heartbeats can wait](Self::heartbeats_can_wait), and so many arrive that polling is cheaper than
+    /// [`between_looks`]. True if [heartbeats can wait](Self::heartbeats_can_wait) because no reply is due, and so many arrive that polling is cheaper than
     /// waking up for each.
     pub fn can_wait(&self, now: Duration) -> bool {
         let interval = self.cx.config.interval;
         let looks = interval.as_secs_f64() / between_looks(interval).as_secs_f64();
         let downloads = self.state.replicator.as_ref().is_some_and(|state| state.is_downloading());
-        !downloads && self.heartbeats_can_wait(now) && self.detection.peers.len() as f64 >= 1.5 * looks
+        !downloads && self.is_idle(now) && self.detection.peers.len() as f64 >= 1.5 * looks
     }
 
     /// A number that changes whenever the records or opinions known here change.
@@ -229,7 +235,7 @@ impl Node {
     /// This node's estimate of the cluster time. The result stays usable for a while without another call.
     pub fn clock(&self) -> Clock {
         let view = self.quorum.view().map(|view| &**view);
-        self.clocks.clock(&self.cx, (&self.membership, &self.detection), view)
+        self.clocks.clock(&self.cx, &self.detection, view)
     }
 
     /// The wall clocks of all neighbours that this node knows.

@@ -77,12 +77,11 @@ impl Node {
         if addressed {
             self.membership.voter_addrs.note(self.quorum.view().map(|view| &**view), envelope.from, from);
         }
-        if let Some(at) = self.detection.peers.position(frame.from) {
-            self.note_view_message(at, &envelope.message);
-        }
+        self.note_view_message(frame.from, &envelope.message);
         self.deliver_quorum(sender, envelope);
         if let [Item::More(More::Batch(batch))] = items {
             for message in batch.messages.iter().cloned() {
+                self.note_view_message(frame.from, &message);
                 self.deliver_quorum(
                     sender,
                     &Envelope { genesis: envelope.genesis, from: envelope.from, message },

@@ -86,7 +86,7 @@ impl Node {
         }
     }
 
-    /// The members that are unreachable by their failure reports. Their observers probe them meanwhile, so this node need not.
+    /// The members that are unreachable by their failure reports. Their observers would have heard a live one, so this node sends no probe.
     fn unrefuted(&self) -> Vec<Key> {
         let members = &self.membership.members;
         if members.reports.is_empty() || self.has_majority() {
@@ -145,6 +145,9 @@ impl Node {
             return;
         }
         let has_majority = self.has_majority();
+        if has_majority && self.retries.unconfirmed.is_empty() {
+            return;
+        }
         let is_suspected = |key: &Key| match self.detection.neighbour(*key) {
             Some(peer) => peer.opinion == Opinion::Suspect,
             None => self.is_suspected_by_two(*key),

@@ -74,10 +74,12 @@ impl Node {
             encoder.push(&Item::More(More::Pace(pace)));
         }
         if reads >= Minor::REACHABILITY {
-            let summary = self.state.replicator.as_ref().and_then(|state| state.summary());
-            let about_state =
-                [summary.map(More::StateSummary), self.state.catch_up.rounds().map(More::StateRounds)];
-            about_state.into_iter().flatten().for_each(|more| _ = encoder.push(&Item::More(more)));
+            if let Some(summary) = self.state.replicator.as_ref().and_then(|state| state.summary()) {
+                encoder.push(&Item::More(More::StateSummary(summary)));
+            }
+            if let Some(rounds) = self.state.catch_up.rounds() {
+                encoder.push(&Item::More(More::StateRounds(rounds)));
+            }
         }
         if listens {
             self.membership.piggyback(&mut encoder, self.cx.config.retransmit, self.detection.peers.len());

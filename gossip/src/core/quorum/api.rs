@@ -74,6 +74,11 @@ impl<R: Register> Quorum<R> {
         self.catchup.decision(epoch)
     }
 
+    /// The epoch of the newest view, which may not be stored yet.
+    pub(crate) fn newest_epoch(&self) -> Option<Epoch> {
+        self.cx.hard_state.newest_epoch()
+    }
+
     /// The newest decision, for nodes that have the view before it.
     #[doc(alias = "newest_step")]
     pub fn newest_decision(&self) -> Option<Message> {

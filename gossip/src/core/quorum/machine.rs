@@ -142,9 +142,12 @@ impl<R: Register> Quorum<R> {
             self.on_stored(before.as_deref());
             self.bootstrap.report_missing(&mut self.cx, seen, !self.leases.is_idle());
         }
-        let evidence = Evidence { seen, vouchers: &self.vouchers };
-        self.eviction.update_rounds(&mut self.cx, evidence);
-        self.eviction.advance_polls(&mut self.cx, evidence);
+        // Most nodes do not vote, and this runs in each of their intervals.
+        if self.cx.voting().is_some() || self.eviction.sizes() != (0, 0) {
+            let evidence = Evidence { seen, vouchers: &self.vouchers };
+            self.eviction.update_rounds(&mut self.cx, evidence);
+            self.eviction.advance_polls(&mut self.cx, evidence);
+        }
         self.run_register(|register, cx| register.handle_timeout(cx));
         self.evaluate(seen);
     }

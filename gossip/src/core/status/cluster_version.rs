@@ -122,13 +122,12 @@ impl VersionUpgrade {
             return;
         }
         self.reported.retain(|instance| detection.peers.position(*instance).is_some());
-        for peer in detection.peers.iter() {
-            let identity = membership.members.record(peer.key).map(|record| &record.identity);
-            let Some(identity) = identity.filter(|identity| !reads(identity, level)) else { continue };
-            if !self.reported.contains(&peer.instance) {
+        for peer in detection.peers.iter().filter(|peer| peer.announced < level) {
+            if !self.reported.contains(&peer.instance)
+                && let Some(record) = membership.members.record(peer.key)
+            {
                 self.reported.push(peer.instance);
-                let reads = Minor::announced(identity.boot);
-                cx.events.push(Event::Outdated { id: identity.id.clone(), reads });
+                cx.events.push(Event::Outdated { id: record.identity.id.clone(), reads: peer.announced });
             }
         }
     }

@@ -18,6 +18,9 @@ use crate::wire::Minor;
 /// How long a change must last before it is reported.
 const STEADY_INTERVALS: u32 = 10;
 
+/// How often the conditions are derived while they are as reported and no member, opinion or view changes.
+const RECHECK_INTERVALS: u32 = 4;
+
 /// The conditions of the voters of one configuration, in the order of their storage ids.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct State {
@@ -32,6 +35,8 @@ pub(crate) struct VoterHealth {
     reported_at: Duration,
     /// The current state if it is not reported yet, and when it began.
     pending: Option<(State, Duration)>,
+    /// The inputs of the last check, and when the next is due if they stay the same.
+    checked: Option<((u64, Epoch, InTouch), Duration)>,
     /// The requested voters that were last reported as missing.
     awaited: Vec<NodeId>,
 }
@@ -44,6 +49,11 @@ impl VoterHealth {
         view: &View,
         from: &HealthSources<'_>,
     ) -> Option<Arc<Votes>> {
+        let (now, inputs) = (cx.now.boot, (cx.revision, view.epoch, from.in_touch));
+        if self.pending.is_none() && self.checked.is_some_and(|(known, due)| known == inputs && now < due) {
+            return None;
+        }
+        self.checked = Some((inputs, now + RECHECK_INTERVALS * cx.config.interval));
         let state = from.state(cx, view);
         let fresh = match self.reported {
             Some(reported) => reported != state,
@@ -53,7 +63,6 @@ impl VoterHealth {
             self.pending = None;
             return None;
         }
-        let now = cx.now.boot;
         let since = self.pending.filter(|(pending, _)| *pending == state).map_or(now, |(_, since)| since);
         self.pending = Some((state, since));
         if now < since + STEADY_INTERVALS * cx.config.interval {
@@ -155,8 +164,9 @@ impl HealthSources<'_> {
         heard: bool,
     ) -> VoterCondition {
         let key = name.key();
-        let identity = self.membership.members.record(key).map(|record| &record.identity);
         let slot = self.membership.members.of(key);
+        let record = slot.map(|slot| &slot.record).or_else(|| self.membership.members.record(key));
+        let identity = record.map(|record| &record.identity);
         // A voter that has just stopped is still in touch, so the view must also have no verdict against it.
         let takes_part = slot.is_some_and(|slot| view.is_good(name, slot.record.identity.incarnation));
         let actual = identity.map(|identity| identity.storage);

@@ -131,6 +131,11 @@ impl Link {
         true
     }
 
+    /// Whether heartbeats have their own queue, and the runtime has seen nothing arrive in the other.
+    pub(crate) fn has_only_heartbeats(&self) -> bool {
+        self.sorts() && self.can_defer() && !self.socket.is_readable()
+    }
+
     /// Sets whether the queue of heartbeats wakes the task.
     pub(crate) fn set_watched(&mut self, watched: bool) -> io::Result<()> {
         self.heartbeats.as_mut().map_or(Ok(()), |heartbeats| heartbeats.set_watched(watched))

@@ -53,6 +53,11 @@ mod system {
             self.watch.as_ref().map_or(Poll::Pending, |watch| watch.poll_read_ready(cx).map_ok(|_| ()))
         }
 
+        /// Whether the runtime has seen a datagram arrive since the socket was last empty. True if the socket is not watched.
+        pub(in super::super) fn is_readable(&self) -> bool {
+            self.watch.as_ref().is_none_or(|watch| watch.try_io(Interest::READABLE, |_| Ok(())).is_ok())
+        }
+
         /// Fills an empty batch. Returns whether the socket is now empty, or `WouldBlock` if it had no datagram.
         pub(in super::super) fn receive(&self, batch: &mut Batch) -> io::Result<bool> {
             let Self { socket, watch, stamps } = self;
@@ -182,6 +187,11 @@ mod system {
 
         pub(in super::super) fn poll_readable(&self, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
             self.0.poll_recv_ready(cx)
+        }
+
+        /// Only Unix can tell that there is nothing to receive.
+        pub(in super::super) fn is_readable(&self) -> bool {
+            true
         }
 
         /// Receives one datagram into an empty batch. Returns false, because more may be queued, or `WouldBlock`.

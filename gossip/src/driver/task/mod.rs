@@ -213,7 +213,7 @@ impl Task {
 enum Wake {
     /// A timer may be due.
     Alarm,
-    /// There may be datagrams. The socket is read after every wake-up, whatever its cause.
+    /// There may be datagrams. The task looks for them after every wake-up, whatever its cause.
     Datagrams,
     Command(Command),
     /// A write has finished; true if it succeeded.

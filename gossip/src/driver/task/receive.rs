@@ -23,7 +23,9 @@ impl Task {
         let began = self.clocks.boot();
         let (heartbeats, all_heartbeats) = self.receive_from(Queue::Heartbeats, None)?;
         let until = self.link.sorts().then_some(began + RECEIVE_TIME_MAX);
-        let (_, all_others) = self.receive_from(Queue::Others, until)?;
+        // An idle node awaits no reply, so it saves the system call. A datagram that has only just arrived wakes the task again.
+        let all_others = (self.core.is_idle(began) && self.link.has_only_heartbeats())
+            || self.receive_from(Queue::Others, until)?.1;
         let all = all_heartbeats && all_others;
         self.wakeups.polled(began, heartbeats, all);
         // Refusals come last, because a heartbeat that was sent before one must not seem to refute it.

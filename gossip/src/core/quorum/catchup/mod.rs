@@ -19,6 +19,8 @@ use crate::hash;
 const LOG_MAX: usize = 64;
 /// The maximum number of decisions sent in reply to one fetch.
 const BATCH_MAX: usize = 8;
+/// How far ahead of the newest view a decision may be in order to be kept.
+const EARLY_MAX: u64 = 32;
 /// For how many ballot timeouts a node looks for deltas before it accepts a snapshot or refusal that ends its
 /// incarnation.
 const DELTA_WAIT_TIMEOUTS: u32 = 10;
@@ -90,7 +92,7 @@ impl Catchup {
             }
             // The decision belongs to another cluster, or is corrupt.
             Some(known) if epoch == known.next() => cx.refused += 1,
-            Some(known) if epoch.get() - known.get() <= BATCH_MAX as u64 => {
+            Some(known) if epoch.get() - known.get() <= EARLY_MAX => {
                 self.fetch(cx, from);
                 self.early.insert(epoch, (before, delta.clone()));
             }

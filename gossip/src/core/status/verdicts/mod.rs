@@ -101,7 +101,7 @@ impl Verdicts {
         if dirty.all {
             self.estimates.mark_all_dirty();
         }
-        let in_touch = self.voters_in_touch(cx, (membership, detection), view);
+        let in_touch = self.voters_in_touch(cx, detection, view);
         self.in_touch = in_touch;
         let (electorate, full_mesh) = (view.electorate.since, membership.is_full_mesh());
         let shared = SharedInputs { in_touch, standing, electorate, full_mesh };
@@ -134,12 +134,7 @@ impl Verdicts {
     }
 
     /// The voters known to have been alive recently, including this node if it is one. Called once per interval.
-    fn voters_in_touch(
-        &mut self,
-        cx: &Context,
-        (membership, detection): (&Membership, &Detection),
-        view: &View,
-    ) -> InTouch {
+    fn voters_in_touch(&mut self, cx: &Context, detection: &Detection, view: &View) -> InTouch {
         let now = cx.now.boot;
         self.contacts.set_voters(view.electorate.since, view.electorate.voters.len());
         for (at, (storage, name)) in view.electorate.voters.iter().enumerate() {
@@ -147,9 +142,8 @@ impl Verdicts {
             let answered = if *storage == cx.identity.storage {
                 Some(now)
             } else {
-                detection
-                    .answered(name.key(), cx.config.interval)
-                    .filter(|_| membership.runs_from(name.key(), *storage))
+                let peer = detection.peers.get(name.key()).filter(|peer| peer.storage == *storage);
+                peer.and_then(|peer| detection.answered(peer, cx.config.interval))
             };
             if let Some(alive_at) = answered {
                 self.contacts.note_alive(at, alive_at);
