@@ -436,6 +436,12 @@ fn failure_reports_and_batches_have_these_bytes() {
     assert_eq!(pack(&batch)[2..], bytes);
     assert!(matches!(batch, More::Batch(batch) if batch.messages.len() == 2));
     assert!(item(11, &pack(&gossip::wire::Message::Enlist)).is_err(), "other messages go alone");
+
+    // Decision 7, which suspends 64 members with short names. Decoded, it is much larger than a datagram.
+    let subjects = (0..64).flat_map(|number| [2, b'a' + number / 8, b'a' + number % 8, 1]);
+    let bytes: Vec<u8> = [12, 7, 0, 0, 64].into_iter().chain(subjects).collect();
+    let More::Batch(batch) = item(11, &bytes).expect("it is valid") else { panic!("a batch") };
+    assert!(matches!(batch.messages[..], [gossip::wire::Message::Decided { .. }]));
 }
 
 #[test]

@@ -16,12 +16,14 @@
 
 use std::time::Duration;
 
+use gossip::LeaseName;
 use gossip_sim::check::converged;
 use gossip_sim::cpu::Costs;
 use gossip_sim::network::Rule;
 use gossip_sim::pools::{pool, pools_are_exact};
 use gossip_sim::run::env;
 use gossip_sim::scale::zone::{Outcome, Zone};
+use gossip_sim::world::World;
 use gossip_sim::{MS, SECOND};
 
 fn harmless(zone: Zone) -> Outcome {
@@ -57,6 +59,8 @@ fn when_a_third_fails_the_survivors_stay_within_their_traffic_limits() {
     for (voters, killed) in [(3, false), (3, true), (0, false), (0, true)] {
         let outcome = harmless(Zone { voters, killed, ..Zone::new(200, 66) });
         assert!(outcome.times_idle() <= 8.0 && outcome.bytes <= 60e3 && outcome.all <= 2 * SECOND);
+        // The voters send their views in bursts, but not the last ones.
+        assert!(voters == 0 || outcome.all - outcome.first <= 100 * MS);
     }
 }
 
@@ -75,12 +79,37 @@ fn cluster_version_2_evicts_many_members_in_one_view() {
     assert!(small >= 2 * 60 / 8 && large < small, "{small} views, then {large}");
 }
 
-/// The voters send their views in bursts, which takes several datagrams or, at cluster version 2, large decisions in one.
+/// The voters hold other views back meanwhile, also from the waiters that are their ring neighbours.
 #[test]
-fn the_last_survivor_has_the_verdicts_soon_after_the_first() {
-    for raised in [false, true] {
-        let outcome = harmless(Zone { raised, ..Zone::new(260, 130) });
-        assert!(outcome.all - outcome.first <= 200 * MS);
+fn the_next_holder_learns_of_its_grant_at_once_during_a_mass_failure() {
+    let (cluster, lease) = (Zone::new(80, 0).cluster(), LeaseName::new("lease3").expect("a name"));
+    let first_voter = cluster.hosts[0].node.as_ref().expect("it runs");
+    let is_neighbour = |host: &usize| {
+        first_voter.member(&cluster.hosts[*host].id).is_some_and(|member| member.opinion.is_some())
+    };
+    let waiters = Vec::from_iter((10..50).filter(is_neighbour));
+    assert!(!waiters.is_empty());
+    for waiter in waiters {
+        let mut world = cluster.clone();
+        let now = world.hosts[waiter].now(world.now);
+        world.hosts[waiter].node.as_mut().expect("it runs").acquire(now, &lease).expect("it runs");
+        world.drain(waiter);
+        world.run_for(Duration::from_millis(500));
+        (50..58).chain([3]).for_each(|host| world.crash(host));
+        world.run_for(Duration::from_millis(600));
+        // These still await their verdicts when the lease passes on.
+        (58..80).for_each(|host| world.crash(host));
+        let (limit, id) = (world.now + 3 * SECOND, world.hosts[waiter].id.clone());
+        let has_grant = |world: &World, host| {
+            world
+                .view(host)
+                .is_some_and(|view| view.leases.get(&lease).is_some_and(|grant| grant.owner.id == id))
+        };
+        while !has_grant(&world, 0) {
+            world.step(limit).expect("the lease passes on");
+        }
+        world.run_for(Duration::from_millis(20));
+        assert!(has_grant(&world, waiter), "{id}");
     }
 }
 
