@@ -151,6 +151,23 @@ fn a_member_that_crashes_after_a_refutation_leaves_the_pools_in_time() {
     assert_eq!(pools_are_exact(&world), Ok(()));
 }
 
+/// Some healthy members stall and are refuted, and two more fail shortly before the others get their verdicts.
+#[test]
+fn a_mass_failure_lasts_until_its_last_verdicts() {
+    let mut world = Zone { raised: true, ..Zone::new(200, 0) }.cluster();
+    let before = world.network.stats.bytes;
+    (136..200).for_each(|host| world.crash(host));
+    (20..25).for_each(|host| world.pause(host));
+    world.run_for(Duration::from_millis(600));
+    (20..25).for_each(|host| _ = world.unpause(host));
+    world.run_for(Duration::from_millis(400));
+    (134..136).for_each(|host| world.crash(host));
+    world.run_for(Duration::from_secs(4));
+    assert_eq!(world.view(0).map(|view| view.gone.len()), Some(66));
+    let bytes = (world.network.stats.bytes - before) / 134;
+    assert!(bytes <= 50_000, "{bytes} bytes of payload for each survivor");
+}
+
 /// The voters are already probing all members when a second zone is cut off for less than a lease length (D7).
 #[test]
 fn a_short_outage_during_a_sweep_evicts_no_member() {

@@ -17,8 +17,8 @@ use crate::core::types::identity::{Key, Version};
 use crate::core::types::opinion::{Doubt, Doubts, Opinion, Opinions};
 use crate::wire::{FailureReport, Tag};
 
-/// A mass failure begins when so many members are first suspected within [`WINDOW_INTERVALS`]. It ends that long after fewer than so
-/// many reported members are left.
+/// A mass failure begins when so many members are first suspected within [`WINDOW_INTERVALS`]. It ends that long after the last of
+/// its members is removed.
 const SUBJECTS_MIN: usize = 4;
 const WINDOW_INTERVALS: u32 = 10;
 /// A reported member prolongs a mass failure for `deaf_after`, which is at least a lease length, and this much more.
@@ -49,6 +49,8 @@ pub(crate) struct MassFailure {
     /// The last few members that were suspected for the first time, and when.
     recent: VecDeque<(Duration, Key)>,
     until: Option<Duration>,
+    /// When [`SUBJECTS_MIN`] reported members were last awaiting their verdicts.
+    many_at: Duration,
     withheld: Option<Withheld>,
     /// The reports to forward, by subject and observer.
     queue: BTreeMap<(u32, Option<u32>), Queued>,
@@ -204,7 +206,12 @@ impl Membership {
         }
         if let Some(until) = self.mass_failure.until {
             let open = self.members.reported().filter(|(_, entry)| now < entry.since + awaited);
-            let lasts = open.take(SUBJECTS_MIN).count() == SUBJECTS_MIN;
+            let open: Vec<Duration> = open.take(SUBJECTS_MIN).map(|(_, entry)| entry.since).collect();
+            if open.len() == SUBJECTS_MIN {
+                self.mass_failure.many_at = now;
+            }
+            // Opinions about the last few are not void yet, and anti-entropy would spread them all. Later failures do not count.
+            let lasts = open.iter().any(|since| *since <= self.mass_failure.many_at);
             let until = match lasts {
                 true => now + WINDOW_INTERVALS * interval,
                 // It was a partition, and anti-entropy has to find the members that this node has given up on.
