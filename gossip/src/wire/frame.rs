@@ -145,8 +145,11 @@ pub(crate) fn sender(bytes: &[u8]) -> InstanceId {
 }
 
 fn decode_body(reads: Minor, body: &[u8], items: &mut Vec<Item>) -> Result<Frame, Reject> {
-    let mut rest = body;
-    let (from, to, head): (InstanceId, Tag, Head) = take(&mut rest)?;
+    // `bincode` would read these bytes one at a time.
+    let (from, rest) = body.split_first_chunk().ok_or(Reject::Malformed)?;
+    let (to, mut rest) = rest.split_first_chunk().ok_or(Reject::Malformed)?;
+    let (from, to) = (InstanceId(u64::from_le_bytes(*from)), Tag(u32::from_le_bytes(*to)));
+    let head: Head = take(&mut rest)?;
     while !rest.is_empty() {
         let item: Item = take(&mut rest)?;
         if !head.takes(&item) {

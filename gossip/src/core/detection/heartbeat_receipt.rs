@@ -66,8 +66,10 @@ impl Detection {
             peer.rtt = Some(peer.rtt.map_or(sample, |rtt| (7 * rtt + sample) / 8));
         }
         // An earlier entry for this peer may have sent that heartbeat in another turn, and no turn is earlier than the first (V4).
-        let turn = if ack.seq.get() <= peer.added_at_seq { Turn::default() } else { peer.turn };
-        self.schedule.sent_at(ack.seq.get(), turn, cx.config.interval)
+        if ack.seq.get() <= peer.added_at_seq {
+            return self.schedule.sent_at(ack.seq.get(), Turn::default(), cx.config.interval);
+        }
+        Some(sent)
     }
 
     /// Ends a peer's silence. Returns whether the peer has regained trust, which the caller must publish.

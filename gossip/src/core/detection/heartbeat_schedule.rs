@@ -63,7 +63,8 @@ impl Offset {
     }
 
     fn length(self, interval: Duration) -> Duration {
-        interval * u32::from(self.0) / Self::PARTS
+        // The first turn usually has no offset, and each acknowledgement needs this.
+        if self.0 == 0 { Duration::ZERO } else { interval * u32::from(self.0) / Self::PARTS }
     }
 }
 
