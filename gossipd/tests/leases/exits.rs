@@ -96,8 +96,8 @@ async fn a_restart_frees_the_lease_of_the_previous_process() {
 
 #[test]
 fn the_wrapper_passes_on_signals_and_the_exit_status() {
-    // The program waits until the wrapper has blocked its signals.
-    let script = "trap 'exit 7' $0; while grep -q '^SigBlk:.0*$' /proc/$PPID/status; do :; done; kill -$0 $PPID; for i in $(seq 1000); do sleep 0.01; done";
+    // The program waits until the wrapper reads its signals. The mask does not show that, because `posix_spawn` blocks them for a moment.
+    let script = "trap 'exit 7' $0; until ls -l /proc/$PPID/fd | grep -q signalfd; do :; done; kill -$0 $PPID; for i in $(seq 1000); do sleep 0.01; done";
     // SIGTERM, and two real-time signals.
     for signal in ["15", "40", "64"] {
         let output = run(wrap().args(["sh", "-c", script, signal]));
