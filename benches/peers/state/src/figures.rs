@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use crate::cluster::{Health, System};
-use crate::measure::{KEYS, MEMBERS};
-use crate::workload;
+use crate::workload::{self, KEYS, MEMBERS};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Figure {

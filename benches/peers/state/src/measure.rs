@@ -8,12 +8,9 @@ use anyhow::Result;
 use crate::cluster::{Cluster, Line, System};
 use crate::figures::{Figure, Figures, Value};
 use crate::network::{self, Far};
-use crate::workload::{Rng, STAMP};
+use crate::workload::{KEYS, MEMBERS, Rng, STAMP};
 
 const BURST_INTERVAL: Duration = Duration::from_secs(5);
-pub const MEMBERS: usize = 30;
-/// The keys of one member that make 10 MB in all.
-pub const KEYS: usize = 2_850;
 /// A burst in so many shards changes about 225 keys, which makes 45 a second.
 pub const BUSY_SHARDS: usize = 100;
 /// When a newcomer is given up, on the local network and behind the slow link.

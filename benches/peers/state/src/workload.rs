@@ -2,6 +2,9 @@
 
 /// The key that a writer sets last, to the wall-clock time of its write.
 pub const STAMP: &str = "stamp";
+pub const MEMBERS: usize = 30;
+/// The keys of one member that make 10 MB in all.
+pub const KEYS: usize = 2_850;
 
 /// SplitMix64.
 pub struct Rng(pub u64);
