@@ -11,7 +11,7 @@ use super::sent_log::PREFIX_LEN;
 
 /// An ICMP "port unreachable". Nothing in it is authenticated.
 #[derive(Debug, Clone, Copy)]
-#[cfg_attr(not(target_os = "linux"), expect(dead_code, reason = "only Linux reports any"))]
+#[cfg_attr(not(target_os = "linux"), allow(dead_code, reason = "only Linux reports any"))]
 pub(crate) struct PortUnreachable {
     /// The destination of the refused datagram.
     pub(crate) to: SocketAddr,
