@@ -281,3 +281,28 @@ fn every_name_in_the_map_from_rule_to_test_exists() {
     let missing: Vec<_> = names.into_iter().filter(|name| !exists(name)).collect();
     assert!(missing.is_empty(), "docs/testing.md names what is not there: {missing:?}");
 }
+
+/// `cargo test` succeeds with a filter that selects no test, so a reader would not notice an outdated one.
+#[test]
+fn every_filter_of_the_simulations_selects_a_test() {
+    let page = page("testing.md");
+    let table =
+        page.split("\n\n").find(|block| block.starts_with("| test | what it shows | variable |")).unwrap();
+    let mut sources = Vec::new();
+    collect(&root().join("gossip/tests/simulation"), &mut sources);
+    let lines = || sources.iter().flat_map(|source| source.lines());
+    let modules: BTreeSet<_> =
+        lines().filter_map(|line| line.strip_prefix("mod ")?.strip_suffix(';')).collect();
+    let functions: Vec<_> =
+        lines().filter_map(|line| line.strip_prefix("fn ")?.strip_suffix("() {")).collect();
+    let selects = |filter: &str| match filter.split_once("::") {
+        Some((module, start)) => {
+            modules.contains(module) && functions.iter().any(|name| name.starts_with(start))
+        }
+        None => modules.iter().chain(&functions).any(|name| name.contains(filter)),
+    };
+    let filters: Vec<_> = cells(table).into_iter().flat_map(|row| code(row[3])).collect();
+    assert!(filters.len() > 15, "only {} filters found: are they still read?", filters.len());
+    let outdated: Vec<_> = filters.into_iter().filter(|filter| !selects(filter)).collect();
+    assert!(outdated.is_empty(), "these filters in docs/testing.md select no test: {outdated:?}");
+}
