@@ -114,20 +114,48 @@ fn refusals_can_be_turned_off() {
     assert!(told_of_refusal(&events, 4).is_empty() && suspicions(&events) > 0, "{events:?}");
 }
 
+/// How long after `end` has stopped host 5 some node declares it dead.
+fn time_to_eviction(healthy: &World, end: fn(&mut World, usize)) -> Nanos {
+    let mut world = healthy.clone();
+    end(&mut world, 5);
+    let dead = |event: &Event| matches!(event, Event::Verdict { id, verdict: Verdict::Dead { .. }, .. } if id.as_str() == "n5");
+    events(&mut world, 6 * SECOND).iter().find(|(.., event)| dead(event)).expect("it is evicted").0
+}
+
 #[test]
 fn a_killed_process_is_evicted_neither_sooner_nor_later_than_a_silent_host() {
     for hosts in [6, 20] {
         let healthy = cluster(config(100), hosts, 1);
-        let [killed, silent] = [World::kill, World::crash].map(|end| {
-            let mut world = healthy.clone();
-            end(&mut world, 5);
-            let dead = |event: &Event| matches!(event, Event::Verdict { verdict: Verdict::Dead { .. }, .. });
-            events(&mut world, 3 * SECOND).iter().find(|(.., event)| dead(event)).expect("it is evicted").0
-        });
+        let [killed, silent] = [World::kill, World::crash].map(|end| time_to_eviction(&healthy, end));
         // The lease length counts from the last heartbeat, which came up to an interval before the end.
         assert!(
             killed >= 900 * MS && killed.abs_diff(silent) <= 150 * MS,
             "{hosts}: {killed} and {silent} ns"
+        );
+    }
+}
+
+/// The voters act only on silence, and their detectors have learnt to expect long silences. A soak test drew these faults.
+#[test]
+fn after_outages_and_loss_an_eviction_takes_up_to_silence_max_for_a_while() {
+    let mut healthy = cluster(config(100), 9, 1);
+    for (rule, seconds) in [(Rule::LongBursts { share: 0.2, slots: 8.0 }, 16), (Rule::Loss(0.34), 8)] {
+        healthy.network.rules = vec![(0, rule)];
+        healthy.run_for(Duration::from_secs(seconds));
+    }
+    healthy.network.rules.clear();
+    // `silence_max` is five seconds.
+    for (rest, expected) in [(12, 3 * SECOND..5_500 * MS), (108, 900 * MS..2 * SECOND)] {
+        healthy.run_for(Duration::from_secs(rest));
+        let [killed, silent] = [World::kill, World::crash].map(|end| time_to_eviction(&healthy, end));
+        println!(
+            "after {rest} s more: evicted after {} ms if killed, {} ms if silent",
+            killed / MS,
+            silent / MS
+        );
+        assert!(
+            expected.contains(&killed) && killed.abs_diff(silent) <= 150 * MS,
+            "{killed} and {silent} ns"
         );
     }
 }
