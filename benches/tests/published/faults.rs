@@ -59,7 +59,7 @@ const FAULTS: &[(&str, u32, &str)] = &[
     ("idle-50", 50, "… with fifty nodes"),
     ("economy", 20, "economy profile: kills, then 30 % loss"),
     ("economy", 50, "… with fifty nodes"),
-    ("soak", 9, "faults drawn at random, for half an hour"),
+    ("soak", 9, "faults drawn at random, for 25 minutes"),
 ];
 
 /// A scenario, with the number of nodes.

@@ -11,5 +11,6 @@ mod crashes;
 mod faults;
 mod manual;
 mod raw;
+mod state;
 mod thresholds;
 mod zone;
