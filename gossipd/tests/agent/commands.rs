@@ -67,11 +67,16 @@ fn a_voter_is_ready_only_if_its_vote_counts() {
     };
     assert!(probe(&Agent::start("n1", None, &["--voters", "n1,n2,n3"])).contains("no majority"));
     let [n1, _n2, n3] = Agent::three();
-    assert!(probe(&n3).starts_with("HTTP/1.1 200 "));
+    // The probe also needs a complete member list, which may come after the quorum.
+    n3.ask(&["wait", "ready", "--timeout", "60s"]);
+    let reply = probe(&n3);
+    assert!(reply.starts_with("HTTP/1.1 200 "), "{reply}");
     drop(n3);
     let rebuilt = Agent::start("n3", Some(&n1), &[]);
     rebuilt.ask(&["wait", "quorum", "--timeout", "60s"]);
-    assert!(probe(&rebuilt).contains("this disk has no vote yet"));
+    rebuilt.ask(&["wait", "ready", "--timeout", "60s"]);
+    let reply = probe(&rebuilt);
+    assert!(reply.contains("this disk has no vote yet"), "{reply}");
 }
 
 #[test]
