@@ -1,7 +1,7 @@
 //! Failure detection with probes: how soon an observer suspects a crashed peer with a tenth of the
 //! heartbeats, if it probes the peer as soon as a heartbeat is late.
 //!
-//!     cargo run --release --example asking
+//!     cargo run --example asking
 //!
 //! The caller supplies the time, so half a day of heartbeats takes only a moment here.
 

@@ -1,7 +1,7 @@
 //! Why last-write-wins by wall clock loses writes, and two ways to avoid that.
 //!
 //! ```text
-//! cargo run --release --example clock
+//! cargo run --example clock
 //! ```
 //!
 //! Two writers take turns. Each reads the stored number and writes the next one. Their hosts'

@@ -1,7 +1,7 @@
 //! The failure detector on its own: it records a peer's heartbeats, computes the suspicion level φ
 //! of a silence, and shows how the threshold trades detection time against false suspicions.
 //!
-//!     cargo run --release --example detector
+//!     cargo run --example detector
 //!
 //! The caller supplies the time, so a whole day of heartbeats takes only a moment here.
 

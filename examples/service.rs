@@ -2,7 +2,7 @@
 //! to the members that have the right role.
 //!
 //! ```text
-//! cargo run --release --example service
+//! cargo run --example service
 //! ```
 //!
 //! Here all nodes share a process, and two of the three voters crash during the run. In a real

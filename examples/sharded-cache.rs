@@ -2,7 +2,7 @@
 //! replaced under a new name.
 //!
 //! ```text
-//! cargo run --release --example sharded-cache
+//! cargo run --example sharded-cache
 //! ```
 //!
 //! The nodes share this process, but talk only through sockets: gossip over UDP, and the cache over TCP.

@@ -50,8 +50,7 @@ jobs:
     steps:
     - uses: actions/checkout@v5
       with:
-        fetch-depth: 0
         persist-credentials: false
     - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
-    - run: cargo run --locked --release --example cluster -- --help
+    - run: cargo run --locked --example cluster -- --help
     - run: cargo test --locked --workspace --no-fail-fast

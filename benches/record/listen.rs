@@ -4,10 +4,10 @@
 //! (`SO_TIMESTAMPNS`), but that uses the wall clock, which is stepped and slewed, while everything here uses the monotonic clock.
 //! A failure detector also runs in a process, so scheduling delay is part of the input that it has to handle.
 
-use crate::datagram::{Datagram, Kind, LENGTH, Unreadable};
-use crate::log::Log;
-use crate::recording::Recording;
-use crate::stop::Stop;
+use super::datagram::{Datagram, Kind, LENGTH, Unreadable};
+use super::log::Log;
+use super::recording::Recording;
+use super::stop::Stop;
 use anyhow::Context as _;
 use socket2::SockRef;
 use std::collections::BTreeSet;

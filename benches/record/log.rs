@@ -4,7 +4,7 @@
 //! the sender's last heartbeat, as the sender reports it. When the recording is over, the trace is written from memory and the
 //! log is removed. After a crash, `record finish` makes the trace from the log.
 
-use crate::recording::Recording;
+use super::recording::Recording;
 use anyhow::{Context as _, bail};
 use std::fs::File;
 use std::io::{BufRead as _, BufReader, BufWriter, Write as _};

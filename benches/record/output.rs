@@ -1,6 +1,6 @@
 //! Writes the finished trace, compressed, plain or to standard output, in the accuracy program's format: `seq,send_ns,recv_ns`.
 
-use crate::recording::Recording;
+use super::recording::Recording;
 use anyhow::{Context as _, bail};
 use flate2::Compression;
 use flate2::write::GzEncoder;

@@ -1,7 +1,7 @@
 //! The sender: a heartbeat each interval, and at the end a message that it has finished.
 
-use crate::datagram::{Datagram, Kind};
-use crate::stop::Stop;
+use super::datagram::{Datagram, Kind};
+use super::stop::Stop;
 use std::collections::BTreeSet;
 use std::io::ErrorKind;
 use std::net::UdpSocket;

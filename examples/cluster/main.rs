@@ -1,9 +1,9 @@
 //! A cluster of real processes on this machine, with a live display and fault injection.
 //!
 //! ```text
-//! cargo run --release --example cluster              a live table; single keys kill, pause, cut …
-//! cargo run --release --example cluster -- --page    the same in a browser
-//! cargo run --release --example cluster -- --tour    a scripted demonstration that checks itself
+//! cargo run --example cluster              a live table; single keys kill, pause, cut …
+//! cargo run --example cluster -- --page    the same in a browser
+//! cargo run --example cluster -- --tour    a scripted demonstration that checks itself
 //! ```
 //!
 //! Each node is a separate process that runs the code of the `node` example. The nodes' own driver

@@ -2,7 +2,7 @@
 //! locking* (2016), with real processes and a real pause.
 //!
 //! ```text
-//! cargo run --release --example fencing
+//! cargo run --example fencing
 //! ```
 //!
 //! The scenario runs twice. Without a fencing gate in front of the storage, an update is lost; with

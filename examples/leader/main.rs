@@ -1,8 +1,8 @@
 //! Leader election with a lease: the process that holds the lease is the leader.
 //!
 //! ```text
-//! cargo run --release --example leader            a demonstration with three processes that checks itself
-//! cargo run --release --example leader -- run …   one candidate, to be started by hand
+//! cargo run --example leader            a demonstration with three processes that checks itself
+//! cargo run --example leader -- run …   one candidate, to be started by hand
 //! ```
 
 mod candidate;

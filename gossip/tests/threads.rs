@@ -1,5 +1,5 @@
-//! Nodes on dedicated threads. The tests count the threads of this process, so they run one at a
-//! time.
+//! Nodes on dedicated threads. The tests count the threads of this process, so they are a program of their own,
+//! and run one at a time.
 #![cfg(all(feature = "tokio", target_os = "linux"))]
 #![allow(clippy::expect_used, reason = "a test that cannot go on has failed")]
 

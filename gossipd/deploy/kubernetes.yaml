@@ -91,7 +91,7 @@ spec:
       initContainers:
       - name: gossipd
         # Built from the Dockerfile, and loaded into the nodes. Or push it to your registry, and write that name here.
-        image: localhost/gossipd:0.3.0
+        image: localhost/gossipd:0.4.0
         imagePullPolicy: IfNotPresent
         # It starts before your container, and ends after it.
         restartPolicy: Always
@@ -140,7 +140,7 @@ spec:
       containers:
       - name: leader
         # Your image, with a copy of /usr/bin/gossipd in it.
-        image: localhost/gossipd:0.3.0
+        image: localhost/gossipd:0.4.0
         imagePullPolicy: IfNotPresent
         command: [gossipd, lease, hold, leader, --]
         # Your program. It runs in one pod at a time.

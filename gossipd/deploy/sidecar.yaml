@@ -24,7 +24,7 @@ spec:
       initContainers:
       - name: gossipd
         # Built from the Dockerfile, and loaded into the nodes. Or push it to your registry, and write that name here.
-        image: localhost/gossipd:0.3.0
+        image: localhost/gossipd:0.4.0
         imagePullPolicy: IfNotPresent
         # It starts before the service, and ends after it.
         restartPolicy: Always

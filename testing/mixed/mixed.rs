@@ -1,15 +1,17 @@
 //! Nodes of the releases among those of today, in the random schedules of the simulator. Each start of a process chooses a version anew.
 //!
 //! All invariants are checked, and no undamaged datagram may be refused. `SIM_FIRST`, `SIM_SEEDS`, `SIM_THREADS` and the other
-//! variables are those of `gossip/tests/simulation`.
+//! variables are those of `testing/sim/tests/simulation`.
 
 use std::ops::Range;
 use std::time::Duration;
 
-use gossip::mix::Version::{Today, V0_1, V0_2};
+use gossip::mix::Version::{Today, V0_1, V0_2, V0_3};
 use gossip::mix::{self, Version};
+use gossip_sim::SECOND;
 use gossip_sim::campaign::{Batch, run_seeds};
 use gossip_sim::fault::{Fault, Scenario};
+use gossip_sim::pods::Pods;
 use gossip_sim::pools::pools_are_exact;
 use gossip_sim::run::{env, run};
 use gossip_sim::world::{World, config};
@@ -29,15 +31,20 @@ fn random_schedules(versions: &'static [Version]) {
     assert!(outcome.seeds > 0, "no seed is as wanted");
 }
 
-/// Version 0.1.0 keeps the level at 0 and turns newer features off, so the last release also runs without it.
+/// An older release keeps the cluster version low and turns newer features off, so each release also runs without those before it.
 #[test]
 fn seeds_with_the_last_release() {
-    random_schedules(&[Today, V0_2]);
+    random_schedules(&[Today, V0_3]);
+}
+
+#[test]
+fn seeds_with_the_releases_since_0_2() {
+    random_schedules(&[Today, V0_2, V0_3]);
 }
 
 #[test]
 fn seeds_with_all_releases() {
-    random_schedules(&[Today, V0_1, V0_2]);
+    random_schedules(&[Today, V0_1, V0_2, V0_3]);
 }
 
 fn play(versions: &'static [Version], scenario: &Scenario) -> World {
@@ -75,7 +82,7 @@ fn old_nodes_stay_members_when_the_level_is_raised() {
 /// The run itself checks that all know and trust each other in the end, and that they have one view.
 #[test]
 fn each_release_meets_today_and_decides() {
-    for (versions, raised) in [(&[Today, V0_1], 0), (&[Today, V0_2], 1)] {
+    for (versions, raised) in [(&[Today, V0_1], 0), (&[Today, V0_2], 1), (&[Today, V0_3], 2)] {
         let world = play(versions, &Scenario::calm(2, 9, 100).voters(5).with(60, 61, Fault::Raise(0)));
         let (voters, others) = (count(&world, 0..5, versions[1]), count(&world, 5..9, versions[1]));
         assert!((1..5).contains(&voters), "{voters} of 5 voters run {:?}", versions[1]);
@@ -133,7 +140,7 @@ fn without_voters_members_are_forgotten_once_no_old_node_runs() {
 
 /// One voter that knows exit notices frees the lease, whichever release the other voters and the next holder run.
 #[test]
-fn exit_notices_free_leases_beside_the_last_release() {
+fn exit_notices_free_leases_beside_a_release_without_them() {
     let mut early = 0;
     for seed in 1..13 {
         let exit = Fault::Exit { host: 3, commands: seed % 4 == 0, restart: true };
@@ -157,4 +164,29 @@ fn exit_notices_free_leases_beside_the_last_release() {
         });
     }
     assert!(early > 0, "no seed has voters of both versions");
+}
+
+/// Each new pod starts before an old one stops, as in a Deployment. The holder's lease ends only when its own pod leaves.
+#[test]
+fn a_rolling_update_with_a_store_keeps_a_leader_in_both_directions() {
+    const PODS: usize = 3;
+    for (from, to) in [(&[V0_3], &[Today]), (&[Today], &[V0_3])] {
+        for seed in 1..4 {
+            let mut pods = Pods::new(gossip::Config::builder("sim").build().expect("valid"), 2 * PODS, seed);
+            for host in 0..PODS {
+                mix::with(from, || pods.start(host));
+                pods.run_for(3 * SECOND);
+            }
+            for old in 0..PODS {
+                mix::with(to, || pods.start(PODS + old));
+                pods.run_for(3 * SECOND);
+                pods.leave(old);
+                let passed_on = pods.run_until(2 * SECOND, |pods| pods.holder().is_some_and(|holder| holder != old));
+                assert!(passed_on.is_some(), "{from:?} to {to:?}, seed {seed}: no leader after n{old}");
+                pods.run_for(5 * SECOND);
+            }
+            assert_eq!(count(&pods.world, PODS..2 * PODS, to[0]), PODS);
+            assert_eq!((pods.voters(), pods.takeovers, &pods.violation), (vec![3, 4, 5], 1, &None), "seed {seed}");
+        }
+    }
 }

@@ -1,8 +1,8 @@
 //! One node of a gossip cluster, for real hosts: events as JSON Lines on standard output, commands on standard input.
 //!
 //! ```text
-//! cargo run --release --example node -- --cluster demo --name n1 --bind 127.0.0.1:7001
-//! cargo run --release --example node -- --cluster demo --name n2 --bind 127.0.0.1:7002 --seed 127.0.0.1:7001
+//! cargo run --example node -- --cluster demo --name n1 --bind 127.0.0.1:7001
+//! cargo run --example node -- --cluster demo --name n2 --bind 127.0.0.1:7002 --seed 127.0.0.1:7001
 //! ```
 //!
 //! `docs/node-events.md` describes the commands, and `docs/events.md` the events.

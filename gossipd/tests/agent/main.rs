@@ -1,17 +1,21 @@
 //! Real agents as processes on loopback, asked as a user asks them.
 #![cfg(target_os = "linux")]
-#![allow(clippy::expect_used, reason = "a test that cannot go on has failed")]
+#![allow(clippy::expect_used, clippy::unwrap_used, reason = "helpers of tests are tests")]
 
 mod agents;
+mod alerts;
 mod commands;
 mod deadlines;
+mod deploy;
 mod doctor;
 mod events;
 mod forget;
 mod hostile;
 mod idle;
+mod leases;
 mod limits;
 mod metadata;
+mod page;
 mod pool;
 mod proxies;
 mod released;

@@ -1,6 +1,6 @@
-"""Freezes a release: writes testing/released/COMMIT with that commit's own code. See ../README.md.
+"""Freezes a release: writes testing/released/VERSION with that release's own code. See ../README.md.
 
-    python3 testing/released/freeze COMMIT
+    python3 testing/released/freeze VERSION
 """
 
 import json
@@ -13,12 +13,12 @@ from pathlib import Path
 
 sys.dont_write_bytecode = True
 import api
-import programs
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
 TARGET = ROOT / "target/freeze"
-LIBRARIES = ["phi-detector", "fencing-gate", "gossip"]
+LIBRARIES = ["phi-detector", "fencing-gate", "gossip", "gossip-store"]
+SESSIONS = ["gossipd.txt", "gossipd-etcd.txt"]
 
 
 def run(*command, cwd=ROOT, **variables):
@@ -30,7 +30,7 @@ def run(*command, cwd=ROOT, **variables):
     return done.stdout
 
 
-def write_programs(source, packages, out):
+def write_api(source, out):
     selected = [argument for name in LIBRARIES for argument in ("-p", name)]
     # JSON output is unstable. Only rustdoc gets the variable that allows it: build scripts would run again if they saw it.
     rustdoc = TARGET / "rustdoc"
@@ -41,17 +41,11 @@ def write_programs(source, packages, out):
     (out / "api").mkdir()
     declarations = ""
     for module, code in sorted(api.modules(docs).items()):
-        name = module.replace("::", "_")
+        # With one underscore, `gossip::store` and the crate `gossip_store` would share a file.
+        name = module.replace("::", "__")
         (out / "api" / f"{name}.rs").write_text(code)
         declarations += f"mod {name};\n"
     (out / "api/mod.rs").write_text(f"//! Every public item of the libraries.\n\n{declarations}\nfn send<T: Send>(it: T) -> T {{ it }}\n")
-    (out / "manual.rs").write_text(programs.manual(source))
-    examples = "".join(programs.examples(packages, out / "examples"))
-    (out / "main.rs").write_text(
-        "//! Programs that were written against this release. They are compiled, never run.\n"
-        '#![allow(warnings, clippy::all, reason = "frozen code cannot follow new lints")]\n\n'
-        f"mod api;\nmod manual;\n\n{examples}\nfn main() {{}}\n")
-    (out / "rustfmt.toml").write_text("disable_all_formatting = true\n")
 
 
 def write_golden(gossip, out):
@@ -65,7 +59,7 @@ def write_golden(gossip, out):
 
 def check_session(gossipd, sources):
     """Refuses a session that leaves out a command, an option, a variable or a route of the release."""
-    steps = (HERE / "session.txt").read_text().splitlines()
+    steps = [step for name in SESSIONS for step in (HERE / name).read_text().splitlines()]
     missing = []
 
     def require(what, pattern):
@@ -90,43 +84,47 @@ def check_session(gossipd, sources):
                 visit([*words, name])
 
     visit([])
-    for file in sources.rglob("*.rs"):
-        for path, handlers in re.findall(r'\.route\("([^"]+)", ((?:\.?\w+\(\w+\))+)', file.read_text()):
-            for method in re.findall(r"(\w+)\(", handlers):
-                require(f"{method.upper()} {path}", f"{method.upper()} {re.sub(r'{.*}', '[^ ]+', path)}([ ?]|$)")
+    table = (sources / "http/routes.rs").read_text()
+    routes = re.findall(r'\(\s*"([\w/{}*-]+)",\s+((?:\.?\w+\([\w:]+\))+)', table)
+    if not routes:
+        raise SystemExit("freeze: found no routes in http/routes.rs; update check_session")
+    for path, handlers in routes:
+        for method in re.findall(r"(\w+)\(", handlers):
+            require(f"{method.upper()} /{path}", f"{method.upper()} /{re.sub(r'{.*?}', '[^ ]+', path)}([ ?]|$)")
     if missing:
-        raise SystemExit(f"freeze: add steps to {HERE / 'session.txt'} for: {', '.join(missing)}")
+        raise SystemExit(f"freeze: add steps to a session in {HERE} for: {', '.join(missing)}")
 
 
-def main(commit):
-    out = HERE.parent / commit
+def main(version):
+    out = HERE.parent / version
     if out.exists():
         raise SystemExit(f"freeze: {out} exists, and a frozen release never changes")
-    run(ROOT / ".ci/released", commit)
-    source = ROOT / "target/released" / commit
-    (source / "examples/examples").mkdir(exist_ok=True)
-    shutil.copy(HERE / "write_files.rs", source / "examples/examples")
+    run(ROOT / ".ci/released")
+    source = ROOT / "target/released" / version
+    if not source.exists():
+        raise SystemExit(f"freeze: add the line '{version} COMMIT' to {HERE.parent / 'releases.txt'} first")
+    shutil.copytree(HERE / "write_files", source / "examples/examples/write_files", dirs_exist_ok=True)
     metadata = json.loads(run("cargo", "metadata", "--no-deps", "--format-version", "1", cwd=source))
     packages = {package["name"]: package for package in metadata["packages"]}
     folder = lambda name: Path(packages[name]["manifest_path"]).parent
 
-    part = TARGET / commit
+    part = TARGET / version
     shutil.rmtree(part, ignore_errors=True)
     part.mkdir(parents=True)
-    write_programs(source, packages, part)
+    write_api(source, part)
     write_golden(folder("gossip"), part)
 
     run("cargo", "build", "-p", "gossipd", "-p", "examples", "--bin", "gossipd", "--example", "write_files",
-        "--features", "phi-detector/serde", cwd=source, CARGO_TARGET_DIR=TARGET)
+        "--features", "phi-detector/serde", cwd=source, CARGO_TARGET_DIR=TARGET, CARGO_PROFILE_DEV_DEBUG="false")
     gossipd = TARGET / "debug/gossipd"
     check_session(gossipd, folder("gossipd") / "src")
     run(TARGET / "debug/examples/write_files", part, gossipd)
-    run("cargo", "test", "--profile", "dev", "-p", "gossipd", "--test", "agent", "released::record", "--", "--ignored",
-        FREEZE_GOSSIPD=gossipd, FREEZE_OUT=part / "gossipd.txt")
+    run("cargo", "test", "--workspace", "--test", "agent", "released::record", "--", "--ignored",
+        FREEZE_GOSSIPD=gossipd, FREEZE_OUT=part)
     shutil.move(part, out)
-    print(f"Wrote {out}. Add it to Cargo.toml, files.rs and testing/mixed, as README.md says.")
+    print(f"Wrote {out}. README.md has the remaining steps.")
 
 
-if len(sys.argv) != 2 or not re.fullmatch(r"[0-9a-f]{7}", sys.argv[1]):
-    raise SystemExit("usage: python3 testing/released/freeze COMMIT    (its first seven digits)")
+if len(sys.argv) != 2 or not re.fullmatch(r"\d+\.\d+\.\d+", sys.argv[1]):
+    raise SystemExit("usage: python3 testing/released/freeze VERSION    (such as 0.3.0)")
 main(sys.argv[1])

@@ -83,7 +83,9 @@ class Crate:
     def constant(self, argument):
         """A const argument. Rustdoc gives it as in the source, where it may name a constant."""
         named = (paths[0] for id, paths in self.public.items() if paths[0].endswith(f"::{argument['expr']}"))
-        return next((f"{{ {path} }}" for path in named), argument["expr"])
+        # The compiler infers a private constant in the body of a function.
+        private = re.fullmatch(r"[A-Z_]+_MAX", argument["expr"])
+        return next((f"{{ {path} }}" for path in named), "_" if private else argument["expr"])
 
     def lifetime(self, name):
         return self.elided or name if name in (None, "'_") else name
@@ -190,7 +192,7 @@ class Writer:
             case "constant":
                 self.lines.append(f"const _: {crate.type(inner['type'])} = {path};")
             case "type_alias":
-                self.fn([item["name"], "alias"], [scope], f"it: {crate.self_type}", crate.returns(inner["type"]), "it")
+                self.fn([item["name"], "alias"], [scope], f"it: {crate.self_type}", "", f"let _: {crate.type(inner['type'])} = it;")
             case "struct":
                 self.struct(item, inner, path)
                 self.impls(item["name"], inner["impls"])
@@ -285,7 +287,9 @@ class Writer:
                     if "function" in member["inner"]:
                         self.function([name], member, callee, impl["generics"])
                     else:
+                        crate.elided = "'static"
                         type = crate.returns(member["inner"]["assoc_const"]["type"])
+                        crate.elided = None
                         self.fn([name, member["name"]], [impl["generics"]], "", type, f"const {{ {callee} }}")
             elif crate.name(impl["trait"]["id"]).split("::")[-1] not in SKIPPED_TRAITS:
                 bindings = [f"{it['name']} = {crate.type(it['inner']['assoc_type']['type'])}" for it in members if "assoc_type" in it["inner"]]
@@ -322,7 +326,9 @@ class Writer:
             if not function["has_body"]:
                 params, where, _ = crate.generics(function["generics"])
                 arguments = ", ".join(f"{name}: {crate.type(type)}" for name, type in function["sig"]["inputs"])
-                methods.append(f"    fn {member['name']}{params}({arguments}){crate.returns(function['sig']['output'])}{where} {{ loop {{}} }}\n")
+                returns = crate.returns(function["sig"]["output"])
+                body = "async { loop {} }" if "impl std::future::Future" in returns else "loop {}"
+                methods.append(f"    fn {member['name']}{params}({arguments}){returns}{where} {{ {body} }}\n")
         own = {"params": [{"name": "This", "kind": {"type": {"bounds": [], "is_synthetic": False}}}], "where_predicates": []}
         params, where, _ = crate.generics(inner["generics"], own, predicates=[f"Self: {crate.bounds(inner['bounds'])}"] if inner["bounds"] else [])
         self.lines.append(f"struct Own{item['name']}<This>(This);")

@@ -40,7 +40,7 @@ fn explain(scenario: &Scenario, failure: &Failure, mutation: Mutation<'_>) -> St
     let tail: Vec<&str> = log.lines().rev().take(120).collect();
     let tail: Vec<&str> = tail.into_iter().rev().collect();
     format!(
-        "seed {} failed at {:.3} s: {}\nreplay: SIM_FIRST={} SIM_SEEDS=1 cargo test -p gossip --test simulation seeds\n\
+        "seed {} failed at {:.3} s: {}\nreplay: SIM_FIRST={} SIM_SEEDS=1 cargo test -p gossip-sim --test simulation seeds\n\
          or, if it was .ci/mixed, with the same SIM_FIRST: .ci/mixed 1\n\
          {} hosts, {:?}, interval {} ms, mesh up to {}, resting: {}; {} of {} faults are enough:\n{:#?}\nfor: {}\nthe log ends:\n{}",
         scenario.seed,

@@ -8,7 +8,7 @@
 //! Everything is derived from the scenario, so that a seed replays exactly. The simulator uses only the public interface
 //! of `gossip`, so that it tests what users get.
 //!
-//! The tests in `gossip/tests/simulation` run it, and the `scale` program of `benches` uses it for
+//! The tests in `tests/simulation` run it, and the `scale` program of `benches` uses it for
 //! measurements.
 #![allow(
     missing_docs,
@@ -54,6 +54,9 @@ pub mod traffic;
 pub mod world;
 pub mod writers;
 pub mod writes;
+
+/// The build of the library whose types the simulator takes.
+pub use gossip;
 
 /// Nanoseconds of true time, which no host can see.
 pub type Nanos = u64;

@@ -42,7 +42,7 @@ impl Check for CopiesWereStates {
             *id == world.hosts[host].id
                 || writers.history.contains(&(id.clone(), copy.version(), contents(copy)))
         };
-        match snapshot.iter().find(|(id, copy)| !is_true(id, copy)) {
+        match snapshot.iter().find(|&(id, copy)| !is_true(id, copy)) {
             Some((id, copy)) => Err(format!("state: n{host} has {copy:?} of {id}, which {id} never had")),
             None => Ok(()),
         }

@@ -7,6 +7,7 @@ use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
+use servers::{EtcdCluster, loopback};
 use tempfile::TempDir;
 
 use super::facts::{self, Facts};
@@ -25,6 +26,7 @@ pub(super) struct Session {
     agents: BTreeMap<String, Child>,
     variables: Vec<(String, String)>,
     open: Vec<BufReader<UnixStream>>,
+    _etcd: Option<EtcdCluster>,
 }
 
 /// The agent, the verb and the rest of a step.
@@ -39,11 +41,16 @@ pub(super) fn is_repeatable(step: &str) -> bool {
 }
 
 impl Session {
-    pub(super) fn new(gossipd: &Path) -> Self {
+    /// Starts an etcd if the script uses `$ETCD`.
+    pub(super) fn new(gossipd: &Path, script: &str) -> Self {
         let programs = gossipd.parent().expect("a folder").display();
         let path = format!("{programs}:{}", std::env::var("PATH").unwrap_or_default());
         let dir = tempfile::tempdir().expect("a directory");
-        Self { dir, agents: BTreeMap::new(), variables: vec![("PATH".into(), path)], open: Vec::new() }
+        let etcd =
+            script.contains("$ETCD").then(|| EtcdCluster::start(loopback(), 1, None).expect("etcd starts"));
+        let mut variables = vec![("PATH".into(), path)];
+        variables.extend(etcd.iter().map(|etcd| ("ETCD".into(), etcd.endpoints().join(","))));
+        Self { dir, agents: BTreeMap::new(), variables, open: Vec::new(), _etcd: etcd }
     }
 
     pub(super) fn perform(&mut self, step: &str) -> Answer {

@@ -2,8 +2,10 @@
 
 pub mod mix;
 mod node;
+pub mod state;
 mod v0_1;
 mod v0_2;
+mod v0_3;
 
 pub use today::*;
 

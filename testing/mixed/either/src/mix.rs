@@ -10,6 +10,7 @@ pub enum Version {
     Today,
     V0_1,
     V0_2,
+    V0_3,
 }
 
 /// The simulator starts nodes on threads of its own and has no argument for this.

@@ -12,7 +12,8 @@ use today::{
 };
 
 use crate::mix::{self, Version};
-use crate::{v0_1, v0_2};
+use crate::state::{Batch, Snapshot};
+use crate::{v0_1, v0_2, v0_3};
 
 /// A node of today, or one of a release.
 #[derive(Debug, Clone)]
@@ -20,6 +21,7 @@ pub enum Node {
     Today(Box<today::core::Node>),
     V0_1(Box<v0_1::Old>),
     V0_2(Box<v0_2::Old>),
+    V0_3(Box<v0_3::Old>),
 }
 
 /// Evaluates the first expression for a node of today, and the second for one of a release.
@@ -31,6 +33,19 @@ macro_rules! split {
             Node::V0_1($node) => $old,
             #[allow(unused_variables, reason = "a release may lack what is asked for")]
             Node::V0_2($node) => $old,
+            #[allow(unused_variables, reason = "a release may lack what is asked for")]
+            Node::V0_3($node) => $old,
+        }
+    };
+}
+
+/// Evaluates the first expression for a node of 0.3.0 or later, and the second for an older one.
+macro_rules! since_0_3 {
+    ($of:expr, $node:pat => $new:expr, $older:expr) => {
+        match $of {
+            Node::Today($node) => $new,
+            Node::V0_3($node) => $new,
+            Node::V0_1(_) | Node::V0_2(_) => $older,
         }
     };
 }
@@ -61,6 +76,9 @@ impl Node {
             Version::V0_2 if v0_2::Old::reads(&setup.durable) => {
                 Self::V0_2(Box::new(v0_2::Old::new(now, &setup)))
             }
+            Version::V0_3 if v0_3::Old::reads(&setup.durable) => {
+                Self::V0_3(Box::new(v0_3::Old::new(now, &setup)))
+            }
             _ => {
                 setup.identity.boot = Minor::announce(random);
                 Self::Today(Box::new(today::core::Node::new(now, setup)))
@@ -68,18 +86,24 @@ impl Node {
         }
     }
 
-    /// No release has the store engine.
+    /// A new incarnation runs the version of its process. Releases without the store engine are replaced by today's version.
     pub fn with_store(now: Now, setup: Setup, previous: Option<&Self>) -> Self {
-        let previous = previous.and_then(|previous| split!(previous, node => Some(&**node), None));
-        Self::Today(Box::new(today::core::Node::with_store(now, setup, previous)))
+        let today = |setup, previous| Self::Today(Box::new(today::core::Node::with_store(now, setup, previous)));
+        let v0_3 = |setup, previous| Self::V0_3(Box::new(v0_3::Old::with_store(now, &setup, previous)));
+        match previous {
+            Some(Self::Today(previous)) => today(setup, Some(&**previous)),
+            Some(Self::V0_3(previous)) => v0_3(setup, Some(&**previous)),
+            _ if mix::choose(mix::random_part(setup.identity.boot)) == Version::V0_3 => v0_3(setup, None),
+            _ => today(setup, None),
+        }
     }
 
     pub fn poll_store(&mut self) -> Option<today::store::StoreRequest> {
-        split!(self, node => node.poll_store(), None)
+        since_0_3!(self, node => node.poll_store(), None)
     }
 
     pub fn handle_store(&mut self, now: Now, reply: today::store::StoreReply) {
-        split!(self, node => node.handle_store(now, reply), ());
+        since_0_3!(self, node => node.handle_store(now, reply), ());
     }
 
     pub fn version(&self) -> Version {
@@ -87,6 +111,7 @@ impl Node {
             Self::Today(_) => Version::Today,
             Self::V0_1(_) => Version::V0_1,
             Self::V0_2(_) => Version::V0_2,
+            Self::V0_3(_) => Version::V0_3,
         }
     }
 
@@ -94,11 +119,8 @@ impl Node {
         either!(self, handle_arrived(now, arrived, from, bytes));
     }
 
-    /// The releases ignore ICMP.
     pub fn handle_port_unreachable(&mut self, now: Now, to: SocketAddr, sent: Duration) {
-        if let Self::Today(node) = self {
-            node.handle_port_unreachable(now, to, sent);
-        }
+        since_0_3!(self, node => node.handle_port_unreachable(now, to, sent), ());
     }
 
     pub fn handle_timeout(&mut self, now: Now) {
@@ -183,7 +205,7 @@ impl Node {
         Counters { rejected }
     }
 
-    /// Version 0.1.0 has no cluster time, and that of 0.2.0 cannot be converted to today's type.
+    /// Version 0.1.0 has no cluster time, and that of later releases cannot be converted to today's type.
     pub fn clock(&self) -> today::core::Clock {
         split!(self, node => node.clock(), today::core::Clock::UNKNOWN)
     }
@@ -233,30 +255,35 @@ impl Node {
     }
 
     pub fn forget(&mut self, now: Now, id: &NodeId) -> Result<(), String> {
-        split!(self, node => node.forget(now, id).map_err(|error| error.to_string()), Err("unknown command".into()))
+        since_0_3!(self, node => node.forget(now, id).map_err(|error| error.to_string()), Err("unknown command".into()))
     }
 
-    /// No release leaves anything from which its host could send a notice.
     pub fn exit_recipients(&self) -> impl Iterator<Item = SocketAddr> {
-        let recipients: Vec<_> = split!(self, node => node.exit_recipients().collect(), Vec::new());
+        let recipients: Vec<_> = since_0_3!(self, node => node.exit_recipients().collect(), Vec::new());
         recipients.into_iter()
     }
 
     pub fn handle_exit(&mut self, now: Now, notice: &today::wire::ExitNotice) {
-        split!(self, node => node.handle_exit(now, notice), ());
+        since_0_3!(self, node => node.handle_exit(now, notice), ());
     }
 
-    pub fn write_state(&mut self, now: Now, batch: &today::state::Batch) -> Result<u64, String> {
-        split!(self, node => node.write_state(now, batch).map_err(|error| error.to_string()), Err("unknown command".into()))
+    pub fn write_state(&mut self, now: Now, batch: &Batch) -> Result<u64, String> {
+        match self {
+            Self::Today(node) => node.write_state(now, &batch.into()).map_err(|error| error.to_string()),
+            Self::V0_3(node) => node.write_state(now, batch),
+            Self::V0_1(_) | Self::V0_2(_) => Err("unknown command".into()),
+        }
     }
 
-    pub fn state(&self) -> Option<&today::state::Snapshot> {
-        split!(self, node => node.state(), None)
+    pub fn state(&self) -> Option<&Snapshot> {
+        since_0_3!(self, node => Some(node.state()?), None)
     }
 
     pub fn inherit_state(&mut self, previous: &mut Self) {
-        if let (Self::Today(node), Self::Today(previous)) = (self, previous) {
-            node.inherit_state(previous);
+        match (self, previous) {
+            (Self::Today(node), Self::Today(previous)) => node.inherit_state(previous),
+            (Self::V0_3(node), Self::V0_3(previous)) => node.inherit_state(previous),
+            _ => {}
         }
     }
 

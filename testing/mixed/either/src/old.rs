@@ -26,9 +26,11 @@ pub struct Old {
 
 impl Old {
     pub fn new(now: Now, setup: &Setup) -> Self {
-        let setup = to::setup(setup);
-        let identity = to::today(&setup.identity);
-        let node = Node::new(to::now(now), setup);
+        Self::of(Node::new(to::now(now), to::setup(setup)))
+    }
+
+    pub(super) fn of(node: Node) -> Self {
+        let identity = to::today(node.identity());
         let record = (node.record().clone(), to::today(node.record()));
         let mut old = Self { node, identity, record, view: None, leases: Vec::new(), writing: None };
         old.look();
@@ -43,7 +45,7 @@ impl Old {
     }
 
     /// Changes the node, and notes what it shows from then on.
-    fn act<R>(&mut self, act: impl FnOnce(&mut Node) -> R) -> R {
+    pub(super) fn act<R>(&mut self, act: impl FnOnce(&mut Node) -> R) -> R {
         let done = act(&mut self.node);
         self.look();
         done

@@ -2,64 +2,12 @@
 
 #[path = "old.rs"]
 mod old;
+#[path = "since_0_2.rs"]
+mod since_0_2;
 #[path = "translate.rs"]
 mod translate;
 
-use std::time::Duration;
-
 use gossip_0_2 as released;
-use serde_json::Value;
-use today::Now;
-use today::core::{Over, Why};
 
-pub use old::Old;
-
-const LEVEL_MAX: u8 = released::wire::Minor::OURS.get();
-
-fn boot_id(random: [u8; 11]) -> released::BootId {
-    released::wire::Minor::announce(random)
-}
-
-/// All of today's settings that this release has.
-fn config(of: &today::Config) -> released::ConfigBuilder {
-    let defaults = released::Config::builder(of.cluster()).build().expect("a valid name");
-    let (Ok(Value::Object(known)), Ok(Value::Object(mut settings))) =
-        (serde_json::to_value(defaults), serde_json::to_value(of))
-    else {
-        panic!("a configuration is a JSON object");
-    };
-    // An unset `abandon_history` is not written.
-    settings.retain(|name, _| known.contains_key(name) || name == "abandon_history");
-    serde_json::from_value(settings.into()).expect("the release reads today's settings")
-}
-
-impl Old {
-    pub fn heartbeats_can_wait(&self, now: Duration) -> bool {
-        self.node.heartbeats_can_wait(now)
-    }
-
-    pub fn is_well(&self) -> bool {
-        self.node.is_well()
-    }
-
-    pub fn over(&self) -> Option<Over> {
-        use released::core::Why as Of;
-        let over = self.node.over()?;
-        let why = match over.why {
-            Of::Evicted { epoch } => Why::Evicted { epoch: translate::today(&epoch) },
-            Of::TooLow => Why::TooLow,
-            Of::BelowFloor => Why::BelowFloor,
-            Of::Rewound => Why::Rewound,
-            other => panic!("this release has no {other:?}"),
-        };
-        Some(Over { highest: translate::today(&over.highest), why })
-    }
-
-    pub fn takes_seeds(&mut self) -> bool {
-        self.node.takes_seeds()
-    }
-
-    pub fn raise_level(&mut self, now: Now) -> Result<(), String> {
-        self.command(|node| node.raise_level(translate::now(now)))
-    }
-}
+pub use self::old::Old;
+use self::since_0_2::{LEVEL_MAX, boot_id, config};

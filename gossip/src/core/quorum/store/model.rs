@@ -328,6 +328,7 @@ fn explore(bounds: Bounds, mutant: Option<Mutant>) -> Option<Vec<Action>> {
 const SMALL: Bounds = Bounds { processes: 2, writes: 3, timeouts: 1, deletes: false, retires: false };
 
 #[test]
+#[ignore = "slow: .ci/run runs it"]
 fn no_voucher_outlasts_a_takeover() {
     let brief = Bounds { writes: 2, timeouts: 0, ..SMALL };
     let mut scopes = vec![SMALL, Bounds { deletes: true, ..brief }, Bounds { retires: true, ..brief }];

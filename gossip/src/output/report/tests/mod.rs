@@ -1,4 +1,4 @@
-//! Lines stay as they were released. `examples/tests/manual.rs` compares them with `docs/events.md`.
+//! Lines stay as they were released. `examples/tests/checks/manual.rs` compares them with `docs/events.md`.
 #![allow(clippy::expect_used, reason = "a test that cannot go on has failed")]
 
 mod samples;

@@ -1,0 +1,122 @@
+//! Checks that the documentation has no broken references: the target and heading of every relative
+//! link exist, and so does every path in backticks that begins with a folder of this repository.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+fn root() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap().to_path_buf()
+}
+
+/// Collects all documents below `folder`, except in build output and hidden folders.
+fn documents(folder: &Path, found: &mut Vec<PathBuf>) {
+    for entry in fs::read_dir(folder).unwrap() {
+        let path = entry.unwrap().path();
+        let name = path.file_name().unwrap().to_string_lossy().into_owned();
+        if name.starts_with('.') || name == "target" {
+            continue;
+        }
+        if path.is_dir() && !path.is_symlink() {
+            documents(&path, found);
+        } else if path.extension().is_some_and(|extension| extension == "md") {
+            found.push(path);
+        }
+    }
+}
+
+/// The text without its code blocks.
+fn prose(text: &str) -> String {
+    let mut fenced = false;
+    let lines = text.lines().filter(|line| {
+        let fence = line.trim_start().starts_with("```");
+        fenced ^= fence;
+        !fenced && !fence
+    });
+    lines.collect::<Vec<_>>().join("\n")
+}
+
+/// Every piece of text between `open` and `close`.
+fn between<'a>(text: &'a str, open: &'a str, close: char) -> impl Iterator<Item = &'a str> {
+    text.split(open).skip(1).filter_map(move |rest| rest.split(close).next())
+}
+
+/// The targets of `[text](target)`, `src="target"` and `href="target"`, outside of code.
+fn links(prose: &str) -> Vec<String> {
+    let text: String = prose.split('`').step_by(2).collect();
+    let found =
+        between(&text, "](", ')').chain(between(&text, "src=\"", '"')).chain(between(&text, "href=\"", '"'));
+    found.filter(|target| !target.contains("://")).map(str::to_owned).collect()
+}
+
+/// Paths in backticks that begin with one of `folders`, excluding patterns and placeholders.
+fn paths<'a>(prose: &'a str, folders: &'a [&str]) -> impl Iterator<Item = &'a str> {
+    let is_path = |code: &&str| {
+        code.split_once('/').is_some_and(|(first, _)| folders.contains(&first))
+            && code.chars().all(|c| c.is_ascii_alphanumeric() || "/._-".contains(c))
+    };
+    prose.split('`').skip(1).step_by(2).filter(is_path)
+}
+
+/// The anchors of the headings, as GitHub generates them.
+fn anchors(text: &str) -> BTreeSet<String> {
+    let mut anchors = BTreeSet::new();
+    for line in prose(text).lines().filter(|line| line.starts_with('#')) {
+        let heading = line.trim_start_matches('#').trim().to_lowercase();
+        let kept = heading.chars().filter(|&c| c.is_alphanumeric() || " -_".contains(c));
+        let anchor: String = kept.map(|c| if c == ' ' { '-' } else { c }).collect();
+        let again = (1..).map(|n| format!("{anchor}-{n}")).find(|name| !anchors.contains(name));
+        anchors.insert(if anchors.contains(&anchor) { again.unwrap() } else { anchor });
+    }
+    anchors
+}
+
+/// Why the link to `target` in `document` is broken, if it is.
+fn broken(document: &Path, target: &str) -> Option<&'static str> {
+    let (path, anchor) = target.split_once('#').unwrap_or((target, ""));
+    let file = if path.is_empty() { document.to_path_buf() } else { document.parent()?.join(path) };
+    if !file.exists() {
+        return Some("no such file");
+    }
+    let heading = anchor.is_empty()
+        || file.extension().is_none_or(|extension| extension != "md")
+        || anchors(&fs::read_to_string(&file).unwrap()).contains(anchor);
+    (!heading).then_some("no such heading")
+}
+
+#[test]
+fn what_documents_point_to_is_there() {
+    let root = root();
+    let mut files = Vec::new();
+    documents(&root, &mut files);
+    assert!(files.contains(&root.join("README.md")), "{files:?}");
+
+    let folders = [".ci", "benches", "docs", "examples", "gossip", "phi-detector"];
+    let (mut wrong, mut count) = (Vec::new(), 0);
+    for file in files {
+        let prose = prose(&fs::read_to_string(&file).unwrap());
+        let name = file.strip_prefix(&root).unwrap().display();
+        for target in links(&prose) {
+            count += 1;
+            wrong.extend(broken(&file, &target).map(|why| format!("{name}: {target}: {why}")));
+        }
+        for path in paths(&prose, &folders).filter(|path| !root.join(path).exists()) {
+            wrong.push(format!("{name}: `{path}`: no such file"));
+        }
+    }
+    assert!(count > 50, "only {count} links found: are they still read?");
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn broken_links_are_found() {
+    let text = "[a](b.md#c) `[no](link)` <img src=\"d.svg\"> [web](https://e.f)\n```\n[no](code)\n```\n`docs/x.md` `docs/…`";
+    assert_eq!(links(&prose(text)), ["b.md#c", "d.svg"]);
+    assert_eq!(paths(&prose(text), &["docs"]).collect::<Vec<_>>(), ["docs/x.md"]);
+    assert_eq!(anchors("# A `b`: c, d\n## e\n## e"), ["a-b-c-d", "e", "e-1"].map(String::from).into());
+
+    let readme = root().join("README.md");
+    assert_eq!(broken(&readme, "nowhere.md"), Some("no such file"));
+    assert_eq!(broken(&readme, "docs/measured.md#nowhere"), Some("no such heading"));
+    assert_eq!(broken(&readme, "docs/measured.md#what-was-measured"), None);
+}

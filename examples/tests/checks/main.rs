@@ -1,0 +1,7 @@
+//! Checks of the manual, and procedures from it with processes of the `node` example.
+#![allow(clippy::expect_used, clippy::unwrap_used, reason = "helpers of tests are tests")]
+
+mod links;
+mod manual;
+mod rotation;
+mod upgrade;

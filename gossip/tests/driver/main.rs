@@ -1,0 +1,15 @@
+//! Running nodes, with real sockets, disks and clocks on loopback.
+#![cfg(feature = "tokio")]
+#![allow(clippy::expect_used, reason = "helpers of tests are tests")]
+
+mod allocation;
+mod clocks;
+mod flood;
+mod keys;
+mod leases;
+mod node;
+
+// A dependency on the simulator would build the core a second time.
+#[path = "../../../testing/sim/src/rng.rs"]
+#[allow(dead_code, unreachable_pub, reason = "it is public in its own package")]
+mod rng;

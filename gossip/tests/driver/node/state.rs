@@ -1,0 +1,64 @@
+//! Key/value state of running nodes.
+
+use std::time::Duration;
+
+use crate::rng::Rng;
+use gossip::NodeError;
+use gossip::state::{Batch, Change, Subscription, VALUE_MAX, WriteError};
+
+use super::{soon, start};
+
+async fn next(changes: &mut Subscription) -> String {
+    match soon("a change", changes.next()).await {
+        Some(Change::Set { member, key, value, .. }) => {
+            format!("{member} {key}={}", String::from_utf8_lossy(&value))
+        }
+        Some(Change::Removed { member, key, .. }) => format!("{member} {key} removed"),
+        Some(Change::Status { member, status, .. }) => format!("{member} {status}"),
+        other => format!("{other:?}"),
+    }
+}
+
+#[tokio::test]
+async fn a_subscription_reports_what_exists_then_writes_removals_expiry_and_the_leave() {
+    let one = start("one", &[]).await;
+    one.state().write(Batch::new().set("shard/1", "a").set("other", "b")).await.expect("fits");
+    assert_eq!(one.state().of(one.id()).map(|own| own.len()), Some(2), "a node reads its own write at once");
+
+    let two = start("two", &[one.addr()]).await;
+    let mut changes = two.state().subscribe("shard/");
+    assert_eq!([next(&mut changes).await, next(&mut changes).await], ["one live", "one shard/1=a"]);
+    one.state().write(Batch::new().remove("shard/1").set("shard/2", "b")).await.expect("fits");
+    assert_eq!(
+        [next(&mut changes).await, next(&mut changes).await],
+        ["one shard/1 removed", "one shard/2=b"]
+    );
+    one.state().set_with_ttl("shard/2", "b", Duration::from_millis(20)).await.expect("fits");
+    assert_eq!(next(&mut changes).await, "one shard/2 removed");
+
+    one.leave().await.expect("runs");
+    assert_eq!(next(&mut changes).await, "one gone");
+    assert_eq!(two.state().of(one.id()).as_ref().and_then(|gone| gone.get_str("other")), Some("b"));
+    assert_eq!(two.state().snapshot().with_prefix("").count(), 0);
+    two.shutdown().await;
+    assert_eq!(next(&mut changes).await, "None");
+    assert!(matches!(two.state().set("late", "").await, Err(NodeError::Stopped(_))));
+}
+
+#[tokio::test]
+async fn a_newcomer_that_has_caught_up_has_the_largest_value() {
+    let (one, mut rng) = (start("one", &[]).await, Rng::new(1));
+    soon("a node alone", one.state().caught_up()).await.expect("runs");
+    let mut value: Vec<u8> = (0..VALUE_MAX / 8).flat_map(|_| rng.word().to_le_bytes()).collect();
+    one.state().set("blob", value.clone()).await.expect("fits");
+
+    let two = start("two", &[one.addr()]).await;
+    soon("the state", two.state().caught_up()).await.expect("runs");
+    assert!(two.state().of(one.id()).is_some_and(|copy| copy.get("blob") == Some(&value)));
+    let metrics = two.metrics().await.expect("runs").to_string();
+    assert!(metrics.contains("gossip_state_bytes{of=\"all\"} 1048612"), "{metrics}");
+
+    value.push(0);
+    let refused = one.state().set("blob", value).await;
+    assert!(matches!(refused, Err(NodeError::State(WriteError::Value { .. }))), "{refused:?}");
+}

@@ -1,0 +1,229 @@
+//! The deployment files at work: what they say is read from them, and each container runs as a process of its own.
+//!
+//! The short form puts them on loopback. The long one gives each pod a network namespace, where it finds the others by their names, and
+//! replaces all voters while a lease is held. It needs root, iproute2 and bash:
+//!
+//!     cargo test -p gossipd --test agent deploy:: -- --ignored
+//!
+//! What only a real engine shows is not tested: images, the order of containers in a pod, volumes that arrive late.
+//! `.ci/manifests` applies the files to a Kubernetes control plane, and `benches/pods` runs the pods of kubernetes.yaml.
+
+mod manifest;
+mod net;
+mod pod;
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::io::Write as _;
+use std::os::unix::fs::PermissionsExt as _;
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+use std::thread::sleep;
+use std::time::{Duration, Instant};
+
+use manifest::{Container, Pods};
+use net::Net;
+use pod::{PROGRAM, Pod};
+use tempfile::TempDir;
+
+const VOTERS: &str = include_str!("../../../deploy/voters.yaml");
+const SIDECAR: &str = include_str!("../../../deploy/sidecar.yaml");
+const KUBERNETES: &str = include_str!("../../../deploy/kubernetes.yaml");
+const COMPOSE: &str = include_str!("../../../deploy/compose.yaml");
+const DOCKERFILE: &str = include_str!("../../../deploy/Dockerfile");
+const UNIT: &str = include_str!("../../../deploy/gossipd.service");
+const SETTINGS: &str = include_str!("../../../deploy/gossipd.env");
+
+/// A folder for all volumes, and a file with new keys in it.
+fn disk() -> (TempDir, PathBuf) {
+    let dir = tempfile::tempdir().unwrap();
+    let ring = dir.path().join("ring");
+    let keys = Command::new(PROGRAM).args(["keys", "new"]).output().unwrap();
+    assert!(keys.status.success(), "{keys:?}");
+    fs::write(&ring, keys.stdout).unwrap();
+    fs::set_permissions(&ring, fs::Permissions::from_mode(0o600)).unwrap();
+    (dir, ring)
+}
+
+fn pods(Pods { names, service, container, .. }: &Pods, dir: &Path, ring: &Path) -> Vec<Pod> {
+    let pod = |name: &String| {
+        let names = vec![service.clone(), format!("{name}.{service}")];
+        Pod::new(name, if service.is_empty() { Vec::new() } else { names }, container, dir, ring)
+    };
+    names.iter().map(pod).collect()
+}
+
+/// The cluster ids of these pods, once all are in quorum.
+fn cluster_ids(net: &Net, pods: &[Pod]) -> BTreeSet<String> {
+    let cluster_id = |pod: &Pod| {
+        pod.ask(&["wait", "quorum", "--timeout", "20s"]);
+        let metrics = pod.get(net, "/metrics");
+        let line = metrics.lines().find(|line| line.starts_with("gossip_view_info"));
+        line.unwrap_or_else(|| panic!("{} knows no cluster id: {metrics}", pod.name)).to_owned()
+    };
+    pods.iter().map(cluster_id).collect()
+}
+
+/// A command that works under a lease, in the service next to a member.
+struct Worker(Child, PathBuf);
+
+impl Worker {
+    fn start(pod: &Pod, dir: &Path) -> Self {
+        let said = dir.join("worker");
+        let script = format!("echo $GOSSIP_TOKEN >> {}; exec sleep 1000", said.display());
+        let mut command = pod.exec(&["lease", "hold", "job", "--", "sh", "-c", &script]);
+        let worker = Self(command.stdin(Stdio::null()).spawn().unwrap(), said);
+        let until = Instant::now() + Duration::from_secs(20);
+        while worker.starts() == 0 {
+            assert!(Instant::now() < until, "the lease is not granted");
+            sleep(Duration::from_millis(20));
+        }
+        worker
+    }
+
+    /// How often the command has started.
+    fn starts(&self) -> usize {
+        fs::read_to_string(&self.1).map_or(0, |said| said.lines().count())
+    }
+}
+
+impl Drop for Worker {
+    fn drop(&mut self) {
+        _ = self.0.kill();
+        _ = self.0.wait();
+    }
+}
+
+/// Starts the voters in any order, and a member beside a service. Then all of them are killed and restart with another address.
+fn found_and_move(net: &mut Net, dir: &Path, ring: &Path) -> (Vec<Pod>, Vec<Pod>) {
+    let (voters, sidecar) = (manifest::kubernetes(VOTERS), manifest::kubernetes(SIDECAR));
+    let (mut voters, mut web) = (pods(&voters, dir, ring), pods(&sidecar, dir, ring));
+    assert_eq!((voters.len(), web.len()), (3, 2));
+    for pod in voters.iter_mut().chain(&mut web) {
+        pod.place(net);
+    }
+    // A member that waits for voters is no reason to restart it.
+    for pod in web.iter_mut().chain(voters.iter_mut().rev()) {
+        pod.start(net);
+    }
+    for pod in voters.iter().chain(&web) {
+        pod.await_ready(net);
+    }
+    let first = cluster_ids(net, &voters);
+    assert_eq!(first.len(), 1);
+    assert_eq!(cluster_ids(net, &web), first);
+
+    let mut all: Vec<&mut Pod> = voters.iter_mut().chain(&mut web).collect();
+    all.iter_mut().for_each(|pod| pod.kill());
+    all.iter_mut().for_each(|pod| pod.place(net));
+    all.iter_mut().for_each(|pod| pod.start(net));
+    all.iter_mut().for_each(|pod| pod.await_ready(net));
+    assert_eq!(cluster_ids(net, &voters), first, "a second cluster was bootstrapped");
+    assert_eq!(cluster_ids(net, &web), first);
+    (voters, web)
+}
+
+#[test]
+fn pods_find_each_other_after_all_have_moved() {
+    let (dir, ring) = disk();
+    found_and_move(&mut Net::loopback(), dir.path(), &ring);
+}
+
+#[test]
+fn services_of_the_compose_file_form_a_cluster() {
+    let (dir, ring) = disk();
+    let mut net = Net::loopback();
+    let services = manifest::compose(COMPOSE);
+    let pod = |(name, container): &(String, Container)| {
+        Pod::new(name, vec![name.clone()], container, dir.path(), &ring)
+    };
+    let mut pods: Vec<Pod> = services.iter().map(pod).collect();
+    pods.iter_mut().for_each(|pod| pod.place(&mut net));
+    pods.iter_mut().for_each(|pod| pod.start(&net));
+    pods.iter().for_each(|pod| pod.await_ready(&net));
+    pods[0].ask(&["wait", "quorum", "--timeout", "20s"]);
+}
+
+/// An engine pulls an image without a tag on every start, and one without a registry from a public registry.
+#[test]
+fn images_are_local_and_tagged_with_this_version() {
+    let own = concat!("localhost/gossipd:", env!("CARGO_PKG_VERSION"));
+    assert!(DOCKERFILE.contains(&format!("--tag {own} ")), "the Dockerfile does not name {own}");
+    for file in [VOTERS, SIDECAR, KUBERNETES, COMPOSE] {
+        let images: Vec<_> = file.lines().filter_map(|line| line.trim().strip_prefix("image: ")).collect();
+        assert!(images.contains(&own), "{images:?} lacks {own}");
+        assert!(
+            images.iter().all(|image| image.starts_with("localhost/") && image.contains(':')),
+            "{images:?}"
+        );
+    }
+}
+
+#[test]
+fn the_key_file_stays_out_of_commits_and_images() {
+    let file = COMPOSE.split_once("{file: ./").unwrap().1.split_once('}').unwrap().0;
+    let path = format!("gossipd/deploy/{file}");
+    for rules in [include_str!("../../../../.gitignore"), include_str!("../../../../.dockerignore")] {
+        assert!(rules.lines().any(|rule| rule.trim_start_matches('/') == path), "{path} is not in:\n{rules}");
+    }
+}
+
+/// `gossipd doctor` reports a disk with less than 16 MiB free, and a file system takes a part of its volume.
+#[test]
+fn the_volume_of_a_voter_is_large_enough_for_the_doctor() {
+    let size = VOTERS.split_once("{storage: ").unwrap().1.split_once('}').unwrap().0;
+    assert!(size.strip_suffix("Gi").is_some_and(|count| count.parse::<u32>().unwrap() >= 1), "{size}");
+}
+
+#[test]
+fn systemd_finds_nothing_wrong_with_the_unit() {
+    let dir = tempfile::tempdir().unwrap();
+    let unit = dir.path().join("gossipd.service");
+    // It is not installed here.
+    fs::write(&unit, UNIT.replace("/usr/bin/gossipd", PROGRAM)).unwrap();
+    // 20 stands for an exposure of 2.0, where 10 is that of a unit without any precaution.
+    for check in [&["verify"][..], &["security", "--offline=true", "--threshold=20"]] {
+        let Ok(output) = Command::new("systemd-analyze").args(check).arg(&unit).output() else {
+            // Not with a macro, whose output tests capture.
+            _ = std::io::stderr().write_all(b"\nSKIPPED: the unit was not checked. Install systemd.\n");
+            return;
+        };
+        assert!(output.status.success() && output.stderr.is_empty(), "{check:?}: {output:?}");
+    }
+}
+
+#[test]
+fn each_variable_of_the_unit_is_a_setting() {
+    let lines = SETTINGS.lines().filter(|line| !line.starts_with('#'));
+    let variables: Vec<(&str, &str)> = lines.map(|line| line.split_once('=').unwrap()).collect();
+    let mut command = Command::new(PROGRAM);
+    let output = command.args(["settings", "--json"]).env_clear().envs(variables.clone()).output().unwrap();
+    assert!(output.status.success(), "{output:?}");
+    let told = String::from_utf8(output.stdout).unwrap();
+    for (name, value) in variables {
+        assert!(
+            told.contains(&format!(r#""value":"{value}","from":"{name}""#)),
+            "{name} is missing in {told}"
+        );
+    }
+}
+
+#[test]
+#[ignore = "needs root, for network namespaces; the tests above are its short form"]
+fn voters_are_updated_one_by_one_while_a_lease_is_held() {
+    let (dir, ring) = disk();
+    let mut net = Net::namespaces();
+    let (mut voters, web) = found_and_move(&mut net, dir.path(), &ring);
+    let worker = Worker::start(&web[0], dir.path());
+    let rest = manifest::kubernetes(VOTERS).rest;
+    for pod in voters.iter_mut().rev() {
+        pod.stop();
+        pod.place(&mut net);
+        pod.start(&net);
+        pod.await_ready(&net);
+        // The others have to hear it again before the next one stops.
+        sleep(rest);
+        web[0].ask(&["lease", "check", "job"]);
+        assert_eq!(worker.starts(), 1, "the lease was lost while {} was updated", pod.name);
+    }
+}

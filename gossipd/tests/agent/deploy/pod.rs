@@ -1,0 +1,187 @@
+//! A container that runs as a process, with folders as its volumes.
+
+use std::fs::{self, File};
+use std::net::IpAddr;
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+use std::thread::sleep;
+use std::time::{Duration, Instant};
+
+use rustix::process::{Pid, Signal, kill_process};
+
+use crate::deploy::manifest::{Container, Source};
+use crate::deploy::net::Net;
+
+/// How long anything may take, on a busy machine.
+const TIMEOUT: Duration = Duration::from_secs(40);
+pub(crate) const PROGRAM: &str = env!("CARGO_BIN_EXE_gossipd");
+
+#[derive(Debug)]
+pub(crate) struct Pod {
+    pub(crate) name: String,
+    container: Container,
+    /// Names that lead to it.
+    names: Vec<String>,
+    /// Its volumes, and its log.
+    dir: PathBuf,
+    /// The file with the keys, which all share.
+    ring: PathBuf,
+    addr: Option<IpAddr>,
+    process: Option<Child>,
+}
+
+impl Pod {
+    pub(crate) fn new(
+        name: &str,
+        names: Vec<String>,
+        container: &Container,
+        dir: &Path,
+        ring: &Path,
+    ) -> Self {
+        let (container, dir) = (container.clone(), dir.join(name));
+        for mount in &container.mounts {
+            fs::create_dir_all(dir.join(&mount[1..])).unwrap();
+        }
+        Self {
+            name: name.to_owned(),
+            container,
+            names,
+            dir,
+            ring: ring.to_owned(),
+            addr: None,
+            process: None,
+        }
+    }
+
+    /// Gives it an address that it has not had before.
+    pub(crate) fn place(&mut self, net: &mut Net) {
+        self.addr = Some(net.place(&self.name, self.addr, &self.names));
+    }
+
+    /// Starts its process, which finds its volumes as they were left.
+    pub(crate) fn start(&mut self, net: &Net) {
+        let log = File::options().create(true).append(true).open(self.dir.join("log")).unwrap();
+        let mut command = net.command(&self.name, PROGRAM);
+        command.args(&self.container.args).env_clear().envs(self.env(net));
+        command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(log);
+        self.process = Some(command.spawn().unwrap());
+    }
+
+    /// The environment, in which paths lead to its volumes.
+    fn env(&self, net: &Net) -> Vec<(String, String)> {
+        let mut env: Vec<(String, String)> = Vec::new();
+        for (name, source) in &self.container.env {
+            let mut value = match source {
+                Source::Text(text) => text.clone(),
+                Source::Field(field) => match &**field {
+                    "metadata.name" => self.name.clone(),
+                    "status.podIP" => self.addr.expect("it has a place").to_string(),
+                    other => panic!("unknown field {other}"),
+                },
+            };
+            for (earlier, of) in &env {
+                value = value.replace(&format!("$({earlier})"), of);
+            }
+            if name == "GOSSIP_SEEDS" {
+                value = net.resolvable(&value);
+            }
+            if name == "GOSSIP_BIND" {
+                // On loopback all pods share the host's ports.
+                value = value.replace("0.0.0.0", &self.addr.expect("it has a place").to_string());
+            }
+            if let Some(mount) = self.container.mounts.iter().find(|mount| value.starts_with(*mount)) {
+                value = match &**mount {
+                    "/keys" | "/run/secrets" => self.ring.display().to_string(),
+                    _ => self.dir.join(&value[1..]).display().to_string(),
+                };
+            }
+            env.push((name.clone(), value));
+        }
+        env.push(("GOSSIP_SOCKET".to_owned(), self.socket().display().to_string()));
+        env
+    }
+
+    fn socket(&self) -> PathBuf {
+        assert!(
+            self.container.mounts.iter().any(|mount| mount == "/run/gossipd"),
+            "the socket needs a folder"
+        );
+        self.dir.join("run/gossipd/api.sock")
+    }
+
+    /// A command of gossipd in this pod.
+    pub(crate) fn exec(&self, args: &[&str]) -> Command {
+        let mut command = Command::new(PROGRAM);
+        command.args(args).env("GOSSIP_SOCKET", self.socket());
+        command
+    }
+
+    /// What such a command prints.
+    pub(crate) fn ask(&self, args: &[&str]) -> String {
+        let output = self.exec(args).output().unwrap();
+        assert!(output.status.success(), "{}: {args:?}: {output:?}\n{}", self.name, self.log());
+        String::from_utf8(output.stdout).unwrap()
+    }
+
+    /// Waits until its engine would take it for ready: Kubernetes by its probe, Docker by its check.
+    pub(crate) fn await_ready(&self, net: &Net) {
+        let until = Instant::now() + TIMEOUT;
+        while !self.is_ready(net) {
+            assert!(Instant::now() < until, "{} is not ready within {TIMEOUT:?}:\n{}", self.name, self.log());
+            sleep(Duration::from_millis(50));
+        }
+    }
+
+    fn is_ready(&self, net: &Net) -> bool {
+        if let Some(path) = &self.container.probe {
+            return self.get(net, path).starts_with("HTTP/1.1 200");
+        }
+        let check: Vec<&str> = self.container.check.iter().map(String::as_str).collect();
+        self.exec(&check).stderr(Stdio::null()).stdout(Stdio::null()).status().unwrap().success()
+    }
+
+    /// Its HTTP response to a client in its own network namespace. Nothing if it does not listen.
+    pub(crate) fn get(&self, net: &Net, path: &str) -> String {
+        let addr = self.addr.expect("it has a place");
+        let script = format!(
+            "exec 3<>/dev/tcp/{addr}/7002 && printf 'GET {path} HTTP/1.1\\r\\nHost: {addr}\\r\\nConnection: close\\r\\n\\r\\n' >&3 && \
+             cat <&3"
+        );
+        let output = net.command(&self.name, "bash").args(["-c", &script]).output().unwrap();
+        String::from_utf8(output.stdout).unwrap()
+    }
+
+    /// Ends it as an engine does, and waits until it has gone.
+    pub(crate) fn stop(&mut self) {
+        self.signal(Signal::TERM);
+        let (process, until) = (self.process.as_mut().unwrap(), Instant::now() + TIMEOUT);
+        while process.try_wait().unwrap().is_none() {
+            assert!(Instant::now() < until, "{} does not end", self.name);
+            sleep(Duration::from_millis(20));
+        }
+        self.process = None;
+    }
+
+    /// Kills it, as the end of its host does.
+    pub(crate) fn kill(&mut self) {
+        self.signal(Signal::KILL);
+        self.process.take().unwrap().wait().unwrap();
+    }
+
+    fn signal(&self, signal: Signal) {
+        let id = self.process.as_ref().expect("it runs").id();
+        kill_process(Pid::from_raw(i32::try_from(id).unwrap()).unwrap(), signal).unwrap();
+    }
+
+    fn log(&self) -> String {
+        fs::read_to_string(self.dir.join("log")).unwrap_or_default()
+    }
+}
+
+impl Drop for Pod {
+    fn drop(&mut self) {
+        if self.process.is_some() {
+            self.kill();
+        }
+    }
+}

@@ -1,0 +1,101 @@
+//! The leaders of the manual, in several languages, as they stand there.
+
+use std::fs;
+use std::io::{BufRead as _, BufReader, Write as _};
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+
+use rustix::process::Signal;
+
+use crate::leases::cluster::Agent;
+use crate::leases::process::{run, signal};
+
+const MANUAL: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/gossipd.md");
+/// That is what the manual promises.
+const LINES_MAX: usize = 30;
+
+/// Writes the program in this language into a directory.
+fn program(language: &str, dir: &Path) -> PathBuf {
+    let manual = fs::read_to_string(MANUAL).expect("the manual is there");
+    let (_, leases) = manual.split_once("\n## Leases\n").expect("there is such a chapter");
+    let begin = format!("\n```{language}\n");
+    let mut programs = leases.split(&begin).skip(1).filter_map(|block| block.split("\n```").next());
+    let program = programs.find(|program| program.contains("leading with token"));
+    let program = program.unwrap_or_else(|| panic!("no leader in {language}"));
+    assert!(program.lines().count() <= LINES_MAX, "{language}");
+    let path = dir.join("leader").with_extension(language);
+    fs::write(&path, program).expect("writable");
+    path
+}
+
+fn is_there(program: &str) -> bool {
+    let found = Command::new("which").arg(program).stdout(Stdio::null()).stderr(Stdio::null()).status();
+    let found = found.expect("`which` is there").success();
+    if !found {
+        // The test harness would hide `eprintln!`.
+        _ = writeln!(
+            std::io::stderr(),
+            "\nSKIPPED: there is no {program}, so the leader in its language was not tried\n"
+        );
+    }
+    found
+}
+
+/// A leader leads, and steps down when it is asked to, and when its agent says nothing more.
+fn leads_and_steps_down(agent: &Agent, command: &mut Command) {
+    let command = command
+        .env("GOSSIP_SOCKET", &agent.socket)
+        .stdin(Stdio::null())
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped());
+    for asked in [true, false] {
+        let mut leader = Leader(command.spawn().expect("it can be started"));
+        let mut output = BufReader::new(leader.0.stdout.take().expect("piped")).lines().map_while(Result::ok);
+        let said = output.next().expect("it says something");
+        assert!(said.starts_with("leading with token "), "{said}");
+        if asked {
+            assert!(run(&mut agent.lease(&["release", "leader"])).status.success());
+        } else {
+            signal(agent.process.pid(), Signal::STOP);
+        }
+        assert_eq!(output.nth(30), None, "it goes on to lead");
+        signal(agent.process.pid(), Signal::CONT);
+        let status = leader.0.wait().expect("a child");
+        assert!(matches!(status.code(), Some(0 | 124)), "{status}");
+    }
+}
+
+struct Leader(Child);
+
+impl Drop for Leader {
+    fn drop(&mut self) {
+        _ = self.0.kill();
+        _ = self.0.wait();
+    }
+}
+
+#[tokio::test]
+async fn in_the_shell() {
+    let agent = Agent::start().await;
+    let script = program("sh", agent.dir.path());
+    let bin = Path::new(env!("CARGO_BIN_EXE_gossipd")).parent().expect("a directory");
+    let path = format!("{}:{}", bin.display(), std::env::var("PATH").expect("there is one"));
+    leads_and_steps_down(&agent, agent.lease(&["hold", "leader", "--", "sh"]).arg(script).env("PATH", path));
+}
+
+#[tokio::test]
+async fn in_python() {
+    if is_there("python3") {
+        let agent = Agent::start().await;
+        leads_and_steps_down(&agent, Command::new("python3").arg(program("python", agent.dir.path())));
+    }
+}
+
+#[tokio::test]
+async fn in_go() {
+    if is_there("go") {
+        let agent = Agent::start().await;
+        let program = program("go", agent.dir.path());
+        leads_and_steps_down(&agent, Command::new("go").arg("run").arg(program));
+    }
+}

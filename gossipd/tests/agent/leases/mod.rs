@@ -1,0 +1,18 @@
+//! Leases, with the program itself and agents on loopback.
+
+mod cluster;
+mod commands;
+mod deadlines;
+mod exits;
+mod gate;
+mod handover;
+mod http;
+mod leaders;
+mod process;
+mod process_tree;
+mod round;
+mod rounds;
+mod systemd;
+mod terminal;
+mod upgrade;
+mod writer;

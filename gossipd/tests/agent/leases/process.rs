@@ -1,0 +1,99 @@
+//! Processes, and what can be done to them.
+
+use std::fs;
+use std::io::Write as _;
+use std::process::{Child, Command, Output, Stdio};
+use std::sync::mpsc::channel;
+use std::thread;
+use std::time::Duration;
+
+use rustix::process::{Pid, Signal, kill_process};
+
+use crate::leases::cluster::soon;
+
+/// A child that does not outlive its test.
+#[derive(Debug)]
+pub(crate) struct Process(Child);
+
+impl Process {
+    /// Starts a process whose output is not read.
+    pub(crate) fn start(command: &mut Command) -> Self {
+        let command = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
+        Self(command.spawn().expect("it can be started"))
+    }
+
+    pub(crate) fn pid(&self) -> Pid {
+        Pid::from_child(&self.0)
+    }
+
+    pub(crate) fn has_ended(&mut self) -> bool {
+        self.0.try_wait().expect("a child").is_some()
+    }
+
+    /// Waits until it has ended, and returns its exit status.
+    pub(crate) async fn end(&mut self) -> Option<i32> {
+        soon("the end of a process", async || self.0.try_wait().expect("a child")).await.code()
+    }
+}
+
+impl Drop for Process {
+    fn drop(&mut self) {
+        _ = self.0.kill();
+        _ = self.0.wait();
+    }
+}
+
+/// Runs a command to its end. It must have one.
+pub(crate) fn run(command: &mut Command) -> Output {
+    let shown = format!("{command:?}");
+    let child = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
+    let child = child.expect("it can be started");
+    let (pid, (tell, told)) = (Pid::from_child(&child), channel());
+    thread::spawn(move || tell.send(child.wait_with_output()));
+    told.recv_timeout(Duration::from_secs(30)).map(|output| output.expect("it has an output")).unwrap_or_else(
+        |_| {
+            signal(pid, Signal::KILL);
+            panic!("{shown} takes more than 30 s")
+        },
+    )
+}
+
+/// Sends a signal to a process, which may have ended.
+pub(crate) fn signal(pid: Pid, signal: Signal) {
+    _ = kill_process(pid, signal);
+}
+
+/// Whether a process is stopped.
+pub(crate) fn is_stopped(pid: Pid) -> bool {
+    fs::read_to_string(format!("/proc/{}/stat", pid.as_raw_nonzero())).is_ok_and(|stat| stat.contains(") T "))
+}
+
+/// `unshare` as root of a new user namespace. `None`, with a note, if this system does not allow that.
+pub(crate) fn unshare(options: &[&str]) -> Option<Command> {
+    let command = || {
+        let mut command = Command::new("unshare");
+        command.arg("--map-root-user").args(options);
+        command
+    };
+    if command().arg("true").output().is_ok_and(|output| output.status.success()) {
+        return Some(command());
+    }
+    // The test harness would hide `eprintln!`.
+    _ = writeln!(
+        std::io::stderr(),
+        "\nSKIPPED: `unshare --map-root-user {}` does not work here.",
+        options.join(" ")
+    );
+    None
+}
+
+/// The only child of a process, if it has one.
+pub(crate) fn child_of(parent: Pid) -> Option<Pid> {
+    let parent = parent.as_raw_nonzero().to_string();
+    fs::read_dir("/proc").ok()?.flatten().find_map(|entry| {
+        let stat = fs::read_to_string(entry.path().join("stat")).ok()?;
+        let (_, fields) = stat.rsplit_once(')')?;
+        let is_child = fields.split_whitespace().nth(1) == Some(&parent);
+        is_child.then(|| Pid::from_raw(entry.file_name().to_str()?.parse().ok()?)).flatten()
+    })
+}

@@ -1,0 +1,64 @@
+//! The agent's page in a real browser.
+
+use std::net::{TcpListener, UdpSocket};
+use std::process::{Child, Command};
+
+use browser::Browser;
+use gossip::{Event, Node, Standing};
+
+struct Agent(Child);
+
+impl Drop for Agent {
+    fn drop(&mut self) {
+        _ = self.0.kill();
+        _ = self.0.wait();
+    }
+}
+
+#[tokio::test]
+async fn a_new_visitor_of_the_page_sees_earlier_events() {
+    let Some(browser) = Browser::start() else { return };
+    let dir = tempfile::tempdir().unwrap();
+    // The system does not reassign these ports so soon.
+    let udp = UdpSocket::bind("127.0.0.1:0").unwrap().local_addr().unwrap().to_string();
+    let http = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().to_string();
+    let mut command = Command::new(env!("CARGO_BIN_EXE_gossipd"));
+    command.args([
+        "run",
+        "--cluster",
+        "orders",
+        "--name",
+        "n1",
+        "--voters",
+        "n1",
+        "--bind",
+        &udp,
+        "--http",
+        &http,
+    ]);
+    command.arg("--data").arg(dir.path().join("data")).arg("--socket").arg(dir.path().join("socket"));
+    let agent = Agent(command.spawn().unwrap());
+
+    let join = async |name: &str| Node::builder("orders", name).seed(&udp).start_on_thread().await.unwrap();
+    // A node that hears no other node suspects none of them, since it may be cut off itself.
+    let other = join("web-2").await;
+    let doomed = join("web-1").await;
+    let mut events = doomed.events();
+    while !matches!(events.next().await, Some(Event::Standing { standing: Standing::InQuorum, .. })) {}
+    doomed.shutdown().await;
+
+    browser.resize(1400, 900);
+    browser.open(&format!("http://{http}/"));
+    let headline = "document.getElementById('headline').textContent";
+    browser.wait_until(&format!("{headline}.startsWith('web-1 died')"));
+    assert_eq!(browser.run("return document.title"), "! orders");
+    let lane = "document.querySelector('#members tbody tr:first-child .lane')";
+    browser.wait_until(&format!("{lane}.querySelector('.alive') && {lane}.querySelector('.dead')"));
+    assert_eq!(browser.run("return document.querySelectorAll('button, input, form').length"), 0);
+    assert_eq!(browser.complaints(), [""; 0]);
+
+    // The page must say that its data is out of date.
+    other.shutdown().await;
+    drop(agent);
+    browser.wait_until(&format!("{headline}.startsWith('No answer from the node')"));
+}

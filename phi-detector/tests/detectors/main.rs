@@ -1,0 +1,11 @@
+//! The public interface of all detectors.
+#![allow(clippy::unwrap_used, reason = "helpers of tests are tests")]
+
+mod accrual;
+mod asking;
+mod classic;
+mod contract;
+mod detector;
+mod forgiving;
+mod golden;
+mod monitor;

@@ -1,0 +1,403 @@
+//! Clusters whose crashed members get no verdict, because there are no voters or a majority of them is down.
+//!
+//! `SIM_CHURN=20000 cargo test --release -p gossip-sim --test simulation many_crashed_names -- --include-ignored --nocapture` crashes that many names.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use gossip::core::Node;
+use gossip::wire::{Item, More};
+use gossip::{CommandError, Config, ConfigBuilder, Event, NodeId, Opinion};
+use gossip_sim::fault::{Fault, Scenario};
+use gossip_sim::host::Host;
+use gossip_sim::mutant::forge;
+use gossip_sim::network::Rule;
+use gossip_sim::pools::{pool, pools_are_exact};
+use gossip_sim::run::{env, run};
+use gossip_sim::world::{World, config};
+use gossip_sim::{MS, Nanos, SECOND};
+
+use crate::membership::events;
+
+/// Whether a cluster has voters, and whether they can decide.
+#[derive(Debug, Clone, Copy, PartialEq)]
+enum Voters {
+    None,
+    Up,
+    MajorityDown,
+}
+
+fn cluster(config: ConfigBuilder, nodes: usize, voters: Voters, seed: u64) -> World {
+    let founders = (0..if voters == Voters::None { 0 } else { 3 }).map(|n| format!("n{n}"));
+    let mut world = World::new(config.founders(founders).build().expect("valid"), nodes, seed);
+    (world.lookups, world.notes_heard) = (true, false);
+    if voters != Voters::None {
+        world.give_disks();
+    }
+    world.start_all();
+    world.run_for(Duration::from_secs(15));
+    if voters == Voters::MajorityDown {
+        world.crash(1);
+        world.crash(2);
+        world.run_for(Duration::from_secs(5));
+    }
+    pools_are_exact(&world).expect("the cluster has formed");
+    world
+}
+
+fn node(world: &World, host: usize) -> &Node {
+    world.hosts[host].node.as_ref().expect("it runs")
+}
+
+fn running(world: &World) -> Vec<usize> {
+    (0..world.hosts.len()).filter(|&host| world.hosts[host].is_up()).collect()
+}
+
+/// Starts a node under a new name, and returns its host.
+fn add_node(world: &mut World) -> usize {
+    let index = world.hosts.len();
+    let host = Host::new(index, &mut world.rng);
+    world.addrs.insert(host.addr, index);
+    world.hosts.push(host);
+    world.pauses.push(Vec::new());
+    world.start(index, 1);
+    world.drain(index);
+    index
+}
+
+fn forget(world: &mut World, host: usize, member: usize) -> Result<(), CommandError> {
+    let (now, id) = (world.hosts[host].now(world.now), world.hosts[member].id.clone());
+    let result = world.hosts[host].node.as_mut().expect("it runs").forget(now, &id);
+    world.drain(host);
+    result
+}
+
+/// Kills hosts and runs for `length`. Returns the last time, from the kill on, at which a pool had one of them.
+fn offered_for(world: &mut World, victims: &[usize], length: Nanos, step: Nanos) -> Nanos {
+    victims.iter().for_each(|&host| world.crash(host));
+    let dead: BTreeSet<NodeId> = victims.iter().map(|&host| world.hosts[host].id.clone()).collect();
+    let (survivors, mut last) = (running(world), 0);
+    for elapsed in (step..=length).step_by(step as usize) {
+        world.run_for(Duration::from_nanos(step));
+        if survivors.iter().any(|&host| !pool(&world.hosts[host]).is_disjoint(&dead)) {
+            last = elapsed;
+        }
+    }
+    last
+}
+
+/// Bytes a second that a running node sends, with IP and UDP headers.
+fn idle_traffic(world: &mut World) -> u64 {
+    let sent = |world: &World| world.network.stats.bytes + 28 * world.network.stats.datagrams;
+    let before = sent(world);
+    world.run_for(Duration::from_secs(20));
+    (sent(world) - before) / 20 / running(world).len() as u64
+}
+
+/// The pool's hold time takes the other 500 ms of the 2 s.
+const OFFERED_MAX: Nanos = 1_500 * MS;
+
+#[test]
+#[ignore = "slow: .ci/run runs it"]
+fn crashed_members_leave_every_pool_in_time_and_stay_out() {
+    let mut longest = 0;
+    for seed in 0..env("SIM_CHURN_SEEDS", 1) {
+        for voters in [Voters::None, Voters::Up, Voters::MajorityDown] {
+            for nodes in
+                [3, 5, 16, 20, 100].into_iter().filter(|&nodes| nodes > 3 || voters != Voters::MajorityDown)
+            {
+                let world = cluster(config(100), nodes, voters, seed);
+                let up = running(&world);
+                let kills =
+                    BTreeSet::from([1, up.len() / 2, up.len() * 3 / 4, up.len() * 9 / 10, up.len() - 1]);
+                for count in kills {
+                    let mut world = world.clone();
+                    let offered = offered_for(&mut world, &up[up.len() - count..], 15 * SECOND, 100 * MS);
+                    println!("seed {seed}, {voters:?}, {count} of {nodes}: offered for {} ms", offered / MS);
+                    longest = longest.max(offered);
+                    assert_eq!(
+                        pools_are_exact(&world),
+                        Ok(()),
+                        "seed {seed}, {voters:?}, {count} of {nodes}"
+                    );
+                }
+            }
+        }
+    }
+    assert!(longest <= OFFERED_MAX, "{longest} ns");
+}
+
+#[test]
+fn rolling_replacements_leave_no_dead_member_on_offer() {
+    for (nodes, voters) in
+        [(3, Voters::None), (8, Voters::None), (30, Voters::None), (20, Voters::MajorityDown)]
+    {
+        let mut world = cluster(config(100), nodes, voters, 1);
+        for _ in 0..3 {
+            // The first host is the seed that stays.
+            for host in running(&world).into_iter().skip(1) {
+                world.crash(host);
+                add_node(&mut world);
+                world.run_for(Duration::from_millis(500));
+            }
+            world.run_for(Duration::from_secs(2));
+            assert_eq!(pools_are_exact(&world), Ok(()), "{nodes} nodes, {voters:?}");
+        }
+        // A newcomer offers none of those that died before it started.
+        let newcomer = add_node(&mut world);
+        let alive: BTreeSet<NodeId> =
+            running(&world).iter().map(|&host| world.hosts[host].id.clone()).collect();
+        for _ in 0..200 {
+            world.run_for(Duration::from_millis(10));
+            assert!(pool(&world.hosts[newcomer]).is_subset(&alive));
+        }
+        assert!(node(&world, newcomer).is_ready());
+    }
+}
+
+/// In the economy profile, a member's accusers are themselves replaced before they have finished their checks.
+#[test]
+fn a_suspected_member_is_not_offered_again_when_its_accusers_go() {
+    let mut world = cluster(config(800).economy(), 8, Voters::None, 1);
+    world.run_for(Duration::from_secs(60));
+    let mut suspected = BTreeSet::new();
+    for victim in 1..22 {
+        world.crash(victim);
+        add_node(&mut world);
+        for _ in 0..25 {
+            world.run_for(Duration::from_millis(100));
+            for host in running(&world) {
+                for member in node(&world, host)
+                    .members()
+                    .filter(|member| member.record.identity.id != world.hosts[host].id)
+                {
+                    let seen = (host, member.record.identity.id.clone());
+                    let is_dead = world.host_called(&seen.1).is_some_and(|host| !host.is_up());
+                    let since = suspected.iter().find(|(known, _)| *known == seen).map(|(_, since)| *since);
+                    // The node takes note once an interval.
+                    assert!(
+                        !member.takes_work() || since.is_none_or(|since| world.now <= since + 900 * MS),
+                        "{seen:?}"
+                    );
+                    if member.takes_work() {
+                        suspected.retain(|(known, _)| *known != seen);
+                    } else if is_dead
+                        && since.is_none()
+                        && (member.accusers >= 2 || member.opinion == Some(Opinion::Suspect))
+                    {
+                        suspected.insert((seen, world.now));
+                    }
+                }
+            }
+        }
+    }
+    assert!(suspected.len() > 50, "{}", suspected.len());
+}
+
+#[test]
+#[ignore = "slow: .ci/run runs it"]
+fn many_crashed_names_cost_neither_speed_nor_traffic_nor_memory() {
+    let names = env("SIM_CHURN", 600) as usize;
+    let members_max = if names > 16_384 { 16_384 } else { names / 2 };
+    for nodes in [6, 24] {
+        let settings =
+            Config::builder("sim").members_max(members_max).forget_after(Duration::from_secs(86_400));
+        let mut world = cluster(settings, nodes, Voters::None, 1);
+        world.run_for(Duration::from_secs(30));
+        let measure = |world: &World| {
+            let traffic = idle_traffic(&mut world.clone());
+            let noticed = |host: usize| {
+                let mut world = world.clone();
+                world.run_for(Duration::from_millis(137 * host as u64));
+                offered_for(&mut world, &[host], 600 * MS, 10 * MS)
+            };
+            (traffic, (1..nodes).map(noticed).sum::<Nanos>() / (nodes as u64 - 1) / MS)
+        };
+        let fresh = measure(&world);
+        for _ in 0..names / 20 {
+            let pods: Vec<usize> = (0..20).map(|_| add_node(&mut world)).collect();
+            world.run_for(Duration::from_secs(2));
+            pods.into_iter().for_each(|host| world.crash(host));
+        }
+        world.run_for(Duration::from_secs(30));
+        assert_eq!(pools_are_exact(&world), Ok(()));
+        let listed = node(&world, 0).members().count();
+        assert_eq!((listed, node(&world, 0).counters().members_refused), (members_max, 0));
+        let (oldest, newest) = (&world.hosts[nodes].id, &world.hosts[world.hosts.len() - 1].id);
+        assert!(node(&world, 0).member(oldest).is_none() && node(&world, 0).member(newest).is_some());
+        let after = measure(&world);
+        println!(
+            "{nodes} nodes, (bytes/s, ms until noticed): {fresh:?} when fresh, {after:?} after {names} crashed names"
+        );
+        assert!(2 * after.0 <= 3 * fresh.0 && 4 * after.1 <= 5 * fresh.1, "{fresh:?}, then {after:?}");
+    }
+}
+
+#[test]
+fn a_crashed_member_is_forgotten_when_its_time_is_up_unless_there_are_voters() {
+    for voters in [Voters::None, Voters::MajorityDown] {
+        let mut world = cluster(config(100).forget_after(Duration::from_secs(10)), 20, voters, 1);
+        let id = world.hosts[9].id.clone();
+        let listing = |world: &World| {
+            running(world).iter().filter(|&&host| node(world, host).member(&id).is_some()).count()
+        };
+        world.crash(9);
+        world.run_for(Duration::from_secs(10));
+        let survivors = running(&world).len();
+        assert_eq!(listing(&world), survivors);
+        let said = events(&mut world, 60 * SECOND);
+        let forgotten = said.iter().filter(|(_, event)| matches!(event, Event::Forgotten { .. })).count();
+        if voters == Voters::None {
+            assert_eq!((listing(&world), forgotten), (0, survivors));
+        } else {
+            assert_eq!((listing(&world), forgotten), (survivors, 0));
+            assert_eq!(forget(&mut world, 0, 9), Err(CommandError::HasVoters));
+        }
+    }
+}
+
+/// The voters that come back have never known the members that came and crashed meanwhile. The third one restarts too.
+#[test]
+fn members_that_crashed_without_a_majority_get_their_verdicts_later() {
+    let mut world = cluster(config(100), 20, Voters::MajorityDown, 1);
+    let pods: Vec<usize> = (0..30).map(|_| add_node(&mut world)).collect();
+    world.run_for(Duration::from_secs(5));
+    offered_for(&mut world, &pods, 20 * SECOND, SECOND);
+    world.crash(0);
+    for host in 0..3 {
+        world.start(host, 2);
+        world.drain(host);
+    }
+    world.run_for(Duration::from_secs(30));
+    let view = world.view(0).expect("founded");
+    assert!(pods.iter().all(|&host| view.gone.contains(&world.hosts[host].id)), "{:?}", view.gone);
+    assert!((3..20).all(|host| world.hosts[host].starts == 1), "no running member was declared dead");
+    assert!((0..20).all(|host| node(&world, host).members().count() == 20));
+}
+
+#[test]
+fn a_member_is_forgotten_on_request_and_hearsay_does_not_bring_it_back() {
+    let mut world = cluster(config(100), 20, Voters::None, 1);
+    assert_eq!(forget(&mut world, 0, 0), Err(CommandError::NoSuchMember));
+    // This node misses the crash and the request, and later offers the record to the others.
+    world.pause(5);
+    world.crash(9);
+    assert_eq!(forget(&mut world, 0, 9), Ok(()));
+    assert_eq!(forget(&mut world, 0, 9), Err(CommandError::NoSuchMember));
+    world.run_for(Duration::from_secs(3));
+    let id = world.hosts[9].id.clone();
+    let listing = |world: &World| {
+        Vec::from_iter(running(world).into_iter().filter(|&host| node(world, host).member(&id).is_some()))
+    };
+    assert_eq!(listing(&world), [5]);
+    world.run_for(Duration::from_secs(20));
+    world.unpause(5);
+    let said = events(&mut world, 20 * SECOND);
+    assert!(!said.iter().any(|(_, event)| matches!(event, Event::Joined { .. })), "{said:?}");
+    assert_eq!((listing(&world), pools_are_exact(&world)), (vec![5], Ok(())));
+}
+
+#[test]
+fn a_running_member_that_is_forgotten_rejoins() {
+    for nodes in [2, 5, 30] {
+        let mut world = cluster(config(100), nodes, Voters::None, 1);
+        assert_eq!(forget(&mut world, 0, nodes - 1), Ok(()));
+        world.run_for(Duration::from_secs(3));
+        assert_eq!(pools_are_exact(&world), Ok(()), "{nodes} nodes");
+    }
+}
+
+/// Neither side has a seed that could help: all seeds have crashed, and their names lead nowhere.
+#[test]
+fn a_partition_heals_after_both_sides_have_forgotten_each_other() {
+    let mut world = cluster(config(100).forget_after(Duration::from_secs(5)), 11, Voters::None, 1);
+    world.lookups = false;
+    let gone = world.seeds();
+    for host in &mut world.hosts {
+        let now = host.now(world.now);
+        host.node.as_mut().expect("it runs").set_seeds(now, gone.clone());
+    }
+    (0..3).for_each(|host| world.crash(host));
+    world.network.rules.push((0, Rule::Partition(vec![3, 4, 5])));
+    world.run_for(Duration::from_secs(1_800));
+    assert_eq!([3, 10].map(|host| node(&world, host).members().count()), [3, 5]);
+    world.network.rules.clear();
+    world.run_for(Duration::from_secs(10));
+    assert_eq!(pools_are_exact(&world), Ok(()));
+}
+
+/// The end of the run checks that no node lists the member any more.
+#[test]
+fn a_leave_during_a_partition_reaches_the_other_side_afterwards() {
+    let scenario = Scenario::calm(1, 24, 100)
+        .with(50, 150, Fault::Net(Rule::Partition((0..12).collect())))
+        .with(80, 81, Fault::Leave(1));
+    let world = run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
+    assert!(world.hosts[1].left);
+}
+
+/// A node that hears nothing finds all others unreachable. Neither while that lasts nor afterwards do the others lose each other.
+#[test]
+fn what_a_cut_off_node_concludes_takes_no_other_member_out_of_service() {
+    let cuts = [
+        Rule::OneWay((0..29).collect(), vec![29]),
+        Rule::Partition(vec![29]),
+        Rule::Partition((20..30).collect()),
+    ];
+    for (seed, cut) in (0..3 * env("SIM_CHURN_SEEDS", 1)).zip(cuts.iter().cycle()) {
+        let mut world = cluster(config(100), 30, Voters::None, seed);
+        let well: BTreeSet<NodeId> = world.hosts[..20].iter().map(|host| host.id.clone()).collect();
+        world.network.rules.push((0, cut.clone()));
+        for step in 0..300 {
+            if step == 200 {
+                world.network.rules.clear();
+            }
+            world.run_for(Duration::from_millis(100));
+            for host in 0..20 {
+                let missing =
+                    well.difference(&pool(&world.hosts[host])).next().map(|id| node(&world, host).member(id));
+                assert!(missing.is_none(), "seed {seed}, step {step}: n{host} has {missing:?}");
+            }
+        }
+        assert_eq!(pools_are_exact(&world), Ok(()));
+    }
+}
+
+/// One node hears the member, and the others reach it only through that node.
+#[test]
+fn a_member_that_few_nodes_hear_does_not_come_and_go() {
+    for nodes in [8, 30] {
+        let mut world = cluster(config(100), nodes, Voters::None, 1);
+        let lonely = nodes - 1;
+        let hears = |host: &usize| {
+            node(&world, *host).member(&world.hosts[lonely].id).is_some_and(|member| member.link.is_some())
+        };
+        let listener = (0..lonely).find(hears).expect("it has an observer");
+        world
+            .network
+            .rules
+            .push((0, Rule::OneWay(vec![lonely], (0..lonely).filter(|&host| host != listener).collect())));
+        world.run_for(Duration::from_secs(20));
+        let said = events(&mut world, 30 * SECOND);
+        let changes = said.iter().filter(|(_, event)| matches!(event, Event::Unreachable { .. })).count();
+        assert_eq!(changes, 0, "{nodes} nodes");
+    }
+}
+
+#[test]
+fn nodes_whose_pools_stay_wrong_are_caught() {
+    let mut scenario = Scenario::calm(1, 30, 100).with(50, 51, Fault::Kill(10));
+    scenario.full_mesh_max = 8;
+    let keeps_findings_to_itself = |world: &mut World| {
+        let drop_reports = |_, _: &mut _, items: &mut Vec<Item>| {
+            items.retain(|item| !matches!(item, Item::Opinions(_) | Item::More(More::Reachability(_))));
+        };
+        world.tamper = Some(forge(&world.config.clone(), drop_reports));
+    };
+    // Probes to a crashed process are answered in its name, so no check ever fails.
+    let answers_for_the_dead = |world: &mut World| world.answers_for_dead = true;
+    crate::all_caught(&[
+        (&scenario, &keeps_findings_to_itself, &["L5"], "keeps its findings to itself"),
+        (&scenario, &answers_for_the_dead, &["L5"], "answers for the dead"),
+    ]);
+}
