@@ -2,6 +2,7 @@
 
 use std::error::Error;
 use std::fmt;
+use std::net::SocketAddr;
 use std::time::Duration;
 
 use gossip::store::StoreError;
@@ -15,17 +16,14 @@ use hyper::{Request, StatusCode};
 use hyper_util::rt::TokioIo;
 use serde::Deserialize;
 use tokio::io::{AsyncRead, AsyncWrite};
-use tokio::net::TcpStream;
 use tokio::task::JoinSet;
 use tokio::time::{Instant, timeout_at};
 use tokio_rustls::rustls::pki_types::ServerName;
 
+use crate::connect::{Connector, connect_any};
 use crate::error::SetupError;
 use crate::tls::Tls;
 
-/// How long one call of a store may take. It ends before the node's own timeout, so that the error can name the server.
-pub(crate) const CALL_TIMEOUT: Duration =
-    gossip::store::REQUEST_TIMEOUT.saturating_sub(Duration::from_millis(500));
 /// A connection that was idle for longer is not used again, since a firewall may have forgotten it.
 const IDLE_MAX: Duration = Duration::from_secs(30);
 /// The limit on an answer's body, in bytes. Neither store accepts a value of half this size.
@@ -33,19 +31,27 @@ const BODY_MAX: usize = 4 << 20;
 
 type AnyError = Box<dyn Error + Send + Sync>;
 
+/// How long one call of a store may take, if the node drops it after `timeout`. It ends earlier, so that the error can name the server.
+pub(crate) fn call_timeout(timeout: Duration) -> Duration {
+    timeout - (timeout / 10).min(Duration::from_millis(500))
+}
+
 /// The address of a server, and the connection to it.
 #[derive(Debug)]
 pub(crate) struct Endpoint {
     authority: Authority,
     name: ServerName<'static>,
-    port: u16,
+    connector: Connector,
     idle: Option<(Connection, Instant)>,
+    /// What else it may mean if this kind of server closes a connection without an answer. It continues a sentence.
+    hint: &'static str,
 }
 
 /// Dropping it closes the socket.
 #[derive(Debug)]
 struct Connection {
     sender: SendRequest<Full<Bytes>>,
+    addr: SocketAddr,
     _task: JoinSet<hyper::Result<()>>,
 }
 
@@ -69,11 +75,12 @@ pub(crate) struct Failure {
 
 impl Endpoint {
     /// Parses `HOST:PORT`.
-    pub(crate) fn new(address: &str) -> Result<Self, SetupError> {
+    pub(crate) fn new(address: &str, hint: &'static str) -> Result<Self, SetupError> {
         let parse = || {
             let authority: Authority = address.parse().ok().filter(|_| !address.contains('@'))?;
             let name = ServerName::try_from(authority.host().trim_matches(['[', ']'])).ok()?.to_owned();
-            Some(Self { port: authority.port_u16().filter(|&port| port != 0)?, authority, name, idle: None })
+            authority.port_u16().filter(|&port| port != 0)?;
+            Some(Self { connector: Connector::new(authority.as_str()), authority, name, idle: None, hint })
         };
         // What precedes an @ is a password.
         let shown = address.rsplit_once('@').map_or(address.to_owned(), |(_, host)| format!("…@{host}"));
@@ -99,23 +106,23 @@ impl Endpoint {
             .header(USER_AGENT, concat!("gossip-store/", env!("CARGO_PKG_VERSION")))
             .body(Full::new(body))
             .map_err(|error| Failure::unsent(format!("invalid request: {error}")))?;
-        let mut connection = match timeout_at(deadline, self.connect(tls)).await {
-            Ok(connection) => connection?,
-            Err(_) => {
-                return Err(Failure::unsent("no connection in time: check the address and any firewall"));
-            }
-        };
+        let mut connection = self.connect(tls, deadline).await?;
+        self.connector.begin(connection.addr);
         let response = match timeout_at(deadline, connection.exchange(request)).await {
             Ok(Ok(response)) => response,
             Ok(Err(error)) if tls.is_none() => {
                 return Err(Failure::sent(describe(
                     &*error,
                     None,
-                    "the server is restarting, or it expects TLS",
+                    &format!("the server is restarting, or it expects TLS{}", self.hint),
                 )));
             }
             Ok(Err(error)) => {
-                return Err(Failure::sent(describe(&*error, tls, "the server may be restarting")));
+                return Err(Failure::sent(describe(
+                    &*error,
+                    tls,
+                    &format!("the server may be restarting{}", self.hint),
+                )));
             }
             Err(_) => {
                 return Err(Failure::sent("no answer in time: the server is down, overloaded or cut off"));
@@ -123,33 +130,41 @@ impl Endpoint {
         };
         // Behind a load balancer, a new connection may reach a healthy server.
         if !response.status.is_server_error() {
+            self.connector.succeed();
             self.idle = Some((connection, Instant::now()));
         }
         Ok(response)
     }
 
-    async fn connect(&mut self, tls: Option<&Tls>) -> Result<Connection, Failure> {
+    async fn connect(&mut self, tls: Option<&Tls>, deadline: Instant) -> Result<Connection, Failure> {
         if let Some((mut connection, since)) = self.idle.take()
             && since.elapsed() < IDLE_MAX
-            && connection.sender.ready().await.is_ok()
+            && matches!(timeout_at(deadline, connection.sender.ready()).await, Ok(Ok(())))
         {
             return Ok(connection);
         }
+        let addrs = timeout_at(deadline, self.connector.addrs()).await;
+        let addrs = addrs.map_err(|_| Failure::unsent("no address in time: check the name servers"))?;
+        let connection = timeout_at(deadline, self.open(addrs, tls)).await;
+        connection
+            .map_err(|_| Failure::unsent("no connection in time: check the address and any firewall"))?
+    }
+
+    async fn open(&mut self, addrs: Vec<SocketAddr>, tls: Option<&Tls>) -> Result<Connection, Failure> {
         let connector = tls.map(Tls::connector).transpose()?;
         let fail = |error: &(dyn Error + 'static), advice| Failure::unsent(describe(error, tls, advice));
-        let stream = TcpStream::connect((&*self.name.to_str(), self.port))
-            .await
-            .and_then(|stream| stream.set_nodelay(true).map(|()| stream))
-            .map_err(|error| fail(&error, "check the address, and that the server runs"))?;
+        let connected = connect_any(addrs).await;
+        let (stream, addr) =
+            connected.map_err(|error| fail(&error, "check the address, and that the server runs"))?;
+        self.connector.begin(addr);
         let connection = match connector {
             Some(connector) => {
                 let stream = connector.connect(self.name.clone(), stream).await;
-                Connection::new(
-                    stream.map_err(|error| fail(&error, "check that the server uses TLS on this port"))?,
-                )
-                .await
+                let stream =
+                    stream.map_err(|error| fail(&error, "check that the server uses TLS on this port"))?;
+                Connection::new(stream, addr).await
             }
-            None => Connection::new(stream).await,
+            None => Connection::new(stream, addr).await,
         };
         connection.map_err(|error| fail(&error, "check that the server runs"))
     }
@@ -162,11 +177,14 @@ impl fmt::Display for Endpoint {
 }
 
 impl Connection {
-    async fn new(stream: impl AsyncRead + AsyncWrite + Send + Unpin + 'static) -> hyper::Result<Self> {
+    async fn new(
+        stream: impl AsyncRead + AsyncWrite + Send + Unpin + 'static,
+        addr: SocketAddr,
+    ) -> hyper::Result<Self> {
         let (sender, connection) = http1::handshake(TokioIo::new(stream)).await?;
         let mut task = JoinSet::new();
         task.spawn(connection);
-        Ok(Self { sender, _task: task })
+        Ok(Self { sender, addr, _task: task })
     }
 
     async fn exchange(&mut self, request: Request<Full<Bytes>>) -> Result<Response, AnyError> {

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use base64ct::{Base64, Encoding as _};
-use gossip::store::{Store, StoreError, Version};
+use gossip::store::{REQUEST_TIMEOUT, Store, StoreError, Version};
 use hyper::header::{AUTHORIZATION, HeaderValue};
 use hyper::{Request, StatusCode};
 use serde::Deserialize;
@@ -12,16 +12,18 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use tokio::time::Instant;
 
-use crate::endpoint::{self, CALL_TIMEOUT, Endpoint, Failure, Response};
+use crate::endpoint::{self, Endpoint, Failure, Response, call_timeout};
 use crate::error::SetupError;
 use crate::file;
 use crate::tls::Tls;
 
-/// How long one of several endpoints may take before the next is tried.
-const ENDPOINT_TIMEOUT: Duration = Duration::from_secs(2);
+/// How long one of several endpoints may take before the next is tried, unless they have all been slow.
+const ENDPOINT_TIMEOUT_MIN: Duration = Duration::from_secs(2);
+/// With `--listen-client-http-urls`, etcd's client port closes every connection that is not gRPC.
+const GRPC_ONLY: &str = "; if etcd has --listen-client-http-urls, give that port";
 
 /// Parts of etcd's error messages, and what to do about each.
-const ADVICE: [(&str, &str); 8] = [
+const ADVICE: [(&str, &str); 9] = [
     ("user name is empty", "etcd has authentication on: give a user and a password"),
     ("authentication failed", "check the user and the password"),
     ("permission denied", "give the user a role with readwrite permission on the key"),
@@ -35,6 +37,11 @@ const ADVICE: [(&str, &str); 8] = [
     ),
     ("too large", "raise etcd's --max-request-bytes"),
     ("no leader", "this member of etcd has no contact with a majority"),
+    (
+        "connection",
+        "etcd's JSON gateway cannot reach etcd itself. With --client-cert-auth it presents the server's certificate, which then needs \
+         the extended key usage clientAuth besides serverAuth",
+    ),
     ("HTTPS", "the server expects TLS: give its CA certificate"),
 ];
 
@@ -61,7 +68,18 @@ pub struct Etcd {
     tls: Option<Tls>,
     /// The user's name and password file.
     user: Option<(String, PathBuf)>,
-    token: Option<HeaderValue>,
+    login: Login,
+    /// How long one call may take, and how long one of several endpoints may take within it.
+    timeout: Duration,
+    endpoint_timeout: Duration,
+}
+
+#[derive(Debug)]
+enum Login {
+    /// etcd has not asked for a token.
+    NotNeeded,
+    Due,
+    Token(HeaderValue),
 }
 
 #[derive(Deserialize)]
@@ -111,8 +129,10 @@ impl Etcd {
     ///
     /// There is no endpoint, one is invalid, or the key is empty.
     pub fn new(endpoints: impl IntoIterator<Item = impl AsRef<str>>, key: &str) -> Result<Self, SetupError> {
-        let endpoints: Vec<_> =
-            endpoints.into_iter().map(|address| Endpoint::new(address.as_ref())).collect::<Result<_, _>>()?;
+        let endpoints: Vec<_> = endpoints
+            .into_iter()
+            .map(|address| Endpoint::new(address.as_ref(), GRPC_ONLY))
+            .collect::<Result<_, _>>()?;
         if endpoints.is_empty() {
             return Err(SetupError("etcd needs at least one endpoint, such as db1:2379".to_owned()));
         }
@@ -120,7 +140,16 @@ impl Etcd {
             return Err(SetupError("etcd needs a key for the record, such as gossip/orders".to_owned()));
         }
         let key = Base64::encode_string(key.as_bytes());
-        Ok(Self { endpoints, preferred: 0, key, tls: None, user: None, token: None })
+        Ok(Self {
+            endpoints,
+            preferred: 0,
+            key,
+            tls: None,
+            user: None,
+            login: Login::NotNeeded,
+            timeout: call_timeout(REQUEST_TIMEOUT),
+            endpoint_timeout: ENDPOINT_TIMEOUT_MIN,
+        })
     }
 
     /// Connects with TLS.
@@ -155,23 +184,29 @@ impl Etcd {
         path: &str,
         body: &Value,
     ) -> Result<T, StoreError> {
-        let (count, deadline) = (self.endpoints.len(), Instant::now() + CALL_TIMEOUT);
+        let (count, deadline) = (self.endpoints.len(), Instant::now() + self.timeout);
         let mut earlier = String::new();
         let mut left = count;
         loop {
             let at = self.preferred;
             // Before the await, so that the next call moves on if this future is dropped.
             self.preferred = (at + 1) % count;
-            let until = if count == 1 { deadline } else { deadline.min(Instant::now() + ENDPOINT_TIMEOUT) };
+            let began = Instant::now();
+            let until = if count == 1 { deadline } else { deadline.min(began + self.endpoint_timeout) };
             let mut failure = match self.call_endpoint(at, path, body, until).await {
                 Ok(answer) => {
                     self.preferred = at;
+                    self.endpoint_timeout = (2 * began.elapsed()).max(ENDPOINT_TIMEOUT_MIN);
                     return Ok(answer);
                 }
                 Err(failure) => failure,
             };
             left -= 1;
-            let has_time = Instant::now() + ENDPOINT_TIMEOUT <= deadline;
+            if Instant::now() >= until {
+                // All members of an overloaded etcd are slow, and none would ever answer in time.
+                self.endpoint_timeout = (2 * self.endpoint_timeout).min(self.timeout);
+            }
+            let has_time = Instant::now() + ENDPOINT_TIMEOUT_MIN <= deadline;
             if left == 0
                 || !has_time
                 || failure.retry_after.is_some()
@@ -191,21 +226,37 @@ impl Etcd {
         body: &Value,
         deadline: Instant,
     ) -> Result<T, Failure> {
-        let mut response = self.post(at, path, body, deadline).await?;
-        if needs_token(&response) {
-            self.token = None;
-            if let Some((name, password_file)) = &self.user {
-                let login = json!({"name": name, "password": file::read("the password", password_file)?});
-                let answer = self.post(at, "/v3/auth/authenticate", &login, deadline).await;
-                // The request itself was refused, so another endpoint may get it.
-                let Authenticated { token } = answer
-                    .and_then(|answer| parse(&answer))
-                    .map_err(|failure| Failure { sent: false, ..failure })?;
-                self.token = endpoint::secret(&token);
-                response = self.post(at, path, body, deadline).await?;
+        // After a restore, etcd holds a request with an earlier token instead of refusing it. So a token is used again only if its
+        // last request got an answer. One that is fetched during this call gets a second chance, since the login has used up time.
+        if !matches!(self.login, Login::Due) {
+            let mut token = None;
+            if let Login::Token(known) = &self.login {
+                (token, self.login) = (Some(known.clone()), Login::Due);
+            }
+            let response = self.post(at, path, body, token.as_ref(), deadline).await?;
+            if !needs_token(&response) || self.user.is_none() {
+                self.login = token.map_or(Login::NotNeeded, Login::Token);
+                return parse(&response);
             }
         }
-        parse(&response)
+        // The request itself was not carried out, so another endpoint may get it.
+        let token = self.log_in(at, deadline).await.map_err(|failure| Failure { sent: false, ..failure })?;
+        parse(&self.post(at, path, body, token.as_ref(), deadline).await?)
+    }
+
+    /// Fetches a token and keeps it. `None` if etcd needs none.
+    async fn log_in(&mut self, at: usize, deadline: Instant) -> Result<Option<HeaderValue>, Failure> {
+        let Some((name, password_file)) = &self.user else { return Ok(None) };
+        let login = json!({"name": name, "password": file::read("the password", password_file)?});
+        self.login = Login::Due;
+        let response = self.post(at, "/v3/auth/authenticate", &login, None, deadline).await?;
+        let token = if response.message().contains("authentication is not enabled") {
+            None
+        } else {
+            endpoint::secret(&parse::<Authenticated>(&response)?.token)
+        };
+        self.login = token.clone().map_or(Login::NotNeeded, Login::Token);
+        Ok(token)
     }
 
     async fn post(
@@ -213,11 +264,12 @@ impl Etcd {
         at: usize,
         path: &str,
         body: &Value,
+        token: Option<&HeaderValue>,
         deadline: Instant,
     ) -> Result<Response, Failure> {
         // With this header, a member without a leader fails at once.
         let mut request = Request::post(path).header("grpc-metadata-hasleader", "true");
-        if let Some(token) = &self.token {
+        if let Some(token) = token {
             request = request.header(AUTHORIZATION, token);
         }
         self.endpoints[at].send(self.tls.as_ref(), request, body.to_string().into(), deadline).await
@@ -248,6 +300,10 @@ impl Store for Etcd {
         let answer: Transaction = self.call(Access::Write, "/v3/kv/txn", &request).await?;
         Ok(answer.succeeded.then(|| Version::new(answer.header.revision)))
     }
+
+    fn set_timeout(&mut self, timeout: Duration) {
+        self.timeout = call_timeout(timeout);
+    }
 }
 
 /// Whether etcd has refused a request because its token is missing, expired or older than the last change of a role.
@@ -271,7 +327,7 @@ fn parse<T: DeserializeOwned>(response: &Response) -> Result<T, Failure> {
     Err(response.refusal(match ADVICE.iter().find(|(part, _)| message.contains(part)) {
         Some((_, advice)) => advice,
         None if response.status == StatusCode::NOT_FOUND => {
-            "use the client port of etcd 3.4 or later, with --enable-grpc-gateway"
+            "use the client port of etcd 3.4 or later, with --enable-grpc-gateway, or the port of --listen-client-http-urls if it has that"
         }
         None if response.status == StatusCode::TOO_MANY_REQUESTS => "etcd is overloaded",
         None => "check etcd's log",

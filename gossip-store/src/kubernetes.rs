@@ -5,9 +5,10 @@
 use std::collections::BTreeMap;
 use std::env;
 use std::path::PathBuf;
+use std::time::Duration;
 
 use base64ct::{Base64, Encoding as _};
-use gossip::store::{Store, StoreError, Version};
+use gossip::store::{REQUEST_TIMEOUT, Record, Store, StoreError, Version};
 use hyper::body::Bytes;
 use hyper::header::{AUTHORIZATION, HeaderValue};
 use hyper::{Method, Request, StatusCode};
@@ -15,7 +16,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use tokio::time::Instant;
 
-use crate::endpoint::{self, CALL_TIMEOUT, Endpoint, Failure, Response};
+use crate::endpoint::{self, Endpoint, Failure, Response, call_timeout};
 use crate::error::SetupError;
 use crate::file;
 use crate::tls::Tls;
@@ -26,11 +27,14 @@ const ACCOUNT_FOLDER: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
 const RECORD: &str = "gossipd/record";
 /// The annotation in which a manifest gives the record, as text. It counts until [`RECORD`] exists.
 const INITIAL_RECORD: &str = "gossipd/initial-record";
+/// The field of `spec` that `kubectl get lease` shows.
+const HOLDER: &str = "holderIdentity";
 
 /// A [`Store`] in one Lease object of the Kubernetes API.
 ///
 /// The service account needs the verbs `get`, `update` and `create` on that object. Its token is read again for each request, so
-/// it may rotate. The object's labels, other annotations and `spec` stay as they are.
+/// it may rotate. The object's labels, other annotations and `spec` stay as they are, unless you ask it to
+/// [show a holder](Self::show_holder_of).
 #[derive(Debug)]
 pub struct Kubernetes {
     server: Endpoint,
@@ -40,6 +44,10 @@ pub struct Kubernetes {
     name: String,
     /// The object as the server last sent it, without the record. An update has to repeat the rest.
     last: Option<Lease>,
+    /// How long one call may take.
+    timeout: Duration,
+    /// The lease of the cluster whose holder is written to `spec.holderIdentity`.
+    shown: Option<String>,
 }
 
 #[derive(Debug, Default, Serialize, Deserialize)]
@@ -70,6 +78,15 @@ struct Metadata {
 impl Lease {
     fn version(&self) -> Version {
         Version::new(format!("{}/{}", self.metadata.uid, self.metadata.resource_version))
+    }
+
+    fn set_holder(&mut self, holder: Option<String>) {
+        let spec = self.rest.entry("spec").or_insert_with(|| Map::new().into());
+        let Some(spec) = spec.as_object_mut() else { return };
+        match holder {
+            Some(holder) => spec.insert(HOLDER.to_owned(), holder.into()),
+            None => spec.remove(HOLDER),
+        };
     }
 }
 
@@ -113,16 +130,27 @@ impl Kubernetes {
         check_name("a Lease", name)?;
         let (tls, token_file) = (Tls::new(account.join("ca.crt")), account.join("token"));
         let store = Self {
-            server: Endpoint::new(server)?,
+            server: Endpoint::new(server, "")?,
             tls,
             token_file,
             namespace,
             name: name.to_owned(),
             last: None,
+            timeout: call_timeout(REQUEST_TIMEOUT),
+            shown: None,
         };
         store.tls.connector()?;
         store.authorization()?;
         Ok(store)
+    }
+
+    /// Makes `kubectl get lease` show which node holds this lease of the cluster, in `spec.holderIdentity`.
+    ///
+    /// The field is set whenever the record is written anyway. It is for display only: it still names a holder whose lease has expired,
+    /// until the voters have decided that.
+    #[must_use]
+    pub fn show_holder_of(self, lease: impl Into<String>) -> Self {
+        Self { shown: Some(lease.into()), ..self }
     }
 
     fn authorization(&self) -> Result<HeaderValue, SetupError> {
@@ -153,7 +181,7 @@ impl Kubernetes {
 
     /// Creating is a `PUT` as well, because RBAC cannot limit a `POST` to one name.
     async fn put(&mut self, expected: Option<&Version>, record: &[u8]) -> Result<Option<Version>, Failure> {
-        let deadline = Instant::now() + CALL_TIMEOUT;
+        let deadline = Instant::now() + self.timeout;
         if expected.is_some() && self.last.as_ref().map(Lease::version).as_ref() != expected {
             self.get(deadline).await?;
         }
@@ -168,6 +196,9 @@ impl Kubernetes {
             (Some(_), _) => return Ok(None),
         };
         lease.metadata.annotations.insert(RECORD.to_owned(), Base64::encode_string(record));
+        if let Some(shown) = &self.shown {
+            lease.set_holder(holder(record, shown));
+        }
         let body = serde_json::to_vec(&lease).map_err(|error| Failure::unsent(error.to_string()))?;
         let response = self.send(Method::PUT, body.into(), deadline).await?;
         match response.status {
@@ -233,7 +264,7 @@ impl Kubernetes {
 
 impl Store for Kubernetes {
     async fn read(&mut self) -> Result<Option<(Version, Vec<u8>)>, StoreError> {
-        self.get(Instant::now() + CALL_TIMEOUT).await.map_err(|failure| self.error(failure))
+        self.get(Instant::now() + self.timeout).await.map_err(|failure| self.error(failure))
     }
 
     async fn swap(
@@ -243,6 +274,17 @@ impl Store for Kubernetes {
     ) -> Result<Option<Version>, StoreError> {
         self.put(expected, record).await.map_err(|failure| self.error(failure))
     }
+
+    fn set_timeout(&mut self, timeout: Duration) {
+        self.timeout = call_timeout(timeout);
+    }
+}
+
+/// The name of the node that holds a lease according to a record.
+fn holder(record: &[u8], lease: &str) -> Option<String> {
+    let view = Record::decode(record).ok()?.view?;
+    let (_, grant) = view.leases.iter().find(|(name, _)| name.as_str() == lease)?;
+    Some(grant.owner.id.to_string())
 }
 
 /// The value at a JSON pointer into the `details` of a Status object, or null.

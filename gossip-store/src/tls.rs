@@ -1,6 +1,7 @@
 //! TLS settings, and advice for failed handshakes.
 
 use std::error::Error;
+use std::fmt::Display;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -8,10 +9,16 @@ use std::sync::Arc;
 use tokio_rustls::TlsConnector;
 use tokio_rustls::rustls::pki_types::pem::PemObject as _;
 use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
-use tokio_rustls::rustls::{self, AlertDescription, CertificateError, ClientConfig, RootCertStore};
+use tokio_rustls::rustls::sign::{CertifiedKey, SingleCertAndKey};
+use tokio_rustls::rustls::{
+    self, AlertDescription, CertificateError, ClientConfig, InconsistentKeys, RootCertStore,
+};
 
 use crate::error::SetupError;
 use crate::file;
+
+/// The keys that `ring` supports.
+const KEY_KINDS: &str = "P-256, P-384, Ed25519 and RSA of at least 2048 bits work, and P-521 does not";
 
 /// The PEM files for TLS. They are read again for each connection, so they can be replaced while the node runs.
 #[derive(Debug, Clone)]
@@ -50,7 +57,7 @@ impl Tls {
             reason = "ring has no post-quantum key exchange, but aws-lc is much slower to build"
         )]
         let provider = Arc::new(rustls::crypto::ring::default_provider());
-        let builder = ClientConfig::builder_with_provider(provider)
+        let builder = ClientConfig::builder_with_provider(provider.clone())
             .with_safe_default_protocol_versions()
             .map_err(|error| SetupError(format!("cannot set up TLS: {error}")))?
             .with_root_certificates(roots);
@@ -62,17 +69,27 @@ impl Tls {
             .map_err(|_| {
                 SetupError(format!("{} has no unencrypted private key in PEM format", key_file.display()))
             })?;
-        let config = builder.with_client_auth_cert(chain, key).map_err(|error| {
+        let unusable = |problem: &dyn Display| {
             let (key_file, cert_file) = (key_file.display(), cert_file.display());
-            SetupError(format!("{key_file} cannot be used as the key of {cert_file}: {error}"))
-        })?;
-        Ok(Arc::new(config).into())
+            SetupError(format!("{key_file} cannot be used as the key of {cert_file}: {problem}"))
+        };
+        let key = provider.key_provider.load_private_key(key);
+        let key = key.map_err(|_| unusable(&format_args!("make a key of another kind: {KEY_KINDS}")))?;
+        let certified = CertifiedKey::new(chain, key);
+        // rustls cannot read a certificate of version 1 to compare its key. It only has to send it, and etcd accepts it.
+        if let Err(error @ rustls::Error::InconsistentKeys(InconsistentKeys::KeyMismatch)) =
+            certified.keys_match()
+        {
+            return Err(unusable(&error));
+        }
+        Ok(Arc::new(builder.with_client_cert_resolver(Arc::new(SingleCertAndKey::from(certified)))).into())
     }
 
     /// What to fix, if TLS is among the causes of `error`.
     pub(crate) fn advice(&self, error: &(dyn Error + 'static)) -> Option<String> {
         use AlertDescription::{
-            BadCertificate, CertificateExpired, CertificateRequired, DecryptError, UnknownCA,
+            BadCertificate, CertificateExpired, CertificateRequired, DecryptError, HandshakeFailure,
+            UnknownCA,
         };
         let mut causes = std::iter::successors(Some(error), |&error| error.source());
         let cause = causes.find_map(|error| error.downcast_ref::<io::Error>()?.get_ref()?.downcast_ref())?;
@@ -88,6 +105,20 @@ impl Tls {
             rustls::Error::InvalidCertificate(CertificateError::NotValidForNameContext { .. }) => {
                 "use a name or address that the server's certificate lists".to_owned()
             }
+            // rustls passes these two on as opaque errors of webpki.
+            rustls::Error::InvalidCertificate(other) if format!("{other:?}").contains("CaUsedAsEndEntity") => {
+                "the server's certificate is that of an authority: issue it again with basicConstraints=CA:FALSE".to_owned()
+            }
+            rustls::Error::InvalidCertificate(other) if format!("{other:?}").contains("UnsupportedCertVersion") => {
+                "the server's certificate has version 1: issue one of version 3, with a subjectAltName".to_owned()
+            }
+            rustls::Error::InvalidCertificate(
+                CertificateError::UnsupportedSignatureAlgorithmContext { .. }
+                | CertificateError::UnsupportedSignatureAlgorithmForPublicKeyContext { .. },
+            ) => format!("give the server and its authority keys of another kind, and sign with SHA-2: {KEY_KINDS}"),
+            rustls::Error::AlertReceived(HandshakeFailure) => format!(
+                "the server shares no algorithm with this client. Check its cipher suites, and the kind of its key: {KEY_KINDS}"
+            ),
             rustls::Error::InvalidCertificate(_) => {
                 "check the server's certificate, and this host's clock".to_owned()
             }

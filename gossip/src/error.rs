@@ -172,6 +172,11 @@ pub enum CommandError {
         "the record in the store was deleted and created anew: start this node again to join the new cluster"
     )]
     StoreReplaced,
+    /// The node has stopped, because the cluster that it has joined does not use its store.
+    #[error(
+        "the cluster does not use this node's store: start this node with the settings of the other members"
+    )]
+    WrongStore,
 }
 
 /// Why a broadcast was not sent.

@@ -14,14 +14,16 @@ pub use crate::core::quorum::record::{Claim, INITIAL_RECORD, Record, RecordError
 pub use crate::core::types::store::{
     PendingTakeover, StoreCounters, StoreError, StoreReply, StoreRequest, StoreStatus, Version,
 };
+#[cfg(feature = "tokio")]
+pub use crate::driver::dns::Resolver;
 
-/// How long a node waits for [`Store::read`] or [`Store::swap`] before it drops the future and treats the request as failed.
+/// The time that a [`Store`] should allow for a call until it is [told another](Store::set_timeout), as when it is used without a node.
 pub const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// One record in a linearizable store with compare-and-swap.
 ///
 /// A node makes one call at a time, on a thread of its own that runs a tokio runtime with I/O and timers. It drops a future after
-/// [`REQUEST_TIMEOUT`], so the store must stay usable after that.
+/// [`store_timeout`](crate::ConfigBuilder::store_timeout), so the store must stay usable after that.
 pub trait Store: Send + 'static {
     /// Reads the record and its version. `None` if there is no record.
     ///
@@ -38,4 +40,9 @@ pub trait Store: Send + 'static {
         expected: Option<&Version>,
         record: &[u8],
     ) -> impl Future<Output = Result<Option<Version>, StoreError>> + Send;
+
+    /// Tells the store after how long the node drops a call. A store that gives up a little earlier can say which server has failed.
+    fn set_timeout(&mut self, timeout: Duration) {
+        _ = timeout;
+    }
 }

@@ -3,16 +3,9 @@
 #
 #     (umask 077; gossipd keys new > ring)
 #     kubectl create secret generic gossip-keys --from-file ring
+#     kubectl create --filename kubernetes-lease.yaml      # only while no pod of the application exists
 #     kubectl apply --filename kubernetes.yaml
 #     kubectl logs --selector app=orders --container leader --prefix
----
-# The members keep their record in a second annotation, which a later `kubectl apply` leaves as it is.
-# Creating this object anew while pods run counts as a restore, and may give a lease two holders.
-apiVersion: coordination.k8s.io/v1
-kind: Lease
-metadata:
-  name: gossip-orders
-  annotations: {gossipd/initial-record: gossip-initial-record}
 ---
 apiVersion: v1
 kind: ServiceAccount
@@ -24,7 +17,7 @@ kind: Role
 metadata:
   name: gossip-orders
 rules:
-# With `create`, the members can recover from a deleted Lease.
+# With `create`, the members can start without the Lease, and recover from its deletion.
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   resourceNames: [gossip-orders]
@@ -65,9 +58,12 @@ spec:
       labels: {app: orders}
     spec:
       serviceAccountName: orders
+      # The token may write the record, and so controls the cluster. Only the member gets it, from the volume `account`.
+      automountServiceAccountToken: false
       # The variables of a service called gossip would look like settings.
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 30
+      # 30 s for your program, and then eight lease lengths and 2 s in which a voter hands its vote over.
+      terminationGracePeriodSeconds: 75
       # Both containers are in one group, so that yours may use the socket. Only the member's own user may change the cluster.
       securityContext:
         runAsNonRoot: true
@@ -105,6 +101,11 @@ spec:
         - {name: GOSSIP_BIND, value: "$(POD_IP):7001"}
         - {name: GOSSIP_HTTP, value: "$(POD_IP):7002"}
         - {name: GOSSIP_KEYS, value: /run/keys/ring}
+        # Virtual machines stall. A crashed leader is replaced after this time; on hosts of your own, 1s is enough.
+        - {name: GOSSIP_LEASE_LENGTH, value: 5s}
+        # Key/value state must fit the memory limit below. Raise them together.
+        - {name: GOSSIP_STATE_MEMBER_MAX, value: 1MiB}
+        - {name: GOSSIP_STATE_TOTAL_MAX, value: 16MiB}
         # Voters are spread over zones and hosts. Before Kubernetes 1.35, pods have no zone label and only hosts count.
         - {name: GOSSIP_HOST, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
         - {name: GOSSIP_ZONE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
@@ -136,13 +137,15 @@ spec:
         volumeMounts:
         # The folder, not the file in it (subPath), so that new keys arrive.
         - {name: keys, mountPath: /run/keys, readOnly: true}
+        - {name: account, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
         - {name: socket, mountPath: /run/gossipd}
       containers:
       - name: leader
         # Your image, with a copy of /usr/bin/gossipd in it.
         image: localhost/gossipd:0.4.0
         imagePullPolicy: IfNotPresent
-        command: [gossipd, lease, hold, leader, --]
+        # With --again it waits for the lease again after a loss. Kubernetes would restart it only after up to five minutes.
+        command: [gossipd, lease, hold, leader, --again, --]
         # Your program. It runs in one pod at a time.
         args: [sh, -c, 'while echo "leading with token $GOSSIP_TOKEN, genesis $GOSSIP_GENESIS"; do sleep 10; done']
         resources:
@@ -157,5 +160,12 @@ spec:
       volumes:
       - name: keys
         secret: {secretName: gossip-keys, defaultMode: 0440}
+      - name: account
+        projected:
+          sources:
+          - serviceAccountToken: {path: token}
+          - configMap: {name: kube-root-ca.crt, items: [{key: ca.crt, path: ca.crt}]}
+          - downwardAPI: {items: [{path: namespace, fieldRef: {fieldPath: metadata.namespace}}]}
+      # It also has the exit file, with which a restarted member proves that its previous process has ended.
       - name: socket
         emptyDir: {medium: Memory, sizeLimit: 1Mi}

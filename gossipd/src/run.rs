@@ -38,7 +38,7 @@ const HANDOVER_FLUSH_TIMEOUT: Duration = Duration::from_millis(100);
 /// Runs a member until it has left the cluster, or has to stop.
 pub(crate) async fn run(args: &Run, socket: Option<PathBuf>, mut settings: Settings) -> Result<(), Failure> {
     settings::refuse_unknown()?;
-    let (config, builder) = (args.config()?, args.builder()?);
+    let (config, mut builder) = (args.config()?, args.builder()?);
     init_log(&args.log)?;
     let mut signals = Signals::new()?;
     signals::reap_orphans()?;
@@ -50,6 +50,9 @@ pub(crate) async fn run(args: &Run, socket: Option<PathBuf>, mut settings: Setti
     let server = Server::start(&router(state.clone()), listeners);
     tracing::info!(target: "gossipd", "this agent answers at {}", socket.path().display());
 
+    if args.needs_exit_dir() {
+        builder = builder.exit_dir(Path::new(".").join(socket.path()).with_file_name(""));
+    }
     let metadata = OwnMetadata::load(args.metadata()?, args.node.data.as_deref())?;
     let handover_path = handover::path(socket.path());
     let (handover, holders) = take_handover(&handover_path);

@@ -107,6 +107,7 @@ impl Settings {
                     config[setting.name.replace('-', "_")].as_u64().map(|bytes| bytes.to_string())
                 }
                 "store-grace" => config["store_grace"].as_str().map(str::to_owned),
+                "store-timeout" => config["store_timeout"].as_str().map(str::to_owned),
                 "replace-voter-after" => config["replace_voter_after"].as_str().map(str::to_owned),
                 "lease-length" => config["lease"].as_str().map(str::to_owned),
                 "socket" => absolute(socket).ok().map(|path| path.display().to_string()),

@@ -18,6 +18,7 @@ use crate::gate::{Gate, Term};
 use crate::pod::{Pod, Template};
 
 const MANIFEST: &str = include_str!("../../../gossipd/deploy/kubernetes.yaml");
+const LEASE: &str = include_str!("../../../gossipd/deploy/kubernetes-lease.yaml");
 /// How long anything may take. It is well above the default grace period.
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(100);
 
@@ -52,6 +53,7 @@ impl Deployment {
         let ring = output(Command::new("gossipd").args(["keys", "new"]), "")?;
         let secret =
             kubectl("create secret generic gossip-keys --from-file ring=/dev/stdin --output name", &ring)?;
+        kubectl("create --filename -", LEASE)?;
         let applied: Value = serde_json::from_str(&kubectl(
             "apply --warnings-as-errors --output json --filename -",
             MANIFEST,
@@ -63,13 +65,16 @@ impl Deployment {
             list(&spec["initContainers"]).chain(list(&spec["containers"])).collect();
 
         let volumes = dir.path().join("volumes");
-        let account = volumes.join("secrets/kubernetes.io/serviceaccount");
-        plane.api.mount_account(&namespace, &text(&spec["serviceAccountName"])?, &[], &account)?;
         for mount in containers.iter().flat_map(|container| list(&container["volumeMounts"])) {
-            let folder = volumes.join(Path::new(&text(&mount["mountPath"])?).strip_prefix("/run")?);
+            // `/var/run` is a link to `/run`.
+            let path = text(&mount["mountPath"])?;
+            let folder = volumes.join(Path::new(path.trim_start_matches("/var")).strip_prefix("/run")?);
             fs::create_dir_all(&folder)?;
             let volume =
                 list(&spec["volumes"]).find(|volume| volume["name"] == mount["name"]).context("no volume")?;
+            if volume.get("projected").is_some() {
+                plane.api.mount_account(&namespace, &text(&spec["serviceAccountName"])?, &[], &folder)?;
+            }
             if let Some(source) = volume.get("secret") {
                 ensure!(
                     secret.trim() == format!("secret/{}", text(&source["secretName"])?),

@@ -92,7 +92,13 @@ impl Kind {
 /// Reads `10 intervals, at least 50 ms`, in seconds where it is a time.
 fn value(text: &str, interval: f64) -> f64 {
     const THRESHOLD: f64 = 5.0;
+    let store_grace = (100.0 * interval).max(60.0);
     let quantity = |text: &str| {
+        match text {
+            "a third of `store_grace`" => return store_grace / 3.0,
+            "half of `store_grace`" => return store_grace / 2.0,
+            _ => {}
+        }
         let (number, unit) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
         let scale = match unit {
             "" if number == "`threshold`" => return THRESHOLD,

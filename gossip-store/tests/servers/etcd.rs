@@ -5,7 +5,7 @@ use std::net::Ipv4Addr;
 
 use gossip::store::Store as _;
 use gossip_store::{Etcd, Tls};
-use servers::{Authority, Certificate, EtcdCluster, installed, loopback};
+use servers::{Authority, Certificate, EtcdCluster, EtcdTls, installed, loopback};
 
 use crate::contract::{self, assert_fails, eventually, replace};
 
@@ -116,4 +116,41 @@ async fn a_server_with_the_wrong_certificate_or_none_is_refused() {
         async move { tokio::io::copy_bidirectional(&mut relay.accept().await?.0, &mut server).await },
     );
     assert_fails(store.read().await, "that the server's certificate lists");
+}
+
+/// Each server has answered `etcdctl` with the same files by the time it has started.
+#[tokio::test]
+async fn certificates_that_etcdctl_takes_work_or_the_error_names_the_cure() {
+    if !installed("the test of unusual certificates", EtcdCluster::PROGRAMS) {
+        return;
+    }
+    let authority = Authority::new().unwrap();
+    let new = |name: &str, curve: &str| {
+        format!(
+            "req -config /dev/null -nodes -subj /O={name} -keyout {name}.key -newkey ec -pkeyopt ec_paramgen_curve:{curve}"
+        )
+    };
+    let sign = "x509 -req -in client.csr -CA ca.crt -CAkey ca.key -out client.crt".to_owned();
+    let version_1 =
+        authority.openssl("client", &[new("client", "P-256") + " -out client.csr", sign]).unwrap();
+    for (curve, extension, cure) in [
+        ("P-256", "basicConstraints=CA:FALSE", None),
+        ("P-256", "extendedKeyUsage=serverAuth", Some("clientAuth")),
+        ("P-256", "basicConstraints=CA:TRUE", Some("CA:FALSE")),
+        ("P-521", "basicConstraints=CA:FALSE", Some("P-521")),
+    ] {
+        let ip = loopback();
+        let options = format!(
+            " -x509 -CA ca.crt -CAkey ca.key -out server.crt -addext subjectAltName=IP:{ip} -addext {extension}"
+        );
+        let server = authority.openssl("server", &[new("server", curve) + &options]).unwrap();
+        let files = EtcdTls { authority: authority.cert(), server, client: version_1.clone() };
+        let etcd = EtcdCluster::start_with(ip, 1, Some(files)).unwrap();
+        let tls = Tls::new(authority.cert()).with_client_certificate(&version_1.cert, &version_1.key);
+        let outcome = Etcd::new(etcd.endpoints(), KEY).unwrap().with_tls(tls).unwrap().read().await;
+        match cure {
+            None => assert_eq!(outcome, Ok(None)),
+            Some(cure) => assert_fails(outcome, cure),
+        }
+    }
 }

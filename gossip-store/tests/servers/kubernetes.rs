@@ -12,6 +12,7 @@ use servers::{ApiServer, EtcdCluster, installed, loopback};
 use crate::contract::{self, assert_fails, eventually};
 
 const MANIFEST: &str = include_str!("../../../gossipd/deploy/kubernetes.yaml");
+const INITIAL_LEASE: &str = include_str!("../../../gossipd/deploy/kubernetes-lease.yaml");
 const LEASE: &str = "gossip-orders";
 
 /// The manifest in the namespace `shop`, and its service account.
@@ -67,10 +68,12 @@ async fn a_lease_keeps_the_record_with_the_permissions_of_the_manifest() {
     cluster.create(&[
         json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop", "labels": labels}}),
     ]);
+    cluster.kubectl("create --validate=strict -f -", INITIAL_LEASE);
     cluster.kubectl("apply --validate=strict --warnings-as-errors -f -", MANIFEST);
     cluster.server.mount_account("shop", "orders", &[], cluster.account).unwrap();
 
     applying_the_manifest_again_keeps_the_record(&cluster).await;
+    the_holder_is_shown_on_request(&cluster).await;
     let delete = || _ = cluster.kubectl("delete lease gossip-orders --wait=false", "");
     delete();
     contract::check(|| cluster.open(LEASE), delete).await;
@@ -91,10 +94,27 @@ async fn applying_the_manifest_again_keeps_the_record(cluster: &Cluster<'_>) {
         cluster.kubectl(apply, MANIFEST);
         assert_eq!(store.read().await.unwrap().unwrap().1, b"live", "{apply}");
     }
+    let create = ["--namespace", "shop", "create", "-f", "-"];
+    assert!(
+        cluster.server.kubectl(&create, INITIAL_LEASE).is_err(),
+        "the quick start cannot overwrite a record"
+    );
     contract::replace(&mut store, b"next").await;
     let lease: Value = serde_json::from_str(&cluster.kubectl("get lease gossip-orders -o json", "")).unwrap();
     assert_eq!(lease["metadata"]["labels"], json!({"team": "shop"}));
     assert_eq!(lease["metadata"]["annotations"]["gossipd/initial-record"], INITIAL_RECORD);
+}
+
+async fn the_holder_is_shown_on_request(cluster: &Cluster<'_>) {
+    // In this record, n1 holds the lease `job`.
+    const RECORD: &[u8] = include_bytes!("../../../testing/released/0.3.0/records/leased");
+    let spec = || cluster.kubectl("get lease gossip-orders -o jsonpath={.spec}", "");
+    contract::replace(&mut cluster.open(LEASE), RECORD).await;
+    assert_eq!(spec(), "{}");
+    for (lease, expected) in [("job", r#"{"holderIdentity":"n1"}"#), ("free", "{}")] {
+        contract::replace(&mut cluster.open(LEASE).show_holder_of(lease), RECORD).await;
+        assert_eq!(spec(), expected);
+    }
 }
 
 async fn errors_name_the_missing_permission(cluster: &Cluster<'_>) {

@@ -109,3 +109,62 @@ async fn retry_after_is_passed_on_if_it_is_a_number_of_seconds() {
         assert_eq!(Etcd::new([mock.endpoint], "key").unwrap().read().await.unwrap_err().retry_after(), delay);
     }
 }
+
+/// A server that reads requests on open connections, and lets `answer` decide about each. `None` leaves it unanswered.
+async fn scripted(
+    answer: impl Fn(&str) -> Option<(&'static str, &'static str)> + Send + Sync + 'static,
+) -> String {
+    let (listener, answer) = (TcpListener::bind("127.0.0.1:0").await.unwrap(), Arc::new(answer));
+    let endpoint = listener.local_addr().unwrap().to_string();
+    tokio::spawn(async move {
+        while let Ok((mut stream, _)) = listener.accept().await {
+            let answer = answer.clone();
+            tokio::spawn(async move {
+                let mut request = Vec::new();
+                while stream.read_buf(&mut request).await.is_ok_and(|len| len > 0) {
+                    if request.ends_with(b"}")
+                        && let Some((head, body)) =
+                            answer(&String::from_utf8_lossy(&std::mem::take(&mut request)))
+                    {
+                        let text = format!("HTTP/1.1 {head}\r\ncontent-length: {}\r\n\r\n{body}", body.len());
+                        _ = stream.write_all(text.as_bytes()).await;
+                    }
+                }
+            });
+        }
+    });
+    endpoint
+}
+
+/// As etcd does after a restore.
+#[tokio::test]
+async fn a_token_whose_request_gets_no_answer_is_replaced() {
+    let restores = Arc::new(AtomicUsize::new(0));
+    let seen = restores.clone();
+    let endpoint = scripted(move |request| {
+        let (token, login) =
+            [("old", r#"{"token":"old"}"#), ("new", r#"{"token":"new"}"#)][seen.load(Ordering::SeqCst)];
+        if request.contains("/v3/auth/authenticate") {
+            Some(("200 OK", login))
+        } else if !request.contains("authorization: ") {
+            Some(("400 Bad Request", r#"{"message":"etcdserver: user name is empty"}"#))
+        } else {
+            request.contains(&format!("authorization: {token}")).then_some(("200 OK", SWAPPED))
+        }
+    });
+    let password = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&password, "secret").unwrap();
+    let mut store = Etcd::new([endpoint.await], "key").unwrap().with_user("orders", password.path()).unwrap();
+    assert_eq!(store.read().await, Ok(None));
+    restores.store(1, Ordering::SeqCst);
+    store.set_timeout(Duration::from_millis(200));
+    assert_fails(store.read().await, "in time");
+    store.set_timeout(Duration::from_secs(60));
+    assert_eq!(store.read().await, Ok(None));
+}
+
+#[tokio::test]
+async fn a_port_that_closes_each_connection_may_be_for_grpc_only() {
+    let mut store = Etcd::new([Mock::start(String::new()).await.endpoint], "key").unwrap();
+    assert_fails(store.read().await, "--listen-client-http-urls");
+}

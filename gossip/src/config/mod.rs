@@ -83,6 +83,11 @@ impl Config {
         self.interval
     }
 
+    /// How long the driver waits for the [store](crate::store) to answer one request.
+    pub fn store_timeout(&self) -> Duration {
+        self.store_timeout
+    }
+
     /// The suspicion level at which a node is suspected.
     pub fn threshold(&self) -> f64 {
         self.threshold

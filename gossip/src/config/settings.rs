@@ -232,13 +232,18 @@ settings! {
     /// Sets the grace period of a node with a [store](crate::store). Default 60 s, but at least 10 lease lengths; 10 lease lengths
     /// to 24 h, or [`Duration::MAX`] for never.
     ///
-    /// A voter that cannot reach the store vouches for this long after its last read, so leases outlast an outage of about five
-    /// sixths of it. If a majority of the voters is lost, the other nodes wait this long before one of them takes over. With
+    /// A voter that cannot reach the store vouches for this long after its last read, so leases outlast an outage of about three
+    /// quarters of it, or three fifths if requests get no answer. If a majority of the voters is lost, the other nodes wait this long before one of them takes over. With
     /// "never", leases outlast any outage, and only [`force_takeover`](crate::core::Node::force_takeover) replaces lost voters.
     ///
     /// Nodes may differ: a takeover waits for the longest grace period of any voter.
     store_grace: Duration as TimeOrNever = MINUTE.max(10 * lease.min(VouchFor::MAX)),
         check duration_or_never(10 * lease.min(VouchFor::MAX), 24 * HOUR);
+
+    /// Sets how long a node waits for its [store](crate::store) to answer one request. Default a third of `store_grace`, at most 12 s;
+    /// 100 ms to 10 min, and at most half of `store_grace`, so that one unanswered request ends no lease.
+    store_timeout: Duration as Time = (store_grace / 3).min(12 * SECOND),
+        check duration(100 * MS, (store_grace / 2).min(10 * MINUTE));
 
     /// Sets how long all members must support a higher cluster version ([`View::level`](crate::View::level)) before the voters
     /// raise it. Default 1 h; 1 interval to 10,000 h, or [`Duration::MAX`] to leave it to

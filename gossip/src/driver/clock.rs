@@ -65,6 +65,11 @@ impl Clocks {
         Reading::boot().saturating_sub(self.origin.boot)
     }
 
+    /// The wall clock alone. Unlike [`now`](Self::now), this also has it on a host that is too busy to read all clocks together.
+    pub(super) fn wall(&self) -> Option<Duration> {
+        self.with_fault(SystemTime::now()).duration_since(UNIX_EPOCH).ok()
+    }
+
     /// The two clocks that measure leases.
     pub(super) fn moment(&self) -> Moment {
         self.since_start(Reading::take())

@@ -10,11 +10,15 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::net::{SocketAddr, ToSocketAddrs as _};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread;
+use std::time::Duration;
 
 use tokio::sync::watch;
 
 /// How many lookups of one node can run at once. Others wait in a queue.
 const THREADS_MAX: usize = 8;
+
+/// How long a [`Resolver`] that has an earlier answer waits for a new one. A working name server is far faster.
+const FRESH_ANSWER_WAIT: Duration = Duration::from_millis(250);
 
 type LookUp = fn(&str) -> Vec<SocketAddr>;
 
@@ -78,6 +82,52 @@ impl Names {
     }
 }
 
+/// Resolves the name of a store's server, in the way in which a node resolves its seeds.
+///
+/// A lookup runs on a thread of its own and is never abandoned, so a slow name server delays only the first connection. Later ones
+/// use the last good answer while a lookup is unfinished or fails.
+#[derive(Debug)]
+pub struct Resolver {
+    name: String,
+    names: Names,
+    known: Vec<SocketAddr>,
+}
+
+impl Resolver {
+    /// A resolver for `HOST:PORT`. This looks nothing up yet.
+    pub fn new(name: impl Into<String>) -> Self {
+        Self { name: name.into(), names: Names::default(), known: Vec::new() }
+    }
+
+    /// Looks the name up, and returns its addresses. Empty if the lookup has failed, and none has succeeded before.
+    ///
+    /// # Cancel safety
+    ///
+    /// If you drop the future, the lookup goes on, and the next call uses its answer.
+    pub async fn addrs(&mut self) -> Vec<SocketAddr> {
+        if let Ok(addr) = self.name.parse() {
+            return vec![addr];
+        }
+        let mut answers = self.names.answers();
+        self.take_answer(&mut answers);
+        self.names.request(&self.name);
+        // The sender lives as long as `names`.
+        if self.known.is_empty() {
+            _ = answers.changed().await;
+        } else {
+            _ = tokio::time::timeout(FRESH_ANSWER_WAIT, answers.changed()).await;
+        }
+        self.take_answer(&mut answers);
+        self.known.clone()
+    }
+
+    fn take_answer(&mut self, answers: &mut watch::Receiver<Answers>) {
+        if let Some(addrs) = answers.borrow_and_update().get(&self.name).filter(|addrs| !addrs.is_empty()) {
+            self.known.clone_from(addrs);
+        }
+    }
+}
+
 impl Shared {
     /// Looks up queued names until none is left.
     fn work(&self) {
@@ -134,6 +184,25 @@ mod tests {
             thread::yield_now();
         }
         assert_eq!(LOOKUPS.load(Ordering::SeqCst), THREADS_MAX, "queued names are not looked up");
+    }
+
+    #[tokio::test]
+    async fn a_resolver_uses_a_late_answer_and_keeps_it_while_lookups_fail() {
+        static SILENT: Mutex<()> = Mutex::new(());
+        static LOOKUPS: AtomicUsize = AtomicUsize::new(0);
+        let names = Names::with(|name| {
+            drop(SILENT.lock());
+            if LOOKUPS.fetch_add(1, Ordering::SeqCst) == 0 { found(name) } else { Vec::new() }
+        });
+        let (mut answers, name) = (names.answers(), "etcd:2379");
+        let mut resolver = Resolver { names, ..Resolver::new(name) };
+        let silent = SILENT.lock().expect("no panic");
+        assert_eq!(futures::FutureExt::now_or_never(resolver.addrs()), None);
+        drop(silent);
+        answers.changed().await.expect("open");
+        for _ in 0..2 {
+            assert_eq!(resolver.addrs().await, found(name));
+        }
     }
 
     #[tokio::test]

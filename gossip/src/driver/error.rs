@@ -350,6 +350,15 @@ pub enum StopReason {
         /// The cluster id in the record.
         cluster_id: crate::GenesisId,
     },
+    /// The node has joined a cluster that does not use the node's [store](crate::store). It has written nothing about that cluster.
+    #[error(
+        "it has met cluster {cluster_id}, which is not in its store: give it the store and the key of the other members, or no store if \
+         they have named voters"
+    )]
+    WrongStore {
+        /// The id of that cluster.
+        cluster_id: crate::GenesisId,
+    },
     /// The socket no longer works.
     #[error("its socket failed: {0}")]
     Socket(Arc<io::Error>),

@@ -7,7 +7,7 @@ mod blocked_runtime;
 pub(crate) mod clock;
 pub(crate) mod command;
 pub(crate) mod disk_thread;
-mod dns;
+pub(crate) mod dns;
 pub(crate) mod encryption;
 pub(crate) mod error;
 pub(crate) mod exit;

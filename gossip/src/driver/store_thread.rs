@@ -3,21 +3,30 @@
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll};
+use std::time::Duration;
 use std::{fmt, io, thread};
 
 use tokio::runtime;
 use tokio::sync::{Mutex, mpsc};
-use tokio::time::timeout;
 
-use crate::store::{REQUEST_TIMEOUT, Store, StoreError, StoreReply, StoreRequest};
+use crate::store::{Store, StoreError, StoreReply, StoreRequest};
 
 /// A [`Store`] of any type.
 trait AnyStore: Send {
-    fn call(&mut self, request: StoreRequest) -> Pin<Box<dyn Future<Output = StoreReply> + Send + '_>>;
+    fn call(
+        &mut self,
+        request: StoreRequest,
+        timeout: Duration,
+    ) -> Pin<Box<dyn Future<Output = StoreReply> + Send + '_>>;
 }
 
 impl<S: Store> AnyStore for S {
-    fn call(&mut self, request: StoreRequest) -> Pin<Box<dyn Future<Output = StoreReply> + Send + '_>> {
+    fn call(
+        &mut self,
+        request: StoreRequest,
+        timeout: Duration,
+    ) -> Pin<Box<dyn Future<Output = StoreReply> + Send + '_>> {
+        self.set_timeout(timeout);
         Box::pin(async move {
             let reply = match request {
                 StoreRequest::Read => self.read().await.map(StoreReply::Read),
@@ -39,8 +48,8 @@ impl SharedStore {
         Self(Arc::new(Mutex::new(store)))
     }
 
-    async fn call(self, request: StoreRequest) -> StoreReply {
-        self.0.lock().await.call(request).await
+    async fn call(self, request: StoreRequest, timeout: Duration) -> StoreReply {
+        self.0.lock().await.call(request, timeout).await
     }
 }
 
@@ -59,7 +68,7 @@ pub(crate) struct StoreThread {
 }
 
 impl StoreThread {
-    pub(crate) async fn start(store: SharedStore) -> io::Result<Self> {
+    pub(crate) async fn start(store: SharedStore, timeout: Duration) -> io::Result<Self> {
         let ((requests, pending), (done, replies)) = (mpsc::channel(1), mpsc::channel(1));
         let (started, has_started) = tokio::sync::oneshot::channel();
         thread::Builder::new().name("gossip-store".to_owned()).spawn(move || {
@@ -67,7 +76,7 @@ impl StoreThread {
             match runtime::Builder::new_current_thread().enable_all().build() {
                 Ok(runtime) => {
                     _ = started.send(Ok(()));
-                    runtime.block_on(serve(store, pending, done));
+                    runtime.block_on(serve(store, timeout, pending, done));
                 }
                 Err(error) => _ = started.send(Err(error)),
             }
@@ -91,17 +100,18 @@ impl StoreThread {
 
 async fn serve(
     store: SharedStore,
+    timeout: Duration,
     mut requests: mpsc::Receiver<StoreRequest>,
     replies: mpsc::Sender<StoreReply>,
 ) {
     let failed = |message: fmt::Arguments<'_>| StoreReply::Failed(StoreError::new(message));
     while let Some(request) = requests.recv().await {
         // In a task of its own, a panic of the store fails only this request.
-        let call = tokio::spawn(timeout(REQUEST_TIMEOUT, store.clone().call(request)));
+        let call = tokio::spawn(tokio::time::timeout(timeout, store.clone().call(request, timeout)));
         let reply = tokio::select! {
             outcome = call => match outcome {
                 Ok(Ok(reply)) => reply,
-                Ok(Err(_)) => failed(format_args!("the store has not answered within {REQUEST_TIMEOUT:?}")),
+                Ok(Err(_)) => failed(format_args!("the store has not answered within {timeout:?}")),
                 Err(error) => failed(format_args!("the client of the store has failed: {error}")),
             },
             () = replies.closed() => return,

@@ -445,6 +445,9 @@ impl Node {
     /// Each of the two steps is limited to [`leave_timeout`](crate::ConfigBuilder::leave_timeout). Finally the call waits for any
     /// write to the data directory that is in progress, without a limit, so use a timeout if the disk may hang.
     ///
+    /// With a [store](crate::store) or [`auto_voters`](crate::ConfigBuilder::auto_voters), a voter first hands its vote to another
+    /// member, which takes at most eight lease lengths more. If it cannot, it reports [`Event::VoteNotHandedOver`], and still leaves.
+    ///
     /// A second call waits for the same leave. Dropping the future does not cancel it.
     ///
     /// # Errors

@@ -214,7 +214,10 @@ impl Node {
     }
 
     /// Makes this node the only voter, without waiting for the [grace period](crate::ConfigBuilder::store_grace). All leases end.
-    /// [`Event::TakenOver`](crate::Event::TakenOver) follows, unless the voters have changed or the store fails for 30 s.
+    ///
+    /// The call returns at once. The node still waits for the longest lease length since the last takeover, because work under a lease
+    /// can outlive the voters. [`Event::TakenOver`](crate::Event::TakenOver) follows then, unless the voters have changed or the store
+    /// fails for 30 s more.
     ///
     /// **Call this only if you know that a majority of the voters has ended.** If they are merely cut off, they go on vouching for
     /// their holders, and a lease can have two.

@@ -185,6 +185,10 @@ impl Builder {
             handover,
         )
         .await?;
+        if self.store.is_some() {
+            // The vote belongs to this process alone.
+            identity.storage = StorageId(random()?);
+        }
 
         let (exit_files, exits) = ExitFiles::open(ExitSetup {
             dirs: exit_dirs,
@@ -200,10 +204,8 @@ impl Builder {
         let resolved = seeds.resolve_some().await?;
         let mut store = None;
         if let Some(shared) = self.store {
-            // The vote belongs to this process alone.
-            identity.storage = StorageId(random()?);
             let fail = |source| StartError::Thread { purpose: "use the store", source };
-            store = Some(StoreThread::start(shared).await.map_err(fail)?);
+            store = Some(StoreThread::start(shared, config.store_timeout).await.map_err(fail)?);
         }
 
         let (commands, commands_end) = mpsc::channel(COMMANDS_MAX);

@@ -284,9 +284,9 @@ fn a_view_at_all_its_limits_can_be_stored_and_passed_on() {
         vouch_for_max: Some(longest_vouch()),
     };
     assert_eq!(unpack(&pack(&durable)), Ok(durable));
-    // The view can be sent in parts to a node that has none.
+    // The view can be sent in parts to a node that has none. One that names voters would refuse such a high epoch (K8).
     let (epoch, hash, len) = (view.epoch, view.hash(), whole.len() as u32);
-    let mut node = fixture::node(Disk::New);
+    let mut node = fixture::node_with(gossip::Config::builder("fuzz").build().expect("valid"), Disk::New);
     let now = Now::from(Duration::from_secs(1));
     for (number, part) in whole.chunks(Bytes::LEN_MAX).enumerate() {
         let at = (number * Bytes::LEN_MAX) as u32;

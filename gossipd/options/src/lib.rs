@@ -44,6 +44,9 @@ pub struct NodeOptions {
     /// majority of the voters. With `never`, an operator orders that [default: 60s, at least 10 lease lengths]
     #[arg(long, value_name = "DURATION|never", value_parser = duration_or_never)]
     store_grace: Option<Duration>,
+    /// With a store: how long to wait for the answer to one request [default: a third of --store-grace, at most 12s]
+    #[arg(long, value_name = "DURATION", value_parser = duration)]
+    store_timeout: Option<Duration>,
     /// Directory for this member's state. Voters need one, on a local disk that outlives the process
     #[arg(long, value_name = "DIR")]
     pub data: Option<PathBuf>,
@@ -168,6 +171,9 @@ impl NodeOptions {
         }
         if let Some(grace) = self.store_grace {
             config = config.store_grace(grace);
+        }
+        if let Some(timeout) = self.store_timeout {
+            config = config.store_timeout(timeout);
         }
         if let Some(genesis) = self.abandon_history {
             config = config.abandon_history(genesis);

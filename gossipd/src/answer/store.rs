@@ -21,6 +21,12 @@ pub(crate) struct Store {
     /// How long this voter can still renew leases without the store. Null if it is no voter, or has no limit.
     pub(crate) vouches_for: Option<f64>,
     pub(crate) takeover: Option<Takeover>,
+    /// Whether the record names voters, and this member hears no majority of them.
+    #[serde(default)]
+    pub(crate) voters_unheard: bool,
+    /// Whether the store shows that they have ended, and are not only out of this member's reach.
+    #[serde(default)]
+    pub(crate) voters_lost: bool,
     pub(crate) record_bytes: usize,
     pub(crate) reads: u64,
     pub(crate) writes: u64,
@@ -55,6 +61,8 @@ impl Store {
                 remaining: seconds(takeover.remaining),
                 record_lost: takeover.record_lost,
             }),
+            voters_unheard: status.voters_unheard,
+            voters_lost: status.voters_lost,
             record_bytes: status.record_len,
             reads: status.counters.reads,
             writes: status.counters.writes,

@@ -1,7 +1,9 @@
 //! The options of `gossipd run`. Each option is also a variable: see `settings`.
 
+use std::env;
 use std::net::SocketAddr;
 
+use gossip::exit::DIR_VARIABLE;
 use gossip::{Builder, Config, Metadata};
 use gossip_options::NodeOptions;
 
@@ -66,6 +68,12 @@ impl Run {
                 .map_err(Failure::system(format!("this member cannot start: {option} ({key})")))?;
         }
         Ok(metadata)
+    }
+
+    /// Whether the agent needs an exit file beside its socket. With a store it has no data directory for one, and the next agent
+    /// would have to wait a grace period for its vote.
+    pub(crate) fn needs_exit_dir(&self) -> bool {
+        self.store.is_given() && env::var_os(DIR_VARIABLE).is_none_or(|dir| dir.is_empty())
     }
 
     /// Describes the member, without its metadata.

@@ -1,12 +1,15 @@
 //! The options that name an external store, for `run` and `store init`.
 
 use std::path::PathBuf;
+use std::time::Duration;
 
 use gossip::store::{Store, StoreError, Version};
 use gossip_store::{Etcd, Kubernetes, SetupError, Tls};
 
 use crate::failure::Failure;
 
+/// The lease whose holder `kubectl get lease` shows.
+const SHOWN_LEASE: &str = "leader";
 const FORMS: &str = "write kubernetes, kubernetes:[NAMESPACE/]LEASE or etcd://HOST:PORT[,HOST:PORT...]/KEY";
 
 #[derive(Debug, Default, clap::Args)]
@@ -47,13 +50,16 @@ pub(crate) enum AnyStore {
 }
 
 impl StoreOptions {
+    pub(crate) fn is_given(&self) -> bool {
+        self.store.is_some()
+    }
+
     /// Checks the options and reads the files that they name. It does not connect. `None` without `--store`.
     pub(crate) fn open(&self, cluster: Option<&str>) -> Result<Option<AnyStore>, Failure> {
         let store = match self.location(cluster)? {
             None => return Ok(None),
-            Some(Location::Kubernetes { lease }) => {
-                Kubernetes::in_cluster(&lease).map(Box::new).map(AnyStore::Kubernetes)
-            }
+            Some(Location::Kubernetes { lease }) => Kubernetes::in_cluster(&lease)
+                .map(|store| AnyStore::Kubernetes(Box::new(store.show_holder_of(SHOWN_LEASE)))),
             Some(Location::Etcd { endpoints, key }) => {
                 self.etcd(endpoints, key).map(Box::new).map(AnyStore::Etcd)
             }
@@ -121,6 +127,13 @@ impl Store for AnyStore {
         match self {
             Self::Kubernetes(store) => store.swap(expected, record).await,
             Self::Etcd(store) => store.swap(expected, record).await,
+        }
+    }
+
+    fn set_timeout(&mut self, timeout: Duration) {
+        match self {
+            Self::Kubernetes(store) => store.set_timeout(timeout),
+            Self::Etcd(store) => store.set_timeout(timeout),
         }
     }
 }

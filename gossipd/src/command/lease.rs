@@ -67,6 +67,9 @@ pub(crate) struct Hold {
     /// How long the command has between SIGTERM and SIGKILL, at most a third of a lease [default: a fifth of a lease]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     grace: Option<Duration>,
+    /// If the command was ended because the lease was lost or wanted back, wait for the lease and run it again instead of exiting
+    #[arg(long)]
+    again: bool,
     /// The command and its arguments. It gets GOSSIP_LEASE, GOSSIP_TOKEN, GOSSIP_GENESIS and GOSSIP_SOCKET
     #[arg(last = true, required = true, value_name = "COMMAND")]
     command: Vec<OsString>,
@@ -80,10 +83,17 @@ impl Lease {
     pub(crate) async fn run(self, shell: &Shell) -> Result<ExitCode, Failure> {
         match self {
             #[cfg(target_os = "linux")]
-            Self::Hold(Hold { name, wait, grace, command }) => {
+            Self::Hold(Hold { name, wait, grace, again, command }) => {
                 let socket = shell.socket.clone();
-                return crate::hold::hold(&crate::hold::Task { socket, lease: name, wait, grace, command })
-                    .await;
+                return crate::hold::hold(&crate::hold::Task {
+                    socket,
+                    lease: name,
+                    wait,
+                    grace,
+                    again,
+                    command,
+                })
+                .await;
             }
             #[cfg(not(target_os = "linux"))]
             Self::Hold(Hold { name, .. }) => {

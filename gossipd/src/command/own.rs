@@ -5,6 +5,7 @@ use std::time::Duration;
 use axum::http::Method;
 use clap::Subcommand;
 use gossip::report::Report;
+use serde_json::{Map, Value};
 
 use super::Shell;
 use crate::answer::{Changed, Leases, Length};
@@ -72,17 +73,25 @@ pub(crate) async fn leave(shell: &Shell) -> Result<(), Failure> {
         eprintln!("waiting until the holder of lease {} has finished", plain(held.lease.as_str()));
     }
     shell.agent().await?.call(Method::POST, "/v1/leave", None::<&()>).await?;
+    let mut vote_not_handed_over = false;
     while let Some(line) = events.next().await? {
         let answer = Answer(line.into());
-        let Report::Stopped { node, reason, .. } = answer.parse::<crate::answer::EventRecord>()?.line.report
-        else {
-            continue;
+        let (node, reason) = match answer.parse::<crate::answer::EventRecord>()?.line.report {
+            Report::Stopped { node, reason, .. } => (node, reason),
+            Report::VoteNotHandedOver { message, .. } => {
+                eprintln!("{}", plain(&message));
+                vote_not_handed_over = true;
+                continue;
+            }
+            _ => continue,
         };
         if reason != "left" {
             return Err(Failure::Failed(format!("{} has stopped: {reason}", plain(node.as_str()))));
         }
         return if shell.json {
-            print::line(answer.0)
+            let mut stopped: Map<String, Value> = answer.parse()?;
+            stopped.insert("vote_not_handed_over".to_owned(), vote_not_handed_over.into());
+            print::line(Value::Object(stopped).to_string())
         } else {
             print::line(format!("{} has left", plain(node.as_str())))
         };

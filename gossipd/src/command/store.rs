@@ -12,7 +12,7 @@ use crate::args::StoreOptions;
 use crate::failure::Failure;
 use crate::print::{self, Table, plain};
 
-/// A member drops the order to take over after 30 s.
+/// A member drops the order to take over 30 s after it has waited for the leases.
 const TAKEOVER_TIMEOUT: Duration = Duration::from_secs(35);
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
@@ -28,7 +28,9 @@ pub(crate) enum Store {
         #[command(flatten)]
         options: Box<StoreOptions>,
     },
-    /// Make this member the only voter now, after a majority of the voters was lost. All leases end
+    /// Make this member the only voter, after a majority of the voters was lost. All leases end
+    ///
+    /// This waits for a lease length, because a command outlives its agent for that long, but not for the grace period.
     TakeOver {
         /// Confirm that their processes have ended. If they are only cut off, a lease can get two holders
         #[arg(long, required = true)]
@@ -94,9 +96,20 @@ async fn take_over(shell: &Shell) -> Result<(), Failure> {
     let status = async || shell.agent().await?.get("/v1/store").await?.parse::<answer::Store>();
     let before = status().await?.takeovers;
     let answer = shell.agent().await?.call(Method::POST, "/v1/store/takeover", None::<&()>).await?;
-    let deadline = Instant::now() + TAKEOVER_TIMEOUT;
+    let mut deadline = Instant::now() + TAKEOVER_TIMEOUT;
+    let mut longest_wait = Duration::ZERO;
     loop {
         let now = status().await?;
+        // The member may learn of a longer lease length from the store.
+        let remaining =
+            now.takeover.as_ref().and_then(|takeover| Duration::try_from_secs_f64(takeover.remaining?).ok());
+        if let Some(remaining) = remaining.filter(|remaining| *remaining > longest_wait) {
+            eprintln!(
+                "waiting {:.0} s, until the leases that the voters have renewed have expired",
+                remaining.as_secs_f64()
+            );
+            (longest_wait, deadline) = (remaining, Instant::now() + remaining + TAKEOVER_TIMEOUT);
+        }
         if now.takeovers > before {
             return shell.done(&answer);
         }

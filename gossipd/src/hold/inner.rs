@@ -7,6 +7,7 @@ use std::process::ExitCode;
 use rustix::process::{Pid, Signal, getpid, kill_process, kill_process_group, setsid};
 use tokio::task::yield_now;
 
+use super::again::LossReporter;
 use super::alarm::Alarm;
 use super::log::Log;
 use super::pipe::Receiver;
@@ -31,9 +32,10 @@ const YIELDS: u32 = 8;
 pub(super) async fn run(task: &Task, context: &Context, pipe: RawFd) -> Result<ExitCode, Failure> {
     start::become_guard().map_err(cannot_guard())?;
     let mut job = Job::new(context, pipe).map_err(cannot_guard())?;
+    let losses = context.losses.map(LossReporter::inherit).transpose().map_err(cannot_guard())?;
     let alarm = Alarm::new().map_err(cannot_guard())?;
     let mut log = Log::default();
-    let session = match acquire(task, &context.id, &mut job, &mut log).await? {
+    let session = match acquire(task, context, &mut job, &mut log).await? {
         Ok(session) => session,
         Err(status) => return Ok(status.into()),
     };
@@ -49,6 +51,7 @@ pub(super) async fn run(task: &Task, context: &Context, pipe: RawFd) -> Result<E
     session::release(task, &context.id).await;
     if guard.has_ended {
         guard.log.write(&format!("lease \"{}\" {}, so the command was ended", task.lease, guard.why));
+        losses.into_iter().for_each(LossReporter::report);
         return Ok(EXIT_LOST.into());
     }
     Ok(guard.tree.status().map_or(1, process_tree::exit_status).into())
@@ -57,7 +60,7 @@ pub(super) async fn run(task: &Task, context: &Context, pipe: RawFd) -> Result<E
 /// Waits for the lease. After a signal that would have ended the command, it is never started, and this returns the exit status.
 async fn acquire(
     task: &Task,
-    id: &str,
+    context: &Context,
     job: &mut Job,
     log: &mut Log,
 ) -> Result<Result<Session, u8>, Failure> {
@@ -87,10 +90,10 @@ async fn acquire(
             biased;
             interruption = interruption => interruption,
             // A stopped job must not take the lease, and start the command in the background.
-            session = Session::acquire(task, id, deadline, log), if !is_stopped => return session.map(Ok),
+            session = Session::acquire(task, context, deadline, log), if !is_stopped => return session.map(Ok),
         };
         // The grant may have been on its way.
-        session::release(task, id).await;
+        session::release(task, &context.id).await;
         match interruption {
             None => {
                 job.is_orphaned = true;

@@ -9,6 +9,7 @@
 //!
 //! - The **relay** is the process that the user started. It stands in for the command: it forwards signals, is stopped while the
 //!   command is, and exits with its status. It kills nothing, since it may have inherited other children through `exec`, or be PID 1.
+//!   With `--again`, it starts new guards after the lease was lost ([`again`]).
 //! - The **inner guard** acquires the lease and starts the command. The agent tells it when the lease expires, on two clocks of the
 //!   host, and renews that four times per lease length. When only the grace period is left, all processes get SIGTERM, and before the
 //!   expiry SIGKILL ([`plan`]). An agent that is silent, for whatever reason, renews nothing.
@@ -53,6 +54,7 @@
 //! - a process hangs in the kernel, or has become another user whom the guards may not kill;
 //! - a write to a remote resource is already under way.
 
+mod again;
 mod alarm;
 mod inner;
 mod log;
@@ -74,7 +76,7 @@ use crate::failure::Failure;
 
 /// Runs a command while a lease is held, and returns its exit status. All four processes start here, with the same arguments.
 pub(crate) async fn hold(task: &Task) -> Result<ExitCode, Failure> {
-    let Some(context) = Context::from_env()? else { return relay::run().await };
+    let Some(context) = Context::from_env()? else { return relay::run(task).await };
     match context.role {
         Role::Outer { pipe } => outer::run(task, &context, pipe).await,
         Role::Inner { pipe } => inner::run(task, &context, pipe).await,

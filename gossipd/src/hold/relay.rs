@@ -5,15 +5,17 @@ use std::process::ExitCode;
 
 use rustix::process::{Signal, WaitStatus};
 
+use super::again::Losses;
 use super::log::Log;
 use super::process_tree::{self, ProcessTree};
 use super::signals::{self, Mask, Signals};
 use super::start::{Context, Role, cannot_guard};
+use super::task::Task;
 use crate::failure::Failure;
 
-pub(super) async fn run() -> Result<ExitCode, Failure> {
+pub(super) async fn run(task: &Task) -> Result<ExitCode, Failure> {
     process_tree::check_proc().map_err(cannot_guard())?;
-    let (status, interrupted) = relay().await.map_err(cannot_guard())?;
+    let (status, interrupted) = relay(task.again).await.map_err(cannot_guard())?;
     if status.signaled() {
         Log::default().write("a guard of the command was killed, so the command is killed too");
     }
@@ -25,22 +27,32 @@ pub(super) async fn run() -> Result<ExitCode, Failure> {
     Ok(status.into())
 }
 
-/// Forwards signals until the outer guard has ended. Returns how it ended, and whether the terminal has sent SIGINT.
-async fn relay() -> io::Result<(WaitStatus, bool)> {
+/// Forwards signals until the last outer guard has ended. Returns how it ended, and whether the terminal has sent SIGINT.
+async fn relay(again: bool) -> io::Result<(WaitStatus, bool)> {
     let mask = Mask::current()?;
     let mut signals = Signals::listen()?;
-    let (mut tree, pipe) =
-        ProcessTree::start_guard(|pipe| Context::new(Role::Outer { pipe }, mask).command())?;
-    let mut interrupted = false;
+    let mut losses = again.then(Losses::open).transpose()?;
+    let (mut is_repeat, mut interrupted, mut asked_to_end) = (false, false, false);
     loop {
-        tree.reap()?;
-        if let Some(status) = tree.status() {
+        let context =
+            |pipe| Context::new(Role::Outer { pipe }, mask, losses.as_ref().map(Losses::fd), is_repeat);
+        let (mut tree, pipe) = ProcessTree::start_guard(|pipe| context(pipe).command())?;
+        let status = loop {
+            tree.reap()?;
+            if let Some(status) = tree.status() {
+                break status;
+            }
+            tree.wake();
+            if let Some(received) = signals.next().await? {
+                interrupted |= received.signal == Signal::INT && received.sender == signals::KERNEL;
+                asked_to_end |= [Signal::TERM, Signal::INT, Signal::QUIT].contains(&received.signal);
+                pipe.send(received);
+            }
+        };
+        // A command that is shutting down can still lose its lease, and must not come back then.
+        if asked_to_end || status.signaled() || !losses.as_mut().is_some_and(Losses::take) {
             return Ok((status, interrupted));
         }
-        tree.wake();
-        if let Some(received) = signals.next().await? {
-            interrupted |= received.signal == Signal::INT && received.sender == signals::KERNEL;
-            pipe.send(received);
-        }
+        is_repeat = true;
     }
 }

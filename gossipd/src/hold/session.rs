@@ -11,6 +11,7 @@ use tokio::time::{sleep, timeout};
 
 use super::log::Log;
 use super::plan::longest_grace;
+use super::start::Context;
 use super::task::Task;
 use crate::answer::{Held, HeldState, Leases, Problem};
 use crate::cgroup;
@@ -39,14 +40,14 @@ impl Session {
     /// Waits for the lease until the deadline. If the agent restarts meanwhile, the next one is asked.
     pub(super) async fn acquire(
         task: &Task,
-        id: &str,
+        context: &Context,
         deadline: Deadline,
         log: &mut Log,
     ) -> Result<Self, Failure> {
         // Without a time limit, a wrong --socket must not make the command wait for ever.
-        let mut expects_agent = task.wait.is_some();
+        let mut expects_agent = task.wait.is_some() || context.is_repeat;
         loop {
-            let failure = match Self::try_acquire(task, id, deadline, log).await {
+            let failure = match Self::try_acquire(task, &context.id, deadline, log).await {
                 Ok(session) => return Ok(session),
                 Err(failure) => failure,
             };

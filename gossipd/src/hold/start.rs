@@ -29,6 +29,10 @@ pub(super) struct Context {
     pub(super) relay: i32,
     /// The secret by which the agent knows this holder.
     pub(super) id: String,
+    /// With `--again`: the pipe for reporting a lost lease.
+    pub(super) losses: Option<RawFd>,
+    /// Whether an earlier run of the command has lost the lease, so that the socket is known to be right.
+    pub(super) is_repeat: bool,
     /// The signals that were blocked when the relay was started.
     blocked: Mask,
 }
@@ -42,10 +46,10 @@ pub(super) enum Role {
 
 impl Context {
     /// The context for a child of the relay.
-    pub(super) fn new(role: Role, blocked: Mask) -> Self {
+    pub(super) fn new(role: Role, blocked: Mask, losses: Option<RawFd>, is_repeat: bool) -> Self {
         // The keys of hash maps are random enough for this.
         let id = format!("{:016x}", RandomState::new().hash_one(()));
-        Self { role, relay: getpid().as_raw_nonzero().get(), id, blocked }
+        Self { role, relay: getpid().as_raw_nonzero().get(), id, losses, is_repeat, blocked }
     }
 
     /// `None` in the relay.

@@ -44,7 +44,8 @@ pub(super) async fn ready(
     let node = agent.node();
     agent.refuse_if_leaving()?;
     let not = |word, message: &str| Err(Problem::new(StatusCode::SERVICE_UNAVAILABLE, word, message));
-    if !is_ready(node).await? {
+    // A member whose voters are lost has nobody to catch up with, and its application need not wait for the takeover.
+    if !is_ready(node).await? && !node.store_status().await?.is_some_and(|store| store.voters_lost) {
         return Err(Problem::joining());
     }
     if node.standing() == Standing::Evicted {

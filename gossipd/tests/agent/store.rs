@@ -106,3 +106,28 @@ fn with_auto_voters_one_initial_voter_becomes_three() {
     assert!(first.ask(&["members"]).contains("gossip.host=rack-1"));
     assert_eq!(first.status("GET", "/v1/store"), (404, "not_found".to_owned()));
 }
+
+#[test]
+fn a_killed_sole_voter_leads_again_without_a_grace_period() {
+    if !installed("the test of a restart with etcd", EtcdCluster::PROGRAMS) {
+        return;
+    }
+    let etcd = EtcdCluster::start(loopback(), 1, None).expect("etcd starts");
+    let store = format!("etcd://{}/gossip/test", etcd.endpoints()[0]);
+    assert!(
+        gossipd().args(["store", "init", "--store", &store]).output().is_ok_and(|it| it.status.success())
+    );
+    let options = ["--store", &store, "--store-grace", "never", "--lease-length", "3s"];
+    let mut agent = Agent::start("n1", None, &options);
+    let before = token(&agent);
+    agent.restart("n1", &options);
+    assert!(token(&agent) > before);
+}
+
+#[test]
+fn a_voter_that_cannot_hand_its_vote_over_says_so_and_leaves() {
+    let agent = Agent::start("n1", None, &["--auto-voters", "--voters", "n1", "--lease-length", "3s"]);
+    agent.ask(&["wait", "quorum", "--timeout", "60s"]);
+    let left = agent.json(&["leave"]);
+    assert_eq!([&left["reason"], &left["vote_not_handed_over"]], [&json!("left"), &json!(true)]);
+}

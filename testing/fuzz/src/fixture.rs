@@ -115,10 +115,15 @@ impl Disk {
 
 /// The node under test, with its initial members.
 pub fn node(disk: Disk) -> Node {
+    node_with(config(), disk)
+}
+
+/// The node under test, with another configuration.
+pub fn node_with(config: Config, disk: Disk) -> Node {
     let own = record(0);
     let now = Now::from(Duration::ZERO);
     let setup = Setup {
-        config: config(),
+        config,
         identity: Identity { storage: disk.storage(), ..own.identity.clone() },
         addr: own.addr,
         seeds: vec![addr(1), addr(100)],

@@ -43,6 +43,15 @@ impl Authority {
         self.create(name, subject, &extensions, &["-CA", "ca.crt", "-CAkey", "ca.key"])
     }
 
+    /// Runs `openssl` in the authority's folder, to make files of other kinds. Returns the files `NAME.crt` and `NAME.key`.
+    pub fn openssl(&self, name: &str, commands: &[String]) -> Result<Certificate> {
+        for arguments in commands {
+            output(Command::new("openssl").current_dir(&self.0).args(arguments.split(' ')), "")?;
+        }
+        let file = |extension| self.0.path().join(format!("{name}.{extension}"));
+        Ok(Certificate { cert: file("crt"), key: file("key") })
+    }
+
     fn create(&self, name: &str, subject: &str, extensions: &[&str], signer: &[&str]) -> Result<Certificate> {
         let file = |extension| self.0.path().join(format!("{name}.{extension}"));
         let files = Certificate { cert: file("crt"), key: file("key") };

@@ -14,13 +14,23 @@ use crate::program::{self, START_TIMEOUT, output, wait_until};
 const CLIENT_PORT: usize = 12370;
 const PEER_PORT: usize = 12380;
 
+/// The certificates of an etcd cluster.
+#[derive(Debug)]
+pub struct Tls {
+    /// The file with the authorities that members and `etcdctl` trust.
+    pub authority: PathBuf,
+    /// The certificate of all members.
+    pub server: Certificate,
+    /// The certificate of `etcdctl`.
+    pub client: Certificate,
+}
+
 /// The members of an etcd cluster, all at one IP address.
 #[derive(Debug)]
 pub struct EtcdCluster {
     members: Vec<Option<Process>>,
     ip: Ipv4Addr,
-    /// The authority's file, and the certificate of all members.
-    tls: Option<(PathBuf, Certificate)>,
+    tls: Option<Tls>,
     dir: TempDir,
 }
 
@@ -31,9 +41,17 @@ impl EtcdCluster {
     /// Starts up to ten members, and waits until they serve. With an authority, they use TLS and demand client certificates.
     pub fn start(ip: Ipv4Addr, members: usize, authority: Option<&Authority>) -> Result<Self> {
         let tls = match authority {
-            Some(authority) => Some((authority.cert(), authority.issue("etcd", "/O=etcd", ip)?)),
+            Some(authority) => {
+                let server = authority.issue("etcd", "/O=etcd", ip)?;
+                Some(Tls { authority: authority.cert(), client: server.clone(), server })
+            }
             None => None,
         };
+        Self::start_with(ip, members, tls)
+    }
+
+    /// The same, with these certificates.
+    pub fn start_with(ip: Ipv4Addr, members: usize, tls: Option<Tls>) -> Result<Self> {
         let mut cluster =
             Self { members: (0..members).map(|_| None).collect(), ip, tls, dir: tempfile::tempdir()? };
         (0..members).try_for_each(|member| cluster.start_member(member))?;
@@ -65,7 +83,7 @@ impl EtcdCluster {
         command.args(["--listen-peer-urls", &peer(member), "--initial-advertise-peer-urls", &peer(member)]);
         // The lowest cost of hashing a password.
         command.args(["--bcrypt-cost", "4"]);
-        if let Some((authority, own)) = &self.tls {
+        if let Some(Tls { authority, server: own, .. }) = &self.tls {
             command.arg("--client-cert-auth").arg("--trusted-ca-file").arg(authority);
             command.arg("--cert-file").arg(&own.cert).arg("--key-file").arg(&own.key);
         }
@@ -87,8 +105,14 @@ impl EtcdCluster {
     pub fn etcdctl(&self, args: &[&str]) -> Result<String> {
         let mut command = Command::new("etcdctl");
         command.env("ETCDCTL_API", "3").args(["--endpoints", &self.urls().join(",")]);
-        if let Some((authority, own)) = &self.tls {
-            command.arg("--cacert").arg(authority).arg("--cert").arg(&own.cert).arg("--key").arg(&own.key);
+        if let Some(Tls { authority, client, .. }) = &self.tls {
+            command
+                .arg("--cacert")
+                .arg(authority)
+                .arg("--cert")
+                .arg(&client.cert)
+                .arg("--key")
+                .arg(&client.key);
         }
         output(command.args(args), "")
     }

@@ -11,5 +11,5 @@ mod program;
 
 pub use api_server::ApiServer;
 pub use certificates::{Authority, Certificate};
-pub use etcd::EtcdCluster;
+pub use etcd::{EtcdCluster, Tls as EtcdTls};
 pub use program::{installed, loopback, output, wait_until};

@@ -78,6 +78,8 @@ pub enum Step {
 pub struct World {
     pub now: Nanos,
     pub config: Config,
+    /// The hosts that start with another configuration.
+    pub own_configs: BTreeMap<usize, Config>,
     pub hosts: Vec<Host>,
     pub network: Network,
     pub rng: Rng,
@@ -164,6 +166,7 @@ impl World {
         Self {
             now: 0,
             config,
+            own_configs: Default::default(),
             hosts,
             network: Network::default(),
             rng,

@@ -372,6 +372,12 @@ pub enum Event {
         /// The epoch of the new view.
         epoch: Epoch,
     },
+    /// This node is leaving as an automatically chosen voter, and no other member has taken its vote.
+    VoteNotHandedOver {
+        /// With a [store](crate::store), the vote is retired instead, and a new node can take over at once if no majority is left.
+        /// Without one, the vote stays with this node's storage, and counts as missing until the node returns or is replaced.
+        has_store: bool,
+    },
     /// Events were dropped at this point because they were not polled in time. Query the current state again.
     Lagged {
         /// The number of dropped events.

@@ -42,6 +42,11 @@ pub enum End {
         /// The cluster id in the record.
         cluster_id: GenesisId,
     },
+    /// The node has joined a cluster that does not use the node's [store](crate::store).
+    WrongStore {
+        /// The id of that cluster.
+        cluster_id: GenesisId,
+    },
 }
 
 /// The end of an incarnation after which the node may rejoin. The driver starts a new incarnation or gives up.
@@ -152,6 +157,7 @@ impl Lifecycle {
             }
             Phase::Stopped(End::Superseded { .. }) => Err(CommandError::Superseded),
             Phase::Stopped(End::StoreReplaced { .. }) => Err(CommandError::StoreReplaced),
+            Phase::Stopped(End::WrongStore { .. }) => Err(CommandError::WrongStore),
         }
     }
 

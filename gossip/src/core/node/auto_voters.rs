@@ -10,7 +10,7 @@ use crate::core::quorum::{Names, View};
 use crate::core::status::voter_choice::{Candidate, choose};
 use crate::core::types::identity::{Key, NodeId, StorageId};
 use crate::core::types::metadata::Metadata;
-use crate::core::types::record::Status;
+use crate::core::types::record::{Record, Status};
 use crate::core::view::Epoch;
 
 /// While no change is wanted, a voter looks at all members only once in this many intervals.
@@ -27,6 +27,9 @@ const REPLY_TIMEOUTS: u32 = 15;
 /// The values that a node itself gives to [`Metadata::VOTER`].
 pub(super) const LEAVING: &str = "leaving";
 pub(super) const NO_STORE: &str = "no-store";
+pub(super) const SHORT_GRACE: &str = "short-grace";
+/// Voters with disks become fewer only if one leaves, and not fewer than this. One voter would be a single point of failure.
+const EMBEDDED_VOTERS_MIN: usize = 3;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct AutoVoters {
@@ -45,8 +48,7 @@ pub(super) struct AutoVoters {
 impl Node {
     /// Starts or continues a change of voters, if one is due. Called once per interval.
     pub(super) fn choose_voters(&mut self, view: &View) {
-        let enabled = self.cx.config.auto_voters || self.quorum.store().is_some();
-        if !enabled || !view.electorate.votes(&self.cx.identity.storage) {
+        if !self.chooses_voters() || !view.electorate.votes(&self.cx.identity.storage) {
             return;
         }
         let (now, auto) = (self.cx.now.boot, &mut self.auto_voters);
@@ -77,6 +79,39 @@ impl Node {
         self.ask_candidates(view, wanted.filter(|_| due).map(|(names, _)| names));
     }
 
+    pub(super) fn chooses_voters(&self) -> bool {
+        self.cx.config.auto_voters || self.quorum.store().is_some()
+    }
+
+    /// Whether there are enough other members for voters without this one, which is leaving.
+    pub(super) fn can_be_replaced(&self) -> bool {
+        let Some(view) = self.quorum.view() else { return false };
+        let counts = |record: &&Record| {
+            record.identity.id != self.cx.identity.id
+                && record.status == Status::Running
+                && may_vote(record, view)
+        };
+        let others = match self.quorum.store() {
+            // This voter can retire instead, so it waits only for healthy members.
+            Some(_) => {
+                self.candidates(view).iter().filter(|other| *other.name != self.cx.identity.id).count()
+            }
+            // A vote that is not handed over stays lost, so a silent member gets time to recover.
+            None => self.membership.members.iter().map(|(_, slot)| &*slot.record).filter(counts).count(),
+        };
+        others >= self.fewest_voters(view, true)
+    }
+
+    /// The fewest voters to choose. A crashed process never returns with its vote, but a disk may.
+    fn fewest_voters(&self, view: &View, one_is_leaving: bool) -> usize {
+        let current = view.electorate.voters.len();
+        match self.quorum.store() {
+            Some(_) => 1,
+            None if one_is_leaving => current.min(EMBEDDED_VOTERS_MIN),
+            None => current,
+        }
+    }
+
     /// Updates the list of unhealthy voters. Returns the number of healthy voters before this one.
     fn note_unhealthy(&mut self) -> u32 {
         let voters = self.votes().map(|votes| votes.voters).unwrap_or_default();
@@ -92,9 +127,11 @@ impl Node {
     /// The voters to change to, if they differ from the current ones, and for how long they must have been wanted.
     fn wanted_voters(&self, view: &View) -> Option<(Names, Duration)> {
         let (config, has_store) = (&self.cx.config, self.quorum.store().is_some());
-        // A voter with a disk may come back with it. One without is replaced after its eviction and the next grant, which a
-        // joint configuration would delay.
-        let delay = if has_store {
+        let is_leaving =
+            view.electorate.voters.iter().any(|(_, name)| self.voter_mark(name) == Some(LEAVING));
+        // A voter with a disk may come back with it, but a leaving voter cannot wait for that. Otherwise a voter is replaced after its
+        // eviction and the next grant, which a joint configuration would delay.
+        let delay = if has_store || is_leaving {
             view.vouch_for.get() + 2 * config.ballot_timeout
         } else {
             config.replace_voter_after
@@ -105,13 +142,12 @@ impl Node {
             return None;
         }
         let current = view.electorate.voters.len();
-        let chosen = choose(&self.candidates(view), if has_store { 1 } else { current })?;
+        let chosen = choose(&self.candidates(view), self.fewest_voters(view, is_leaving))?;
         if chosen.len() == current && chosen.iter().all(|voter| voter.votes) {
             return None;
         }
-        let is_leaving = |(_, name): (_, &NodeId)| self.voter_mark(name) == Some(LEAVING);
         let settle = match () {
-            () if view.electorate.voters.iter().any(is_leaving) => 0,
+            () if is_leaving => 0,
             () if !unhealthy.is_empty() && chosen.len() >= current => 0,
             () if current == 1 => SOLE_SETTLE_INTERVALS,
             () => SETTLE_INTERVALS,
@@ -122,7 +158,7 @@ impl Node {
     }
 
     /// The members that could vote.
-    pub(super) fn candidates(&self, view: &View) -> Vec<Candidate<'_>> {
+    fn candidates(&self, view: &View) -> Vec<Candidate<'_>> {
         let is_fit = |(key, slot): &(Key, &Slot)| {
             let (record, identity) = (&slot.record, &slot.record.identity);
             let listed = |list: &[(NodeId, Duration)]| list.iter().any(|(name, _)| *name == identity.id);
@@ -136,10 +172,7 @@ impl Node {
                         && !listed(&self.auto_voters.skipped)
                 }
             };
-            healthy
-                && identity.storage != StorageId::default()
-                && Minor::announced(identity.boot) >= view.level()
-                && record.metadata.value(Metadata::VOTER).is_none()
+            healthy && may_vote(record, view)
         };
         let members = self.membership.members.iter().filter(is_fit).map(|(_, slot)| &slot.record);
         let candidates = members.map(|record| Candidate {
@@ -173,4 +206,11 @@ impl Node {
     pub(super) fn voter_mark(&self, name: &NodeId) -> Option<&str> {
         self.membership.members.of(name.key())?.record.metadata.value(Metadata::VOTER)
     }
+}
+
+/// Whether the member is able and willing to vote.
+fn may_vote(record: &Record, view: &View) -> bool {
+    record.identity.storage != StorageId::default()
+        && Minor::announced(record.identity.boot) >= view.level()
+        && record.metadata.value(Metadata::VOTER).is_none()
 }

@@ -171,8 +171,9 @@ impl Node {
     /// Leaves gracefully: notifies the other nodes, [waits for acknowledgements](crate::Event::LeaveDone) and stops.
     ///
     /// The node first releases its leases, and the voters, if any, record that it has left. They do not record this for a voter: it
-    /// stays a voter until it is replaced, so that a restart does not cost the cluster a vote. With a [store](crate::store), a
-    /// voter waits until it is replaced or has retired, for at most eight lease lengths more.
+    /// stays a voter until it is replaced, so that a restart does not cost the cluster a vote. With a [store](crate::store) or
+    /// [`auto_voters`](crate::ConfigBuilder::auto_voters), a voter first hands its vote to another member, which takes at most eight
+    /// lease lengths more. If it cannot, it reports [`VoteNotHandedOver`](crate::Event::VoteNotHandedOver).
     ///
     /// # Errors
     ///

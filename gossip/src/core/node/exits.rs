@@ -21,10 +21,12 @@ impl Node {
         peers.chain(others).filter(|(_, reads)| *reads >= Minor::REACHABILITY).map(|(addr, _)| addr)
     }
 
-    /// Handles a notice that did not come in a datagram, such as that about this node's previous process.
+    /// Handles a notice that did not come in a datagram, such as that about this node's previous process. If that was a voter with a
+    /// [store](crate::store), no takeover has to wait a grace period for it.
     pub fn handle_exit(&mut self, now: Now, notice: &ExitNotice) {
         self.advance(now);
         if !self.is_stopped() {
+            self.note_predecessor(&notice.process);
             self.on_exit(notice);
         }
     }

@@ -23,6 +23,7 @@ mod store;
 mod transmit;
 mod view_tree;
 mod views;
+mod voter_leave;
 mod vouchers;
 
 use std::net::SocketAddr;
@@ -34,6 +35,7 @@ use self::observations::LocalObservations;
 use self::reachability::Retries;
 use self::store::StoreState;
 use self::view_tree::ViewTree;
+use self::voter_leave::VoterLeave;
 use super::context::Context;
 use super::quorum::{Durable, Quorum, Start};
 use super::register::Paxos;
@@ -145,6 +147,7 @@ pub struct Node {
     verdicts: Verdicts,
     health: VoterHealth,
     auto_voters: AutoVoters,
+    voter_leave: VoterLeave,
     store: StoreState,
     broadcasts: Broadcasts,
     upgrade: VersionUpgrade,
@@ -198,6 +201,7 @@ impl Node {
             verdicts: Verdicts::default(),
             health: VoterHealth::default(),
             auto_voters: AutoVoters::default(),
+            voter_leave: VoterLeave::default(),
             store: StoreState::default(),
             broadcasts: Broadcasts::default(),
             upgrade: VersionUpgrade::default(),
@@ -355,6 +359,7 @@ impl Node {
             self.choose_voters(&view);
         }
         self.tick_store();
+        self.continue_voter_leave();
     }
 
     fn send_heartbeats(&mut self) {

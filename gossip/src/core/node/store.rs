@@ -1,11 +1,12 @@
-//! A node whose views are decided in an external store: its requests, its seeds, and how a voter leaves.
+//! A node whose views are decided in an external store: its requests, its seeds, and whether it is fit to vote.
 
 use std::time::Duration;
 
-use super::auto_voters::{LEAVING, NO_STORE};
+use super::auto_voters::{LEAVING, NO_STORE, SHORT_GRACE};
 use super::{Node, Setup};
 use crate::core::lifecycle::End;
-use crate::core::quorum::{Situation, StoreEngine, View};
+use crate::core::quorum::{Mismatch, Situation, StoreEngine, View, read_period};
+use crate::core::types::identity::Identity;
 use crate::core::types::metadata::Metadata;
 use crate::core::types::store::{StoreReply, StoreRequest, StoreStatus};
 use crate::core::types::time::Now;
@@ -15,16 +16,12 @@ use crate::error::CommandError;
 /// For how many intervals a node must know of no majority before it turns to the store, and for how many after its start.
 const NO_MAJORITY_INTERVALS: u32 = 10;
 const JOIN_INTERVALS: u32 = 20;
-/// A leaving voter that was not replaced within this many lease lengths retires.
-const REPLACE_LEASES: u32 = 6;
 
 /// This incarnation's part in the store engine.
 #[derive(Debug, Clone, Default)]
 pub(super) struct StoreState {
     /// While no majority of this voter configuration is known: when this node turns to the store.
     lacks_voters_at: Option<(Option<Epoch>, Duration)>,
-    /// While this node is leaving and may still be a voter: when it stops waiting for a successor.
-    retire_at: Option<Duration>,
 }
 
 /// The store engine.
@@ -50,7 +47,7 @@ impl Node {
     }
 
     /// The next request to the store, if any. There is no other until [`handle_store`](Self::handle_store) has its outcome, so
-    /// the driver must fail a request that [takes too long](crate::store::REQUEST_TIMEOUT).
+    /// the driver must fail a request that [takes too long](crate::ConfigBuilder::store_timeout).
     pub fn poll_store(&mut self) -> Option<StoreRequest> {
         let stopped = self.is_stopped();
         self.quorum.store_mut().filter(|_| !stopped)?.poll_request()
@@ -66,12 +63,31 @@ impl Node {
         let (quorum, observations) = self.quorum_and_observations();
         quorum.handle_store(now, &observations, reply);
         self.drain_quorum();
-        match self.quorum.store().and_then(StoreEngine::replaced_by) {
-            Some(cluster_id) => {
-                self.quorum.leave(false);
-                self.lifecycle.stop(&mut self.cx, End::StoreReplaced { cluster_id });
-            }
-            None => self.join_through_record(),
+        let end = match self.quorum.store().and_then(StoreEngine::mismatch) {
+            Some(Mismatch::Replaced(cluster_id)) => End::StoreReplaced { cluster_id },
+            Some(Mismatch::WrongStore(cluster_id)) => End::WrongStore { cluster_id },
+            None => return self.join_through_record(),
+        };
+        self.quorum.leave(false);
+        self.lifecycle.stop(&mut self.cx, end);
+    }
+
+    /// Takes a reading of the wall clock that is too imprecise for [`Now`]. It is good enough for the epoch of a takeover (K4).
+    #[cfg(feature = "tokio")]
+    pub(crate) fn note_wall_clock(&mut self, wall: Option<Duration>, boot: Duration) {
+        if let Some(store) = self.quorum.store_mut() {
+            store.note_wall_clock(wall, boot);
+        }
+    }
+
+    /// Tells the engine that a process has ended, if it was an earlier one of this node (K9).
+    pub(super) fn note_predecessor(&mut self, ended: &Identity) {
+        let own = &self.cx.identity;
+        if ended.id == own.id
+            && ended.storage != own.storage
+            && let Some(store) = self.quorum.store_mut()
+        {
+            store.note_predecessor(ended.storage, self.cx.now.into());
         }
     }
 
@@ -81,7 +97,9 @@ impl Node {
     }
 
     /// Makes this node the only voter, without waiting for the [grace period](crate::ConfigBuilder::store_grace). All leases end.
-    /// [`Event::TakenOver`](crate::Event::TakenOver) follows, unless the voters have changed or the store fails for 30 s.
+    ///
+    /// The node still waits for the longest lease length since the last takeover, because work under a lease can outlive the voters.
+    /// [`Event::TakenOver`](crate::Event::TakenOver) follows then, unless the voters have changed or the store fails for 30 s more.
     ///
     /// **Call this only if you know that a majority of the voters has ended.** If they are merely cut off, they go on vouching for
     /// their holders, and a lease can have two.
@@ -99,7 +117,7 @@ impl Node {
         if !self.is_willing() {
             return Err(CommandError::Unwilling);
         }
-        let (configuration, now) = (self.quorum.view().map(|view| view.electorate.since), self.cx.now.boot);
+        let (configuration, now) = (self.quorum.view().map(|view| view.electorate.since), self.cx.now.into());
         self.quorum.store_mut().into_iter().for_each(|store| store.order_takeover(configuration, now));
         self.run_quorum();
         Ok(())
@@ -110,8 +128,10 @@ impl Node {
         let (Some(store), own) = (self.quorum.store(), self.record().addr) else { return };
         let addrs: Vec<_> =
             store.addrs().filter(|addr| *addr != own && !addr.ip().is_unspecified()).collect();
-        let is_new = |addr| !self.seeds.has(addr) && !self.detection.trusted().any(|peer| peer.addr == addr);
-        let new: Vec<_> = addrs.iter().copied().filter(|&addr| is_new(addr)).collect();
+        // The backoff of the seeds would keep a node out for long after a firewall has been fixed.
+        let is_due = |addr| store.lacks_voters() || !self.seeds.has(addr);
+        let is_heard = |addr| self.detection.trusted().any(|peer| peer.addr == addr);
+        let new: Vec<_> = addrs.iter().copied().filter(|&addr| is_due(addr) && !is_heard(addr)).collect();
         self.seeds.replace_stored(addrs);
         new.into_iter().for_each(|addr| self.membership.request_join(&mut self.cx, addr));
         let Some(view) = self.quorum.view() else { return };
@@ -130,12 +150,11 @@ impl Node {
             }
             self.update_voter_mark();
             self.update_situation();
-            self.continue_leave();
         }
     }
 
     /// Tells the engine whether this node is willing to vote, and whether it lacks a majority of willing voters (K3).
-    fn update_situation(&mut self) {
+    pub(super) fn update_situation(&mut self) {
         let (now, interval) = (self.cx.now.boot, self.cx.config.interval);
         // However large the cluster is, the nodes that lack voters together read only a few times in an interval.
         let jitter = interval / 2 * self.membership.members.len() as u32;
@@ -173,12 +192,18 @@ impl Node {
     }
 
     /// Publishes whether this node should be replaced as a voter (K6). A value that the user has set stays, except during a leave.
-    fn update_voter_mark(&mut self) {
+    pub(super) fn update_voter_mark(&mut self) {
         let unconfirmed = self.quorum.store().is_some_and(|store| store.is_unconfirmed(self.cx.now.boot));
+        // Between two reads, such a node could give no voucher that ends within its grace period (K2).
+        let grace = self.cx.config.store_grace;
+        let is_too_short = |view: &View| view.vouch_for.get() + 2 * read_period(grace) > grace;
+        let is_unfit =
+            self.quorum.store().is_some() && self.quorum.view().is_some_and(|view| is_too_short(view));
         let current = self.record().metadata.value(Metadata::VOTER);
         let wanted = match current {
             _ if self.is_leaving() && self.is_voter() => Some(LEAVING),
-            None | Some(NO_STORE) => (unconfirmed && self.is_voter()).then_some(NO_STORE),
+            None | Some(NO_STORE | SHORT_GRACE) if unconfirmed && self.is_voter() => Some(NO_STORE),
+            None | Some(NO_STORE | SHORT_GRACE) => is_unfit.then_some(SHORT_GRACE),
             Some(_) => return,
         };
         if wanted != current {
@@ -191,46 +216,6 @@ impl Node {
             if changed {
                 self.membership.rewrite(&mut self.cx, |record| record.metadata = metadata);
             }
-        }
-    }
-
-    /// Begins the graceful leave of a voter, which stays until it is replaced or has retired (K5). Returns false if this node has
-    /// no store or no vote.
-    pub(super) fn begin_voter_leave(&mut self) -> bool {
-        let Some(view) = self.quorum.view().filter(|_| self.quorum.store().is_some() && self.is_voter())
-        else {
-            return false;
-        };
-        let (length, now) = (view.vouch_for.get(), self.cx.now.boot);
-        self.store.retire_at = Some(now + REPLACE_LEASES * length);
-        self.lifecycle.depart(now + (REPLACE_LEASES + 2) * length + self.cx.config.leave_timeout);
-        self.update_voter_mark();
-        self.update_situation();
-        true
-    }
-
-    /// Whether this node is leaving, but must first be replaced or retire.
-    pub(super) fn awaits_successor(&self) -> bool {
-        self.store.retire_at.is_some()
-    }
-
-    fn continue_leave(&mut self) {
-        // A node that began to leave without a vote may have been chosen just before.
-        if !self.lifecycle.is_departing() || !(self.awaits_successor() || self.begin_voter_leave()) {
-            return;
-        }
-        let (Some(retire_at), Some(view)) = (self.store.retire_at, self.quorum.view()) else { return };
-        if !self.is_voter() {
-            self.store.retire_at = None;
-            self.lifecycle.depart(self.cx.now.boot + self.cx.config.leave_timeout);
-            self.quorum.leave(true);
-            self.drain_quorum();
-        } else if self.quorum.has_retired() {
-            self.start_leave();
-        } else if self.cx.now.boot >= retire_at
-            || self.candidates(view).iter().all(|c| *c.name == self.cx.identity.id)
-        {
-            self.quorum.retire();
         }
     }
 }

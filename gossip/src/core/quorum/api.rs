@@ -59,7 +59,7 @@ impl<R: Register> Quorum<R> {
     /// Handles the epoch that a neighbour has stored, and fetches the views that this node lacks.
     pub fn handle_epoch(&mut self, from: Recipient, epoch: Option<Epoch>) {
         self.bootstrap.note_epoch(epoch);
-        if epoch > self.cx.hard_state.newest_epoch() {
+        if epoch > self.cx.hard_state.newest_epoch() && epoch.is_some_and(|epoch| self.cx.may_follow(epoch)) {
             self.catchup.fetch(&mut self.cx, from);
         }
     }

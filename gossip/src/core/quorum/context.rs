@@ -13,7 +13,7 @@ use crate::core::context::rng::Rng;
 use crate::core::events::event::Event;
 use crate::core::types::identity::Identity;
 use crate::core::types::time::Now;
-use crate::core::view::View;
+use crate::core::view::{Epoch, View};
 
 #[derive(Debug, Clone)]
 pub(super) struct Context {
@@ -38,6 +38,8 @@ pub(super) struct Context {
     pub(super) outdated: bool,
     /// Whether this node's cluster has turned out to duplicate another (I5). The node then neither votes nor vouches.
     pub(super) duplicate: bool,
+    /// Whether this node decides views in a store.
+    pub(super) has_store: bool,
 }
 
 impl Context {
@@ -60,6 +62,16 @@ impl Context {
     /// The stored view, if this node votes under it and knows of no later one.
     pub(super) fn deciding(&self) -> Option<&Arc<View>> {
         self.voting().filter(|view| self.hard_state.newest_epoch() == Some(view.epoch))
+    }
+
+    /// Whether this node may adopt a view of this epoch. A cluster of voters with disks has no takeover, so such a view is from a
+    /// misconfigured node: one of 0.3.0, or one that has started before the bootstrap (K8).
+    pub(super) fn may_follow(&self, epoch: Epoch) -> bool {
+        let is_embedded = match self.newest_view() {
+            Some(own) => !own.epoch.is_from_store(),
+            None => !self.settings.founders.is_empty(),
+        };
+        self.has_store || !is_embedded || !epoch.is_from_store()
     }
 
     /// Reports an event without waiting for a write.

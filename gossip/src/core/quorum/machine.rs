@@ -82,6 +82,7 @@ impl<R: Register> Quorum<R> {
             rng: Rng::new(rng_seed),
             exits: Exits::default(),
             duplicate: false,
+            has_store: false,
             round_trip: Duration::ZERO,
             refused: 0,
             identity,
@@ -235,6 +236,11 @@ impl<R: Register> Quorum<R> {
         let evidence = Evidence { seen, vouchers: &self.vouchers };
         match envelope.message {
             Message::Founding { .. } | Message::Register { .. } if self.store.is_some() => cx.refused += 1,
+            Message::Decided { epoch, .. } | Message::Snapshot { epoch, .. } if !cx.may_follow(epoch) => {
+                cx.refused += 1;
+            }
+            // Otherwise nodes that stop and start again could pass a dead cluster's view among themselves for ever (K8).
+            Message::Fetch { .. } if self.store.as_ref().is_some_and(|store| store.lacks_own_cluster()) => {}
             Message::Founding { ref founders, complete } => {
                 let before = cx.view().cloned();
                 self.bootstrap.on_announcement(cx, sender, from, founders, complete);

@@ -64,5 +64,5 @@ pub use output::{Output, Outputs};
 pub use register::{Desk, Desk as RegisterContext, Register};
 pub(crate) use settings::LeaseConstraints;
 pub use settings::{Settings, lease_of};
-pub(crate) use store::{Situation, StoreEngine, record};
+pub(crate) use store::{Mismatch, Situation, StoreEngine, read_period, record};
 pub use vouchers::{given::Vouching, received::Vouched};

@@ -14,6 +14,7 @@ impl<R: Register> Quorum<R> {
     /// Decides views in a store from now on. The hard state then lives in memory, and ends with the process, as its vote does.
     pub(crate) fn use_store(&mut self, mut engine: Box<StoreEngine>) {
         self.cx.hard_state = Journal::new(self.cx.hard_state.stored().clone(), false);
+        self.cx.has_store = true;
         engine.read_again();
         engine.run(&mut self.cx, false);
         self.store = Some(engine);

@@ -17,8 +17,9 @@ impl Metadata {
     /// A node that has this key, with any value, is not [chosen](crate::ConfigBuilder::auto_voters) as a voter, and is replaced
     /// if it is one.
     ///
-    /// Set it to `no` for a node that must never vote. A node with a [store](crate::store) sets it itself: to `leaving` during a
-    /// graceful leave, and to `no-store` while it is a voter that has long been unable to use the store.
+    /// Set it to `no` for a node that must never vote. An automatically chosen voter sets it to `leaving` during a graceful leave. A
+    /// node with a [store](crate::store) also sets it to `no-store` while it is a voter that has long been unable to use the store, and
+    /// to `short-grace` while its grace period is too short for the cluster's lease length.
     pub const VOTER: &str = "gossip.voter";
     /// The key of a node's weight, a decimal `u32`.
     pub const WEIGHT: &str = "gossip.weight";

@@ -102,8 +102,16 @@ pub struct StoreStatus {
     pub voter: bool,
     /// How long this voter can still give vouchers if it does not reach the store. `None` if it is no voter, or has no limit.
     pub vouches_for: Option<Duration>,
-    /// The takeover that the record announced when this node last read it.
+    /// The takeover that the record announced when this node last read it, or that an operator has ordered here.
     pub takeover: Option<PendingTakeover>,
+    /// Whether the record names voters, and this node has heard no majority of them for some time. They have crashed, or UDP does
+    /// not pass between them and this node.
+    pub voters_unheard: bool,
+    /// Whether the store shows that no majority of the voters runs: a pending takeover has stood for so long that they would have
+    /// cancelled it, or this node's previous process has ended and was needed for that majority. A node that only waits for the
+    /// takeover can then serve requests, although it is not ready. Never true after voters have cancelled a takeover, because this
+    /// node may be the one that is cut off.
+    pub voters_lost: bool,
     /// The size of the record in bytes, when this node last read or wrote it.
     pub record_len: usize,
     /// The totals of this process.

@@ -17,6 +17,15 @@ impl Epoch {
     /// The largest epoch that a node accepts.
     pub const MAX: Self = Self(1 << 48);
 
+    /// The lowest epoch that a takeover gives a view. It is the Unix time in milliseconds in 2004, so a wall clock gives more.
+    /// Voters with disks count from zero, and would need 35 years at a thousand decisions a second to reach it.
+    pub(crate) const TAKEOVER_MIN: Self = Self(1 << 40);
+
+    /// Whether a view of this epoch was decided in a store, and not by voters with disks.
+    pub(crate) fn is_from_store(self) -> bool {
+        self >= Self::TAKEOVER_MIN
+    }
+
     /// This epoch as a number.
     pub const fn get(self) -> u64 {
         self.0

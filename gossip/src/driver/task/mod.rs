@@ -181,6 +181,7 @@ impl Task {
                 self.core.handle_written(self.clocks.now(), ok);
             }
             if let Wake::Store(reply) = wake {
+                self.core.note_wall_clock(self.clocks.wall(), self.clocks.boot());
                 self.core.handle_store(self.clocks.now(), reply);
             } else if let Some(reason) = self.run_commands(wake) {
                 return reason;

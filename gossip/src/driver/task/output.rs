@@ -66,6 +66,7 @@ impl Task {
             Some(End::Superseded { incarnation }) => return Some(StopReason::Superseded { incarnation }),
             Some(End::Left { acknowledged, told }) => return Some(StopReason::Left { acknowledged, told }),
             Some(End::StoreReplaced { cluster_id }) => return Some(StopReason::StoreReplaced { cluster_id }),
+            Some(End::WrongStore { cluster_id }) => return Some(StopReason::WrongStore { cluster_id }),
             None => {}
         }
         match (self.on_eviction, self.core.over()?) {

@@ -130,6 +130,9 @@ impl Report {
                 Self::TakeoverCancelled { node: by.clone(), message: event.to_string() }
             }
             Event::TakenOver { epoch } => Self::TakenOver { epoch: *epoch },
+            Event::VoteNotHandedOver { has_store } => {
+                Self::VoteNotHandedOver { has_store: *has_store, message: event.to_string() }
+            }
             Event::HistoryAwaited => Self::HistoryAwaited { message: event.to_string() },
             Event::Outdated { id, reads } => {
                 Self::Outdated { node: id.clone(), reads: reads.get(), message: event.to_string() }

@@ -359,6 +359,14 @@ pub enum Report {
         /// The epoch of the new view.
         epoch: Epoch,
     },
+    /// The node is leaving as an automatically chosen voter, and no other member has taken its vote.
+    #[non_exhaustive]
+    VoteNotHandedOver {
+        /// Whether the node has a store, in which it retires its vote instead.
+        has_store: bool,
+        /// The same in words, and what to do.
+        message: String,
+    },
     /// A member runs a release that is too old for the cluster version.
     #[non_exhaustive]
     Outdated {

@@ -114,6 +114,9 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
             write!(f, "the voters have cancelled the takeover that {} announced", Name(by))
         }
         Event::TakenOver { epoch } => write!(f, "this node has taken over as the only voter (view {epoch})"),
+        Event::VoteNotHandedOver { .. } => {
+            f.write_str("this voter leaves, and no other member has taken its vote")
+        }
         Event::HistoryAwaited => f.write_str("this cluster has voters, but no node has sent its view"),
         Event::Outdated { id, .. } => {
             write!(f, "{} runs a release that is too old for the cluster version", Name(id))
@@ -164,6 +167,12 @@ fn advice(event: &Event) -> Option<&'static str> {
         Event::TakeoverPending { wait: None, .. } => {
             "make sure that the voters have ended, and force a takeover"
         }
+        Event::TakeoverPending { record_lost: false, .. } => {
+            "if the voters are running, a firewall or a NetworkPolicy blocks UDP between them and that node"
+        }
+        Event::VoteNotHandedOver { has_store: false } => {
+            "keep its data directory until it runs again or the voters have changed, and stop no other voter meanwhile"
+        }
         Event::TakeoverCancelled { .. } => {
             "if this repeats, check that UDP passes between that node and the voters"
         }
@@ -213,6 +222,8 @@ pub(crate) fn log_problem(event: &Event) {
             warn!(?by, ?wait, record_lost, advice, "gossip.takeover_pending");
         }
         Event::TakeoverCancelled { by } => warn!(?by, advice, "gossip.takeover_cancelled"),
+        Event::VoteNotHandedOver { has_store: false } => warn!(advice, "gossip.vote_not_handed_over"),
+        Event::VoteNotHandedOver { has_store: true } => tracing::info!("gossip.vote_not_handed_over"),
         Event::HistoryAwaited => warn!(advice, "gossip.history_awaited"),
         Event::Outdated { id, reads } => warn!(?id, reads = reads.get(), advice, "gossip.outdated"),
         Event::VotersAwaited { names } => warn!(?names, advice, "gossip.voters_awaited"),

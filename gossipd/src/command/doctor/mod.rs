@@ -25,7 +25,7 @@ pub(crate) async fn run(shell: &Shell) -> Result<ExitCode, Failure> {
     findings.push(sends::check(&state));
     findings.extend(cluster::check(&state));
     if let Some(store) = &state.store {
-        findings.extend(store::check(store, state.view.as_ref().map_or(0, |view| view.voters.len())));
+        findings.extend(store::check(store, state.members, state.view.as_ref().map(|view| view.lease)));
     }
     findings.sort_by_key(|finding| finding.state);
     if shell.json {

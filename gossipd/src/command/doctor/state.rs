@@ -2,7 +2,7 @@
 
 use gossip::report::Report;
 
-use crate::answer::{EventRecord, Own, Store};
+use crate::answer::{EventRecord, Members, Own, Store};
 use crate::client::{Answer, Client};
 use crate::failure::Failure;
 use crate::settings::Settings;
@@ -12,6 +12,8 @@ use crate::settings::Settings;
 pub(super) struct AgentState {
     pub(super) own: Own,
     pub(super) settings: Settings,
+    /// How many members there are, including this one.
+    pub(super) members: usize,
     /// All events that the agent still has, the oldest first.
     pub(super) events: Vec<EventRecord>,
     pub(super) counters: gossip::report::Counters,
@@ -29,6 +31,7 @@ impl AgentState {
         Ok(Self {
             own: agent.get("/v1/self").await?.parse()?,
             settings: agent.get("/v1/settings").await?.parse()?,
+            members: agent.get("/v1/members").await?.parse::<Members>()?.members.len(),
             events: events.filter_map(|line| serde_json::from_slice(line).ok()).collect(),
             counters: agent.get("/v1/counters").await?.parse()?,
             votes: if_any(agent.get("/v1/votes").await)?,

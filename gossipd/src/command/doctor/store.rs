@@ -7,9 +7,17 @@ const CHECK: &str = "store";
 /// The longest grace period, in seconds, that suits a cluster with one voter.
 const GRACE_FOR_ONE_VOTER: f64 = 15.0;
 
-/// `voters` is their number, or 0 before there are any.
-pub(super) fn check(store: &Store, voters: usize) -> Vec<Finding> {
+/// The grace period must be ten lease lengths.
+const LEASE_FOR_ONE_VOTER: f64 = GRACE_FOR_ONE_VOTER / 10.0;
+
+/// `members` is their number, including this one. `lease` is the lease length in seconds, if there is a view.
+pub(super) fn check(store: &Store, members: usize, lease: Option<f64>) -> Vec<Finding> {
     let mut findings = vec![requests(store)];
+    if store.voters_unheard {
+        let message = "this member hears no majority of the voters in the store: unless they have crashed, a firewall or a NetworkPolicy \
+                       blocks UDP between them and this member";
+        findings.push(Finding::wrong(CHECK, message));
+    }
     findings.extend(store.takeover.as_ref().map(|takeover| Finding::wrong(CHECK, takeover.describe())));
     if store.claims_removed > 0 {
         let message = format!(
@@ -18,8 +26,17 @@ pub(super) fn check(store: &Store, voters: usize) -> Vec<Finding> {
         );
         findings.push(Finding::note(CHECK, message));
     }
-    if voters == 1 && store.grace.is_none_or(|grace| grace > GRACE_FOR_ONE_VOTER) {
-        let message = "a crash of the only voter stops all leases for the grace period: with fewer than three members, use --store-grace 15s";
+    if let Some(lease) = lease.filter(|_| members < 3)
+        && store.grace.is_none_or(|grace| grace > GRACE_FOR_ONE_VOTER)
+    {
+        let shorter = if lease > LEASE_FOR_ONE_VOTER {
+            ", after `gossipd lease length 1s` and with --lease-length 1s"
+        } else {
+            ""
+        };
+        let message = format!(
+            "the loss of the only voter stops all leases for the grace period: with fewer than three members, use --store-grace 15s{shorter}"
+        );
         findings.push(Finding::note(CHECK, message));
     }
     findings
@@ -50,14 +67,16 @@ mod tests {
     fn each_risk_has_its_finding() {
         let healthy = Store { last_success: Some(1.0), grace: Some(60.0), voter: true, ..Store::default() };
         let failing = Store { error: Some("refused".to_owned()), vouches_for: Some(41.7), ..healthy.clone() };
-        for (store, voters, state, part) in [
+        for (store, members, state, part) in [
             (&healthy, 3, State::Good, "answered 1 s ago"),
             (&healthy, 1, State::Note, "--store-grace 15s"),
+            (&healthy, 2, State::Note, "--store-grace 15s"),
+            (&Store { voters_unheard: true, ..healthy.clone() }, 3, State::Wrong, "blocks UDP"),
             (&Store { grace: Some(15.0), ..healthy.clone() }, 1, State::Good, "answered"),
             (&Store { claims_removed: 2, ..healthy.clone() }, 3, State::Note, "cancelled 2 takeovers"),
             (&failing, 3, State::Wrong, "refused. This voter stops renewing leases in 42 s"),
         ] {
-            let findings = check(store, voters);
+            let findings = check(store, members, Some(1.0));
             let worst = findings.iter().min_by_key(|finding| finding.state).expect("a finding");
             assert!(worst.state == state && worst.message.contains(part), "{findings:?}");
         }

@@ -185,3 +185,24 @@ async fn signals_reach_the_command_unless_they_were_ignored_from_the_start() {
     drop(holder);
     assert!(!never.exists());
 }
+
+#[tokio::test]
+async fn with_again_a_command_returns_after_a_loss_but_not_after_its_own_end_or_a_signal() {
+    let mut agent = Agent::start().await;
+    let own_end = run(&mut agent.lease(&["hold", "db", "--again", "--", "sh", "-c", "exit 124"]));
+    assert_eq!(status(&own_end), 124);
+
+    let file = agent.dir.path().join("tokens");
+    let script = r#"trap "" TERM; echo "$GOSSIP_TOKEN" >> "$0"; exec sleep 600"#;
+    let mut hold =
+        Process::start(agent.lease(&["hold", "db", "--again", "--", "sh", "-c", script]).arg(&file));
+    let runs = async |count| {
+        soon("the next run", async || (said(&file).await.lines().count() == count).then_some(())).await;
+    };
+    runs(1).await;
+    agent.restart().await;
+    runs(2).await;
+    signal(hold.pid(), Signal::TERM);
+    agent.restart().await;
+    assert_eq!(hold.end().await, Some(124));
+}

@@ -5,21 +5,22 @@
 mod invariants;
 pub mod store;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use gossip::store::{INITIAL_RECORD, REQUEST_TIMEOUT, Record, StoreReply, StoreRequest};
+use gossip::store::{INITIAL_RECORD, Record, StoreReply, StoreRequest};
+use gossip::wire::ExitNotice;
 use gossip::{BootId, Config, Event, LeaseName, LeaseState};
 
 use self::invariants::Invariants;
-use self::store::{Access, Store, failure};
+use self::store::{Access, Content, Store, failure};
 use crate::world::{Next, Step, World};
 use crate::{MS, Nanos, SECOND};
 
 /// A request or a reply on its way. The boot id identifies the process that made the request.
 #[derive(Debug, Clone)]
 enum Transit {
-    /// With whether its reply will be delivered.
-    Request(usize, BootId, StoreRequest, bool),
+    /// With the delay of its reply, if that will be delivered.
+    Request(usize, BootId, StoreRequest, Option<Nanos>),
     Reply(usize, BootId, StoreReply),
 }
 
@@ -27,6 +28,12 @@ enum Transit {
 pub struct Pods {
     pub world: World,
     pub store: Store,
+    /// Another store, or another key, and the hosts that use it by mistake.
+    pub wrong_store: Content,
+    pub misconfigured: BTreeSet<usize>,
+    /// A mutant: the wrong store answers a first read with the right store's record. The process then believes that it has seen its
+    /// cluster there, as if it had no rule K8.
+    pub wrong_store_shows_cluster: bool,
     /// The hosts whose access differs from the store's.
     pub access: BTreeMap<usize, Access>,
     /// The pending requests of the hosts whose access is scripted.
@@ -43,6 +50,8 @@ pub struct Pods {
     /// The first violation of an invariant.
     pub violation: Option<String>,
     invariants: Invariants,
+    /// The `store_timeout` of each host's process.
+    timeouts: Vec<Nanos>,
     in_transit: BTreeMap<usize, Transit>,
     marks: usize,
 }
@@ -59,6 +68,9 @@ impl Pods {
         Self {
             world,
             store,
+            wrong_store: Content::default(),
+            misconfigured: BTreeSet::new(),
+            wrong_store_shows_cluster: false,
             access: BTreeMap::new(),
             scripted: BTreeMap::new(),
             tampers_reads: None,
@@ -69,6 +81,7 @@ impl Pods {
             takeovers: 0,
             violation: None,
             invariants: Invariants::default(),
+            timeouts: vec![0; hosts],
             in_transit: BTreeMap::new(),
             marks: 0,
         }
@@ -84,7 +97,39 @@ impl Pods {
     pub fn start_with_same_id(&mut self, host: usize) {
         self.world.hosts[host].node = None;
         self.scripted.remove(&host);
+        let config = self.world.own_configs.get(&host).unwrap_or(&self.world.config);
+        self.timeouts[host] = config.store_timeout().as_nanos() as Nanos;
         self.world.start(host, self.world.hosts[host].wall(self.world.now) / MS);
+        self.drain(host);
+    }
+
+    /// Makes a running node join through the other hosts, as if it had them as seeds.
+    pub fn give_seeds(&mut self, host: usize) {
+        let (seeds, now) = (
+            self.world.hosts.iter().map(|host| host.addr).collect(),
+            self.world.hosts[host].now(self.world.now),
+        );
+        self.world.hosts[host].node.as_mut().expect("it runs").set_seeds(now, seeds);
+        self.drain(host);
+    }
+
+    /// Kills a pod's agent. A command goes on under its lease for as long as it was promised. Returns what the exit file proves.
+    pub fn kill_agent(&mut self, host: usize) -> Option<ExitNotice> {
+        let node = self.world.hosts[host].node.as_ref().filter(|node| !node.is_stopped())?;
+        let holds = node.quorum().holds(&self.lease).is_some();
+        if holds && node.quorum().view().is_some_and(|view| self.invariants.is_own_cluster(view.genesis)) {
+            self.invariants.note_command(host, node.quorum().lease_until());
+        }
+        let notice = ExitNotice::new(node.identity().clone(), !holds);
+        self.world.crash(host);
+        Some(notice)
+    }
+
+    /// Starts a new process that finds the exit file of the previous one.
+    pub fn start_after(&mut self, host: usize, notice: &ExitNotice) {
+        self.start(host);
+        let now = self.world.hosts[host].now(self.world.now);
+        self.world.hosts[host].node.as_mut().expect("it has just started").handle_exit(now, notice);
         self.drain(host);
     }
 
@@ -108,7 +153,7 @@ impl Pods {
     }
 
     pub fn holder(&self) -> Option<usize> {
-        invariants::holders(&self.world, &self.lease).first().copied()
+        self.invariants.holders(&self.world, &self.lease).first().copied()
     }
 
     /// The running hosts that are voters in the store's view. Empty in a joint configuration.
@@ -147,7 +192,7 @@ impl Pods {
     fn after(&mut self, host: usize, events: Vec<Event>) {
         let mut wants = false;
         for event in events {
-            let checked = self.invariants.on_event(&self.world, &event);
+            let checked = self.invariants.on_event(&self.world, host, &event);
             self.note(checked);
             match event {
                 Event::Started { .. } => wants = true,
@@ -177,7 +222,7 @@ impl Pods {
     }
 
     fn send(&mut self, host: usize, boot: BootId, request: StoreRequest) {
-        let (timeout, delay) = (REQUEST_TIMEOUT.as_nanos() as Nanos, self.delay());
+        let (timeout, delay) = (self.timeouts[host], self.delay());
         match (*self.access.get(&host).unwrap_or(&self.store.access), &request) {
             (Access::Scripted, _) => drop(self.scripted.insert(host, request)),
             (Access::Silent, _) => self.schedule(timeout, Transit::Reply(host, boot, failure())),
@@ -186,10 +231,11 @@ impl Pods {
             }
             (Access::Full | Access::ReadOnly, _) => {
                 let late = self.world.rng.chance(self.store.serves_late);
-                let answered = !late && !self.world.rng.chance(self.store.loses_replies);
+                let lost = late || self.world.rng.chance(self.store.loses_replies);
+                let answered = Some(self.delay()).filter(|back| !lost && delay + back < timeout);
                 let delay = if late { timeout + self.world.rng.between(0, 20 * SECOND) } else { delay };
                 self.schedule(delay, Transit::Request(host, boot, request, answered));
-                if !answered {
+                if answered.is_none() {
                     self.schedule(timeout, Transit::Reply(host, boot, failure()));
                 }
             }
@@ -209,8 +255,8 @@ impl Pods {
     fn arrive(&mut self, mark: usize) {
         match self.in_transit.remove(&mark).expect("every mark has its entry") {
             Transit::Request(host, boot, request, answered) => {
-                let (reply, delay) = (self.serve(host, request), self.delay());
-                if answered {
+                let reply = self.serve(host, request);
+                if let Some(delay) = answered {
                     self.schedule(delay, Transit::Reply(host, boot, reply));
                 }
             }
@@ -226,6 +272,9 @@ impl Pods {
 
     /// Lets a request take effect in the store.
     pub fn serve(&mut self, host: usize, request: StoreRequest) -> StoreReply {
+        if self.misconfigured.contains(&host) {
+            return self.serve_wrong_store(request);
+        }
         if request == StoreRequest::Read {
             self.store.reads += 1;
             let mut reply = self.store.content.apply(request);
@@ -245,8 +294,21 @@ impl Pods {
             self.world.say(|| format!("n{host} writes {:?}, {:?}", record.decisions.last(), record.claim));
             if record.claim.is_none() && Some(record.last_takeover) != before {
                 self.takeovers += 1;
-                self.note(Invariants::on_takeover(&self.world));
+                let checked = self.invariants.on_takeover(&self.world, &record);
+                self.note(checked);
             }
+        }
+        reply
+    }
+
+    fn serve_wrong_store(&mut self, request: StoreRequest) -> StoreReply {
+        if request == StoreRequest::Read && std::mem::take(&mut self.wrong_store_shows_cluster) {
+            return self.store.content.apply(request);
+        }
+        let reply = self.wrong_store.apply(request);
+        let cluster_id = |content: &Content| Some(content.record()?.view?.genesis);
+        if cluster_id(&self.wrong_store).is_some_and(|id| self.invariants.is_own_cluster(id)) {
+            self.note(Err("the cluster id is in the wrong store".to_owned()));
         }
         reply
     }

@@ -10,7 +10,8 @@ use crate::Nanos;
 impl World {
     pub fn start(&mut self, index: usize, incarnation: u64) {
         let seeds = self.seeds();
-        self.hosts[index].start(self.now, &self.config, seeds, incarnation, &mut self.rng);
+        let config = self.own_configs.get(&index).unwrap_or(&self.config);
+        self.hosts[index].start(self.now, config, seeds, incarnation, &mut self.rng);
         self.give_key(index);
         self.disturbed = self.now;
         self.say(|| format!("n{index} starts in incarnation {incarnation}"));

@@ -1,11 +1,13 @@
-//! The engine that decides views by compare-and-swap on one record in an external store (rules K1 to K6 of
+//! The engine that decides views by compare-and-swap on one record in an external store (the rules of
 //! `docs/store-protocol.md`).
 //!
 //! The engine keeps the latest record that it has seen. Whenever no request is in progress, it derives from that record what to
 //! write next, if anything. It remembers no proposal, so a conflict or a lost reply only causes a read.
 
 mod client;
+mod cluster_check;
 mod confirmation;
+mod ended_voters;
 #[cfg(test)]
 mod model;
 pub(crate) mod record;
@@ -16,23 +18,25 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use self::client::{Client, Observed};
+use self::cluster_check::ClusterCheck;
+pub(crate) use self::cluster_check::Mismatch;
 use self::confirmation::Confirmation;
+use self::ended_voters::EndedVoters;
 use self::record::{Claim, Record, Registration};
-use self::takeover::{ClaimWatch, finite};
+pub(crate) use self::takeover::read_period;
+use self::takeover::{ClaimWatch, READ_PERIOD_MAX, finite};
 use super::context::Context;
 use super::message::{Message, Recipient};
 use crate::core::events::event::Event;
 use crate::core::types::identity::{NodeId, StorageId};
-use crate::core::types::store::{StoreReply, StoreRequest, StoreStatus, Version};
+use crate::core::types::store::{
+    PendingTakeover, StoreError, StoreReply, StoreRequest, StoreStatus, Version,
+};
 use crate::core::types::time::Moment;
-use crate::core::view::{Delta, Epoch, GenesisId, View};
+use crate::core::view::{Delta, Epoch, View};
 
-/// Voters read ten times in a grace period, and at least this often.
-const READ_PERIOD_MAX: Duration = Duration::from_secs(6);
 /// A voter that was not confirmed for half a grace period, or for this long, asks to be replaced.
 const UNCONFIRMED_MAX: Duration = Duration::from_secs(30);
-/// An operator's order to take over expires after this time, so that it cannot take effect unexpectedly.
-const ORDER_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The state of one process. It continues across incarnations.
 #[derive(Debug, Clone)]
@@ -50,10 +54,12 @@ pub(crate) struct StoreEngine {
     claim: ClaimWatch,
     /// The voter that waits for this candidate to register.
     enlisted_by: Option<Recipient>,
-    /// An operator's order to take over: the voter configuration that it is about, and when it expires.
-    order: Option<(Option<Epoch>, Duration)>,
-    /// The cluster id in the record, if it is not this node's.
-    replaced_by: Option<GenesisId>,
+    ended: EndedVoters,
+    cluster_check: ClusterCheck,
+    /// Once this is set, the engine does nothing more.
+    mismatch: Option<Mismatch>,
+    /// The latest reading of the wall clock, and of the `boot` clock at that time. Any single reading may lack the wall clock.
+    wall: Option<(Duration, Duration)>,
 }
 
 /// What the surrounding node knows and the engine needs.
@@ -94,8 +100,10 @@ impl StoreEngine {
             confirmation: Confirmation::default(),
             claim: ClaimWatch::default(),
             enlisted_by: None,
-            order: None,
-            replaced_by: None,
+            ended: EndedVoters::default(),
+            cluster_check: ClusterCheck::default(),
+            mismatch: None,
+            wall: None,
         }
     }
 
@@ -114,13 +122,22 @@ impl StoreEngine {
         (self.current, self.read_due) = (None, Duration::ZERO);
     }
 
-    pub(crate) fn order_takeover(&mut self, configuration: Option<Epoch>, now: Duration) {
-        self.order = Some((configuration, now + ORDER_TIMEOUT));
+    pub(crate) fn order_takeover(&mut self, configuration: Option<Epoch>, now: Moment) {
+        self.ended.order_takeover(configuration, now);
         self.read_again();
     }
 
     pub(crate) fn cancel_order(&mut self) {
-        self.order = None;
+        self.ended.cancel_order();
+    }
+
+    /// This node's previous process had this storage id, and has ended by `now`.
+    pub(crate) fn note_predecessor(&mut self, storage: StorageId, now: Moment) {
+        self.ended.note_predecessor(storage, now);
+    }
+
+    pub(crate) fn note_wall_clock(&mut self, wall: Option<Duration>, boot: Duration) {
+        self.wall = wall.map(|wall| (wall, boot)).or(self.wall);
     }
 
     pub(super) fn retire(&mut self, last_voucher: Moment) {
@@ -163,18 +180,22 @@ impl StoreEngine {
         let Observed { found, sent, view, written } = observed?;
         let (version, record) = found.unzip();
         let theirs = record.as_ref().and_then(|record| record.view.as_deref());
-        if let Some(other) =
-            theirs.filter(|theirs| cx.view().is_some_and(|own| own.genesis != theirs.genesis))
-        {
-            self.replaced_by = Some(other.genesis);
+        let own = cx.view().map(|view| &**view);
+        if let Err(mismatch) = self.cluster_check.observe(own, theirs, sent.boot, self.grace) {
+            self.mismatch = Some(mismatch);
             return None;
+        }
+        if own.is_none() && theirs.is_some() {
+            // This node has only now learnt where the voters are. With a slow store it would claim before it has tried them.
+            self.set_situation(Situation { lacks_voters: false, ..self.situation });
         }
         let lost = record.as_ref().is_none_or(|record| !fits(record, view.as_deref()));
         let epoch = theirs.map(|view| view.epoch).max(view.map(|view| view.epoch));
         self.current = Some(Current { version, epoch, expires: cx.now.boot + READ_PERIOD_MAX, lost });
-        let period = (self.grace / 10).min(READ_PERIOD_MAX).mul_f64(1.0 - 0.1 * cx.rng.unit());
+        let period = read_period(self.grace).mul_f64(1.0 - 0.1 * cx.rng.unit());
         let jitter = if is_voter(cx) { Duration::ZERO } else { self.situation.jitter.mul_f64(cx.rng.unit()) };
-        self.read_due = sent.boot + period + jitter;
+        // If a request takes longer than the period, reads must still leave a gap in which a voter can propose.
+        self.read_due = (sent.boot + period).max(cx.now.boot + period / 4) + jitter;
 
         let mut record = record.unwrap_or_default();
         if lost {
@@ -184,7 +205,7 @@ impl StoreEngine {
             }
         }
         let before = std::mem::replace(&mut self.record, record);
-        self.claim.observe(cx, self.grace, &before, &self.record);
+        self.claim.observe(cx, self.grace, sent.boot, (&before, &self.record));
         self.count(cx, &before, written);
         (!lost).then(|| Fitting { record: self.record.clone(), sent, written })
     }
@@ -255,12 +276,15 @@ impl StoreEngine {
     /// Makes the request that is due, if any. `decides` says whether this node is a voter that hears a majority of the voters.
     pub(super) fn run(&mut self, cx: &mut Context, decides: bool) {
         let (now, epoch) = (cx.now.boot, cx.view().map(|view| view.epoch));
+        self.note_wall_clock(cx.now.wall, now);
+        let configuration = self.newest_view(cx).map(|view| view.electorate.since);
+        self.ended.review_order(cx, &self.record, configuration);
         self.current.take_if(|current| now >= current.expires || epoch > current.epoch);
         if self.is_busy(now) {
             return;
         }
         self.enlisted_by.take_if(|_| !self.situation.willing);
-        if let Some(Current { version, lost, .. }) = self.current.clone() {
+        if let Some(Current { version, lost, .. }) = self.current.clone().filter(|_| self.may_write(cx)) {
             let next = if lost { Some(self.mark_lost(cx)) } else { self.next_record(cx, decides) };
             if let Some(record) = next {
                 return self.client.swap(cx, version, record);
@@ -284,9 +308,12 @@ impl StoreEngine {
             || self.situation.lacks_voters
             || self.claim.is_pending()
             || self.client.error.is_some()
-            || cx.view().is_none();
+            || cx.view().is_none()
+            || !self.may_write(cx);
         let must_write = self.enlisted_by.is_some()
             || (self.situation.willing && self.claim.has_waited(now))
+            || self.is_order_due(cx)
+            || self.ended.retirement(cx, &self.record).is_some()
             || (self.confirmation.has_retired(now) && !self.has_retired(cx));
         let due = self.read_due.is_zero() || (polls && now.boot >= self.read_due);
         due || (must_write && self.current.is_none())
@@ -321,11 +348,13 @@ impl StoreEngine {
         let own = Registration { addr, grace: self.grace, retired: self.confirmation.has_retired(now) };
         let removes_claim = decides && !record.is_lost() && !record.is_vacant();
         let waited = self.claim.has_waited(now) && !removes_claim;
-        let configuration = self.newest_view(cx).map(|view| view.electorate.since);
-        let ordered = self.order.is_some_and(|(of, until)| of == configuration && now.boot < until);
-        if ordered || (willing && (record.is_vacant() || waited)) {
+        if self.is_order_due(cx) || (willing && (record.is_vacant() || waited)) {
             let view = self.newest_view(cx).cloned();
-            return Some(takeover::take_over(cx, self.cluster.clone(), view.as_deref(), own));
+            let wall = self.wall.map(|(wall, at)| wall + now.boot.saturating_sub(at));
+            return Some(takeover::take_over(cx, self.cluster.clone(), view.as_deref(), own, wall));
+        }
+        if let Some((predecessor, retired)) = self.ended.retirement(cx, record) {
+            return Some(record.with_voter(predecessor, retired));
         }
         let registers =
             (is_voter(cx) || self.enlisted_by.is_some()) && record.voters.get(&storage) != Some(&own);
@@ -340,6 +369,14 @@ impl StoreEngine {
             }
             None => None,
         }
+    }
+
+    fn may_write(&self, cx: &Context) -> bool {
+        self.cluster_check.may_write(cx.view().map(|view| &**view))
+    }
+
+    fn is_order_due(&self, cx: &Context) -> bool {
+        self.ended.order_due(cx, &self.record).is_some_and(|due| due.passed_on_both(cx.now.into()))
     }
 
     fn newest_view<'a>(&'a self, cx: &'a Context) -> Option<&'a Arc<View>> {
@@ -369,12 +406,12 @@ impl StoreEngine {
 /// Queries.
 impl StoreEngine {
     pub(super) fn is_busy(&self, now: Duration) -> bool {
-        !self.client.is_ready(now) || self.replaced_by.is_some()
+        !self.client.is_ready(now) || self.mismatch.is_some()
     }
 
     /// Whether this node may give a voucher that expires then (K2).
     pub(super) fn may_vouch(&self, expiry: Moment) -> bool {
-        self.replaced_by.is_none() && self.confirmation.covers(self.grace, expiry)
+        self.mismatch.is_none() && self.confirmation.covers(self.grace, expiry)
     }
 
     pub(crate) fn is_registered(&self, process: &StorageId) -> bool {
@@ -391,8 +428,18 @@ impl StoreEngine {
         self.confirmation.is_older_than((self.grace / 2).min(UNCONFIRMED_MAX), now)
     }
 
-    pub(crate) fn replaced_by(&self) -> Option<GenesisId> {
-        self.replaced_by
+    pub(crate) fn mismatch(&self) -> Option<Mismatch> {
+        self.mismatch
+    }
+
+    /// Whether a read has shown that the store lacks the cluster which this node has joined (K8).
+    pub(super) fn lacks_own_cluster(&self) -> bool {
+        self.cluster_check.lacking_since().is_some()
+    }
+
+    /// Whether this node has heard no majority of willing voters for some time.
+    pub(crate) fn lacks_voters(&self) -> bool {
+        self.situation.lacks_voters
     }
 
     /// The addresses in the record: those of the registered processes, and that of the node that wrote the claim.
@@ -407,13 +454,43 @@ impl StoreEngine {
         let until = self.confirmation.until(self.grace).map_or(Some(now), |until| finite(until.boot));
         StoreStatus {
             grace: finite(self.grace),
-            error: self.client.error.clone(),
+            error: self.client.error.clone().or_else(|| self.lacks_own_cluster().then(lacks_cluster)),
             last_success: self.client.last_success.map(|at| now.saturating_sub(at)),
             voter: is_voter(cx),
             vouches_for: until.filter(|_| is_voter(cx)).map(|until| until.saturating_sub(now + length)),
-            takeover: self.claim.status(now),
+            takeover: self.pending_takeover(cx, now),
+            voters_lost: self.are_voters_lost(),
+            voters_unheard: self.situation.lacks_voters && !self.record.is_vacant() && !self.record.is_lost(),
             record_len: self.client.record_len,
             counters: self.client.counters,
         }
     }
+
+    /// The takeover that comes first: that of the claim, or the one that an operator has ordered.
+    fn pending_takeover(&self, cx: &Context, now: Duration) -> Option<PendingTakeover> {
+        let ordered = self.ended.order_due(cx, &self.record).map(|due| PendingTakeover {
+            by: cx.identity.id.clone(),
+            remaining: Some(due.boot.saturating_sub(now)),
+            record_lost: self.record.is_lost(),
+        });
+        let takeovers = self.claim.status(now).into_iter().chain(ordered);
+        takeovers.min_by_key(|takeover| takeover.remaining.unwrap_or(Duration::MAX))
+    }
+
+    /// Whether the store shows that no majority of the voters runs, as opposed to one that this node cannot reach.
+    fn are_voters_lost(&self) -> bool {
+        let predecessor = self.ended.predecessor().filter(|_| self.record.view.is_some());
+        let have_ended = predecessor.is_some() && self.record.is_vacant_without(predecessor);
+        // Voters that have written a deleted record again cannot remove its claim.
+        let is_unopposed =
+            self.claim.is_unopposed() && !(self.record.is_lost() && self.record.view.is_some());
+        (have_ended || is_unopposed) && !self.claim.was_removed() && !self.lacks_own_cluster()
+    }
+}
+
+fn lacks_cluster() -> StoreError {
+    StoreError::new(
+        "the store has no record of the cluster that this node has joined, so the node stops unless the voters write one: compare \
+         its store and key with theirs",
+    )
 }

@@ -1,7 +1,8 @@
 //! Explores the real engine under every order of requests, replies, timeouts and clock ticks, within small bounds.
 //!
 //! One process is the only voter, and others have lost contact with it and want to take over. Any request may be served late, and
-//! even after its caller has timed out. The record may be deleted, and the voter may retire. Clocks are exact. A mutant changes
+//! even after its caller has timed out. The record may be deleted, the voter may retire or be killed, and a process may
+//! use the wrong store. Clocks are exact. A mutant changes
 //! what a process is told, so the code under test stays as it is. `GOSSIP_MODEL=full` raises the bounds.
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
@@ -19,6 +20,7 @@ use crate::core::quorum::{Durable, Quorum, Sighting, Start, Subject, Witness};
 use crate::core::types::identity::{Identity, Key, NodeId, StorageId};
 use crate::core::types::store::{StoreError, StoreReply, StoreRequest, Version};
 use crate::core::types::time::{Moment, Now};
+use crate::core::view::View;
 
 /// A tick outlasts every backoff, the time between two reads, and the use of a version.
 const TICK: Duration = Duration::from_secs(7);
@@ -33,6 +35,10 @@ enum Mutant {
     CountsFromReply,
     /// The voter is not shown claims.
     ClaimConfirms,
+    /// The process with the wrong store has been shown the cluster's record once.
+    WrongStoreShowsCluster,
+    /// The successor of a killed voter is told of its end a tick early, so that it does not wait for the vouchers.
+    EndsEarly,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -43,6 +49,10 @@ struct Bounds {
     timeouts: u8,
     deletes: bool,
     retires: bool,
+    /// Whether the voter may be killed, which the last process then knows.
+    kills: bool,
+    /// Whether the last process has another store, which is empty, and has its view from the voter.
+    wrong_store: bool,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -55,6 +65,7 @@ enum Action {
     Late,
     Delete,
     Retire,
+    Kill,
 }
 
 /// Where a request is, and for how many ticks it has been under way.
@@ -71,6 +82,10 @@ struct State {
     processes: Vec<(Quorum, Call)>,
     late: Call,
     record: Option<(Version, Vec<u8>)>,
+    /// The process with another store, and the record there.
+    misconfigured: Option<usize>,
+    wrong_record: Option<(Version, Vec<u8>)>,
+    is_killed: bool,
     writes: u64,
     timeouts: u8,
     /// When the last voucher of each process expires. Each gives one whenever it may.
@@ -110,7 +125,7 @@ impl Witness for Alone {
 
 impl State {
     /// The voter has started the cluster, and the others have read its record.
-    fn new(bounds: Bounds) -> Self {
+    fn new(bounds: Bounds, mutant: Option<Mutant>) -> Self {
         let config = Config::builder("model").lease(LEASE).build().expect("valid");
         let process = |number: u8| {
             let (settings, register) = (config.quorum_settings(), Paxos::new(LEASE));
@@ -137,17 +152,27 @@ impl State {
             processes: (1..=bounds.processes as u8).map(process).collect(),
             late: Call::None,
             record: Some((Version::new("0"), Record::default().encode())),
+            misconfigured: None,
+            wrong_record: None,
+            is_killed: false,
             writes: 0,
             timeouts: 0,
             vouched: vec![Duration::ZERO; bounds.processes],
             takeovers: 0,
             is_violated: false,
         };
+        let misconfigured = bounds.wrong_store.then_some(bounds.processes - 1);
         for at in [VOTER].into_iter().chain(0..bounds.processes) {
+            if Some(at) == misconfigured && mutant != Some(Mutant::WrongStoreShowsCluster) {
+                let view = state.processes[VOTER].0.view().expect("it has taken over").clone();
+                state.processes[at].0.adopt_snapshot(View::clone(&view));
+                state.misconfigured = misconfigured;
+            }
             state.run(at, None);
             state.apply(Action::Serve(at), None);
             state.apply(Action::Reply(at), None);
         }
+        state.misconfigured = misconfigured;
         state
     }
 
@@ -171,6 +196,7 @@ impl State {
         actions.extend(
             (bounds.retires && !self.engine(VOTER).confirmation.is_retiring()).then_some(Action::Retire),
         );
+        actions.extend((bounds.kills && !self.is_killed).then_some(Action::Kill));
         actions
     }
 
@@ -192,8 +218,9 @@ impl State {
             }
             Action::Serve(at) => {
                 if let Call::Sent(request, age) = self.processes[at].1.clone() {
-                    self.processes[at].1 =
-                        Call::Served(self.serve(request, mutant.filter(|_| at == VOTER)), age);
+                    let reply =
+                        self.in_store_of(at, |state| state.serve(request, mutant.filter(|_| at == VOTER)));
+                    self.processes[at].1 = Call::Served(reply, age);
                 }
             }
             Action::Reply(at) => {
@@ -219,7 +246,26 @@ impl State {
             },
             Action::Delete => self.record = None,
             Action::Retire => self.processes[VOTER].0.retire(),
+            Action::Kill => {
+                self.is_killed = true;
+                let early = if mutant == Some(Mutant::EndsEarly) { TICK } else { Duration::ZERO };
+                let (voter, ended) =
+                    (self.processes[VOTER].0.cx.identity.storage, Now::from(self.now - early));
+                let successor = self.processes.last_mut().and_then(|(quorum, _)| quorum.store_mut());
+                successor.expect("it has one").note_predecessor(voter, ended.into());
+            }
         }
+    }
+
+    /// Runs `serve` while `record` is that of the store which this process uses.
+    fn in_store_of(&mut self, at: usize, serve: impl FnOnce(&mut Self) -> StoreReply) -> StoreReply {
+        if self.misconfigured != Some(at) {
+            return serve(self);
+        }
+        std::mem::swap(&mut self.record, &mut self.wrong_record);
+        let reply = serve(self);
+        std::mem::swap(&mut self.record, &mut self.wrong_record);
+        reply
     }
 
     /// The store. `of_voter` is the mutant if the voter has made the request.
@@ -250,10 +296,19 @@ impl State {
 
     /// Lets a process handle a reply or the time, vouch if it may, and make its next request.
     fn run(&mut self, at: usize, reply: Option<StoreReply>) {
+        if at == VOTER && self.is_killed {
+            // A request that is under way can still take effect.
+            if reply.is_some() {
+                self.processes[at].1 = Call::None;
+            }
+            return;
+        }
         let (now, (quorum, call)) = (Now::from(self.now), &mut self.processes[at]);
         // A claim's number then depends on nothing but its writer and the state of the store.
         quorum.cx.rng = Rng::new(at as u64 * 1_000 + self.writes);
-        quorum.store_mut().expect("it has one").claim.end_pause();
+        let engine = quorum.store_mut().expect("it has one");
+        engine.claim.end_pause();
+        engine.set_situation(Situation { lacks_voters: true, ..engine.situation });
         match reply {
             Some(reply) => {
                 *call = Call::None;
@@ -280,7 +335,7 @@ impl State {
             Call::Sent(request, age) => (1, request, age).hash(hasher),
             Call::Served(reply, age) => (2, reply, age).hash(hasher),
         };
-        (&self.record, self.writes, self.timeouts).hash(&mut hasher);
+        (&self.record, &self.wrong_record, self.is_killed, self.writes, self.timeouts).hash(&mut hasher);
         hash_call(&self.late, &mut hasher);
         for (at, (quorum, call)) in self.processes.iter().enumerate() {
             let engine = self.engine(at);
@@ -294,6 +349,12 @@ impl State {
                 .map(|until| until.boot.saturating_sub(self.now))
                 .hash(&mut hasher);
             (engine.confirmation.is_retiring(), engine.confirmation.has_retired(now)).hash(&mut hasher);
+            let waited = |since: Duration| self.now.saturating_sub(since).min(2 * TICK);
+            (
+                engine.cluster_check.lacking_since().map(waited),
+                engine.ended.retirement(&quorum.cx, &engine.record).is_some(),
+            )
+                .hash(&mut hasher);
             engine.claim.status(self.now).map(|claim| claim.remaining).hash(&mut hasher);
         }
         hasher.finish()
@@ -303,7 +364,7 @@ impl State {
 /// Searches breadth first. Returns the shortest way to two processes with unexpired vouchers, if there is one. Each is the
 /// only voter of its view, so they could vouch for two holders.
 fn explore(bounds: Bounds, mutant: Option<Mutant>) -> Option<Vec<Action>> {
-    let start = State::new(bounds);
+    let start = State::new(bounds, mutant);
     let (limit, mut takeovers) = (start.writes + bounds.writes, 0);
     let (mut seen, mut queue) = (HashSet::from([start.key()]), VecDeque::from([(start, Vec::new())]));
     while let Some((state, path)) = queue.pop_front() {
@@ -321,17 +382,25 @@ fn explore(bounds: Bounds, mutant: Option<Mutant>) -> Option<Vec<Action>> {
         }
     }
     println!("{bounds:?}: {} states", seen.len());
-    assert!(takeovers > 1, "the bounds must allow a takeover");
+    assert!(takeovers > 1 || bounds.wrong_store, "the bounds must allow a takeover");
     None
 }
 
-const SMALL: Bounds = Bounds { processes: 2, writes: 3, timeouts: 1, deletes: false, retires: false };
+const SMALL: Bounds = Bounds {
+    processes: 2,
+    writes: 3,
+    timeouts: 1,
+    deletes: false,
+    retires: false,
+    kills: false,
+    wrong_store: false,
+};
+const BRIEF: Bounds = Bounds { writes: 2, timeouts: 0, ..SMALL };
 
 #[test]
 #[ignore = "slow: .ci/run runs it"]
 fn no_voucher_outlasts_a_takeover() {
-    let brief = Bounds { writes: 2, timeouts: 0, ..SMALL };
-    let mut scopes = vec![SMALL, Bounds { deletes: true, ..brief }, Bounds { retires: true, ..brief }];
+    let mut scopes = vec![SMALL, Bounds { deletes: true, ..BRIEF }, Bounds { retires: true, ..BRIEF }];
     if std::env::var("GOSSIP_MODEL").is_ok_and(|form| form == "full") {
         scopes.push(Bounds { writes: 4, ..SMALL });
         scopes.push(Bounds { deletes: true, ..SMALL });
@@ -347,5 +416,17 @@ fn the_model_catches_mutants_of_the_takeover_rule() {
     for mutant in [Mutant::CountsFromReply, Mutant::ClaimConfirms] {
         let path = explore(SMALL, Some(mutant)).unwrap_or_else(|| panic!("{mutant:?} went unnoticed"));
         println!("{mutant:?}: {path:?}");
+    }
+}
+
+#[test]
+fn neither_a_wrong_store_nor_a_killed_voter_gives_two_holders_and_their_mutants_do() {
+    for (bounds, mutant) in [
+        (Bounds { wrong_store: true, ..BRIEF }, Mutant::WrongStoreShowsCluster),
+        (Bounds { kills: true, ..BRIEF }, Mutant::EndsEarly),
+    ] {
+        let path = explore(bounds, None);
+        assert!(path.is_none(), "{bounds:?}: {path:?}");
+        assert!(explore(bounds, Some(mutant)).is_some(), "{mutant:?} went unnoticed");
     }
 }

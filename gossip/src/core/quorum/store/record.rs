@@ -1,6 +1,6 @@
 //! The record that an external store holds, and its encoding.
 
-use std::net::SocketAddr;
+use std::net::{Ipv4Addr, SocketAddr};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::codec::{self, Minor};
 use crate::core::types::identity::{NodeId, StorageId};
-use crate::core::view::{Delta, Epoch, Table, VOTERS_MAX, View, majority};
+use crate::core::view::{Delta, Epoch, Table, VOTERS_MAX, View, VouchFor, majority};
 
 /// The record of a cluster that has never run. It is ASCII text, and the same for all clusters and settings.
 ///
@@ -25,6 +25,9 @@ const DECISIONS_MAX: usize = 8;
 /// The maximum number of registrations: the current voters, the next ones, and as many candidates.
 const REGISTRATIONS_MAX: usize = 3 * VOTERS_MAX;
 
+/// The key of the registration that notes the longest lease length. No process has this storage id.
+const LONGEST_LEASE: StorageId = StorageId([0; 16]);
+
 /// The content of a [`Store`](crate::store::Store). The default is the [initial record](INITIAL_RECORD).
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -37,7 +40,8 @@ pub struct Record {
     pub last_takeover: Epoch,
     /// The decisions that led to the view, oldest first, each with the hash of the view that it followed.
     pub decisions: Vec<(u64, Delta)>,
-    /// The processes that vote or are about to, by storage id.
+    /// The processes that vote or are about to, by storage id. Once the lease length has changed, there is also a retired entry with
+    /// the id zero, whose `grace` is the longest lease length since the last takeover.
     pub voters: Table<StorageId, Registration, REGISTRATIONS_MAX>,
     /// The announcement of a takeover, if there is one.
     pub claim: Option<Claim>,
@@ -140,7 +144,14 @@ impl Record {
 
     /// Whether the voters that may still vouch are no majority (K5).
     pub(super) fn is_vacant(&self) -> bool {
-        let active = |voter: &StorageId| self.voters.get(voter).is_none_or(|voter| !voter.retired);
+        self.is_vacant_without(None)
+    }
+
+    /// Whether the record is vacant once this process has retired too.
+    pub(super) fn is_vacant_without(&self, ended: Option<&StorageId>) -> bool {
+        let active = |voter: &StorageId| {
+            Some(voter) != ended && self.voters.get(voter).is_none_or(|voter| !voter.retired)
+        };
         !self.is_lost() && self.view.as_ref().is_none_or(|view| !majority(&view.electorate.voters, active))
     }
 
@@ -148,6 +159,23 @@ impl Record {
     pub(super) fn longest_grace(&self) -> Duration {
         let active = self.voters.iter().filter(|(_, voter)| !voter.retired);
         active.map(|(_, voter)| voter.grace).max().unwrap_or_default()
+    }
+
+    /// The longest lease length for which a voter may have given a voucher since the last takeover. `None` without a view.
+    pub(super) fn longest_lease(&self) -> Option<Duration> {
+        let current = self.view.as_ref()?.vouch_for.get();
+        Some(match self.voters.get(&LONGEST_LEASE) {
+            // A voter of 0.3.0 may have made further changes since the note.
+            Some(note) => {
+                let listed = self.decisions.iter().filter_map(|(_, delta)| lease_length_of(delta));
+                listed.fold(note.grace.max(current), Duration::max)
+            }
+            // A voter of 0.3.0 has changed the length, and has not noted the earlier one. No voucher outlasts its grace period (K2).
+            None if self.decisions.iter().any(|(_, delta)| lease_length_of(delta).is_some()) => {
+                self.longest_grace().min(VouchFor::MAX).max(current)
+            }
+            None => current,
+        })
     }
 
     /// The decisions that follow `view`. `None` if the record does not go back that far.
@@ -162,7 +190,12 @@ impl Record {
         let view = before.after(&delta).ok()?;
         let mut next = self.clone();
         if view.electorate.since != before.electorate.since {
-            next.voters.retain(|voter, _| view.electorate.vouches(voter));
+            next.voters.retain(|voter, _| *voter == LONGEST_LEASE || view.electorate.vouches(voter));
+        }
+        if lease_length_of(&delta).is_some() {
+            // 0.3.0 reads no further field, but ignores a retired registration.
+            let (addr, grace) = ((Ipv4Addr::UNSPECIFIED, 0).into(), self.longest_lease()?);
+            next = next.with_voter(LONGEST_LEASE, Registration { addr, grace, retired: true });
         }
         next.decisions.drain(..(self.decisions.len() + 1).saturating_sub(DECISIONS_MAX));
         next.decisions.push((hash, delta));
@@ -173,10 +206,19 @@ impl Record {
     pub(super) fn with_voter(&self, storage: StorageId, registration: Registration) -> Self {
         let mut next = self.clone();
         if next.voters.is_full() {
-            next.voters.retain(|voter, _| self.view.iter().any(|view| view.electorate.vouches(voter)));
+            let votes = |voter: &StorageId| self.view.iter().any(|view| view.electorate.vouches(voter));
+            next.voters.retain(|voter, _| *voter == LONGEST_LEASE || votes(voter));
         }
         let fits = next.voters.insert(storage, registration);
         debug_assert!(fits, "current and next voters take at most two thirds of the table");
         next
+    }
+}
+
+/// The lease length that this decision sets, if any. The same kind of delta also raises the cluster version, and then sets none.
+fn lease_length_of(delta: &Delta) -> Option<Duration> {
+    match delta {
+        Delta::SetVouch(length) if length.level() == Minor::FIRST => Some(length.get()),
+        _ => None,
     }
 }

@@ -13,6 +13,8 @@ use crate::core::types::store::PendingTakeover;
 use crate::core::types::time::Moment;
 use crate::core::view::{Electorate, Epoch, GenesisId, Table, View, Voters};
 
+/// Voters read ten times in a grace period, and at least this often.
+pub(super) const READ_PERIOD_MAX: Duration = Duration::from_secs(6);
 /// The longest time for which a node makes no claim after it has seen one removed.
 const CLAIM_PAUSE_MAX: Duration = Duration::from_secs(60);
 /// The highest epoch that a wall clock can cause, so that a wrong clock leaves half of the range.
@@ -23,6 +25,10 @@ const CLOCK_EPOCH_MAX: u64 = Epoch::MAX.get() / 2;
 pub(super) struct ClaimWatch {
     /// The claim, and the end of the wait that began when this node first saw it.
     seen: Option<(Claim, Moment)>,
+    /// When this node first saw the claim, and when it made the latest request that showed it.
+    stood: (Duration, Duration),
+    /// Whether the voters have ever removed a claim that this node has seen.
+    was_removed: bool,
     /// Until when this node makes no claim, because the voters have removed one.
     pause_until: Duration,
 }
@@ -30,7 +36,14 @@ pub(super) struct ClaimWatch {
 impl ClaimWatch {
     /// Notes the claim of a record that the store has just returned. The wait counts from this reply, not from the request,
     /// because a write may take effect at any time between the two.
-    pub(super) fn observe(&mut self, cx: &mut Context, grace: Duration, before: &Record, record: &Record) {
+    pub(super) fn observe(
+        &mut self,
+        cx: &mut Context,
+        grace: Duration,
+        sent: Duration,
+        (before, record): (&Record, &Record),
+    ) {
+        self.stood.1 = sent;
         if self.seen.as_ref().map(|(claim, _)| claim.id) == record.claim.as_ref().map(|claim| claim.id) {
             return;
         }
@@ -38,16 +51,27 @@ impl ClaimWatch {
         if let Some(claim) = &record.claim {
             let wait = with_drift(claim.grace.max(grace), cx.settings.rho);
             self.seen = Some((claim.clone(), Moment::from(cx.now).plus(wait)));
+            self.stood.0 = cx.now.boot;
             let (by, record_lost) = (claim.by.clone(), claim.record_lost);
             cx.emit(Event::TakeoverPending { by, wait: finite(wait), record_lost });
         } else if let Some((claim, _)) = earlier.filter(|_| before.last_takeover == record.last_takeover) {
-            self.pause_until = cx.now.boot + grace.min(CLAIM_PAUSE_MAX);
+            (self.pause_until, self.was_removed) = (cx.now.boot + grace.min(CLAIM_PAUSE_MAX), true);
             cx.emit(Event::TakeoverCancelled { by: claim.by });
         }
     }
 
     pub(super) fn is_pending(&self) -> bool {
         self.seen.is_some()
+    }
+
+    /// Whether the claim has stood for two of the voters' read periods. Running voters would have removed it by then.
+    pub(super) fn is_unopposed(&self) -> bool {
+        let (first_seen, last_asked) = self.stood;
+        self.seen.as_ref().is_some_and(|(claim, _)| last_asked >= first_seen + 2 * read_period(claim.grace))
+    }
+
+    pub(super) fn was_removed(&self) -> bool {
+        self.was_removed
     }
 
     /// Whether every voucher that was given on a confirmation from before the claim has expired.
@@ -73,8 +97,13 @@ impl ClaimWatch {
     }
 }
 
+/// The longest time between two reads of a voter with this grace period.
+pub(crate) fn read_period(grace: Duration) -> Duration {
+    (grace / 10).min(READ_PERIOD_MAX)
+}
+
 /// How long one clock must run so that `length` has passed on any other, if both err by a rate of `rho`.
-fn with_drift(length: Duration, rho: f64) -> Duration {
+pub(super) fn with_drift(length: Duration, rho: f64) -> Duration {
     Duration::try_from_secs_f64(length.as_secs_f64() * (1.0 + rho) / (1.0 - rho)).unwrap_or(Duration::MAX)
 }
 
@@ -90,12 +119,13 @@ pub(super) fn claim(cx: &mut Context, addr: SocketAddr, grace: Duration, record_
 
 /// The record in which this node is the only voter, and no node holds a lease or is suspended.
 ///
-/// The epoch jumps to the wall clock in milliseconds, so that tokens also exceed those of views that a restore has lost.
+/// The epoch jumps to the `wall` clock in milliseconds, so that tokens also exceed those of views that a restore has lost.
 pub(super) fn take_over(
     cx: &mut Context,
     cluster: NodeId,
     before: Option<&View>,
     own: Registration,
+    wall: Option<Duration>,
 ) -> Record {
     let (mut voters, mut registrations) = (Voters::default(), Table::default());
     let fits = voters.insert(cx.identity.storage, cx.identity.id.clone())
@@ -106,8 +136,8 @@ pub(super) fn take_over(
         let id = GenesisId(cx.rng.word().max(1));
         View::genesis(id, Voters::default(), cx.settings.vouch_for.at(Minor::LEVEL))
     });
-    let clock = cx.now.wall.map_or(0, |wall| wall.as_millis().min(CLOCK_EPOCH_MAX.into()) as u64);
-    let epoch = before.epoch.next().max(Epoch::try_from(clock).unwrap_or_default());
+    let clock = wall.map_or(0, |wall| wall.as_millis().min(CLOCK_EPOCH_MAX.into()) as u64);
+    let epoch = before.epoch.next().max(Epoch::try_from(clock).unwrap_or_default()).max(Epoch::TAKEOVER_MIN);
     let view = View {
         epoch,
         electorate: Electorate { since: epoch, voters, next: None },

@@ -101,6 +101,11 @@ fn what_is_said_about_the_store_is_written_as_documented() {
         ),
         (pending(None), "takeover_pending", json!({ "node": "n2", "wait": null, "record_lost": false })),
         (Event::TakeoverCancelled { by: id("n2") }, "takeover_cancelled", json!({ "node": "n2" })),
+        (
+            Event::VoteNotHandedOver { has_store: false },
+            "vote_not_handed_over",
+            json!({ "has_store": false }),
+        ),
         (Event::TakenOver { epoch: Epoch::GENESIS }, "taken_over", json!({ "epoch": 0 })),
     ] {
         let line = written(Report::of(&id("n1"), &event, |_| String::new()).expect("has a line"));

@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use gossip::Metadata;
+use gossip::{Event, Metadata};
 use gossip_sim::SECOND;
 use gossip_sim::pods::Pods;
 use gossip_sim::pods::store::Access;
-use gossip_sim::world::World;
+use gossip_sim::world::{Step, World};
 
 use super::{GRACE, cluster, defaults, has_holder_within, settle, with_grace, within};
 
@@ -110,4 +110,54 @@ fn the_embedded_engine_grows_its_voters_and_replaces_only_those_that_stay_away()
     world.crash(1);
     world.run_for(Duration::from_secs(60));
     assert_eq!(voters(&world), ["n0", "n1", "n4"], "their number never shrinks");
+}
+
+/// Has a node of the embedded engine leave, and returns whether it reports that it has kept its vote.
+fn leave(world: &mut World, host: usize) -> bool {
+    let now = world.hosts[host].now(world.now);
+    world.hosts[host].leaving = world.hosts[host].node.as_mut().expect("it runs").leave(now).is_ok();
+    let (mut events, until) = (world.drain(host), world.now + 10 * SECOND);
+    while let Some(step) = world.step(until) {
+        if let Step::Host(by, more) = step
+            && by == host
+        {
+            events.extend(more);
+        }
+    }
+    assert!(!world.hosts[host].is_up(), "n{host} has not left");
+    events.contains(&Event::VoteNotHandedOver { has_store: false })
+}
+
+#[test]
+fn voters_with_disks_hand_their_votes_over_until_three_are_left() {
+    for zones in [["a", "a", "a", "b", "c"], ["a"; 5]] {
+        let config = defaults().founders(["n0", "n1", "n2"]).auto_voters(true);
+        let mut world = World::new(config.build().expect("valid"), 5, 1);
+        label(&mut world, Metadata::ZONE, &zones);
+        world.give_disks();
+        world.start_all();
+        world.run_for(Duration::from_secs(20));
+        assert!(voters(&world).ends_with(&["n3".to_owned(), "n4".to_owned()]));
+        assert_eq!([leave(&mut world, 3), leave(&mut world, 4)], [false, false]);
+        assert_eq!(voters(&world), ["n0", "n1", "n2"]);
+        assert!(leave(&mut world, 2), "no member is left to take the vote");
+        assert_eq!(voters(&world), ["n0", "n1", "n2"]);
+    }
+}
+
+#[test]
+fn a_leaving_voter_waits_for_a_successor_that_is_briefly_silent() {
+    let config = defaults().founders(["n0", "n1", "n2"]).auto_voters(true);
+    let mut world = World::new(config.build().expect("valid"), 4, 1);
+    world.give_disks();
+    world.start_all();
+    world.run_for(Duration::from_secs(20));
+    world.pause(3);
+    world.run_for(Duration::from_millis(200));
+    let now = world.hosts[2].now(world.now);
+    world.hosts[2].leaving = world.hosts[2].node.as_mut().expect("it runs").leave(now).is_ok();
+    world.run_for(Duration::from_millis(400));
+    world.unpause(3);
+    world.run_for(Duration::from_secs(10));
+    assert_eq!(voters(&world), ["n0", "n1", "n3"]);
 }

@@ -1,7 +1,9 @@
 //! Clusters whose views are decided in an external store (`docs/store-protocol.md`).
 
 mod auto_voters;
+mod ended_voters;
 mod executions;
+mod misconfigured;
 mod random;
 mod recovery;
 mod targets;
@@ -61,6 +63,13 @@ fn cut_off(pods: &mut Pods, hosts: &[usize]) {
 
 fn node(pods: &Pods, host: usize) -> &gossip::core::Node {
     pods.world.hosts[host].node.as_ref().expect("it runs")
+}
+
+fn force_takeover(pods: &mut Pods, host: usize) -> Result<(), gossip::CommandError> {
+    let now = pods.world.hosts[host].now(pods.world.now);
+    let outcome = pods.world.hosts[host].node.as_mut().expect("it runs").force_takeover(now);
+    pods.drain(host);
+    outcome
 }
 
 fn status(pods: &Pods, host: usize) -> gossip::store::StoreStatus {

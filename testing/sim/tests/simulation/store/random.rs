@@ -1,5 +1,7 @@
 //! Random faults of pods, network and store. `SIM_STORE_SEEDS=n` runs 5 n schedules, from the seed `SIM_FIRST`.
 
+use std::time::Duration;
+
 use gossip_sim::network::Rule;
 use gossip_sim::pods::Pods;
 use gossip_sim::pods::store::{Access, Store};
@@ -7,22 +9,48 @@ use gossip_sim::rng::Rng;
 use gossip_sim::run::env;
 use gossip_sim::{MS, SECOND};
 
-use super::{GRACE, with_grace};
+use super::{GRACE, defaults, with_grace};
 
 const HOSTS: usize = 7;
 
+/// Only this host is ever misconfigured.
+const ODD_ONE: usize = HOSTS - 1;
+
+/// A pod's container restarts, with or without its exit file.
 fn restart(pods: &mut Pods, host: usize, rng: &mut Rng) {
-    pods.world.crash(host);
+    let notice = pods.kill_agent(host).filter(|_| rng.chance(0.5));
     pods.world.hosts[host].leaving = false;
-    pods.world.config = with_grace(GRACE + rng.between(0, 2) * 5 * SECOND);
-    pods.start(host);
+    pods.world.own_configs.insert(host, with_grace(GRACE + rng.between(0, 2) * 5 * SECOND));
+    pods.world.hosts[host].has_store = true;
+    pods.misconfigured.remove(&host);
+    match notice {
+        Some(notice) => pods.start_after(host, &notice),
+        None => pods.start(host),
+    }
+}
+
+/// A member starts with another engine, another store or key, or another grace period and lease length. It has seeds.
+fn misconfigure(pods: &mut Pods, rng: &mut Rng) {
+    pods.world.crash(ODD_ONE);
+    let (mistake, mut config) = (rng.index(3), defaults().store_grace(Duration::from_nanos(GRACE)));
+    pods.world.hosts[ODD_ONE].leaving = false;
+    pods.world.hosts[ODD_ONE].has_store = mistake != 0;
+    pods.misconfigured.clear();
+    match mistake {
+        0 => config = config.founders(["n6"]),
+        1 => _ = pods.misconfigured.insert(ODD_ONE),
+        _ => config = config.lease(Duration::from_secs(2)).store_grace(Duration::from_secs(25)),
+    }
+    pods.world.own_configs.insert(ODD_ONE, config.build().expect("valid"));
+    pods.start(ODD_ONE);
+    pods.give_seeds(ODD_ONE);
 }
 
 fn inject(pods: &mut Pods, rng: &mut Rng) {
     let host = rng.index(HOSTS);
     let access = [Access::Full, Access::ReadOnly, Access::Refused, Access::Silent][rng.index(4)];
     let runs = pods.world.hosts[host].is_up() && !pods.world.hosts[host].paused;
-    match rng.index(15) {
+    match rng.index(17) {
         0 => pods.world.crash(host),
         1 => rng.side(HOSTS).into_iter().for_each(|host| pods.world.crash(host)),
         2..=4 => restart(pods, host, rng),
@@ -34,6 +62,7 @@ fn inject(pods: &mut Pods, rng: &mut Rng) {
         10 => pods.store.access = access,
         11 => (pods.store.loses_replies, pods.store.serves_late) = (0.2, 0.1),
         12 => pods.store.delay = (MS, rng.between(2, 2_000) * MS),
+        13 | 14 => misconfigure(pods, rng),
         _ => repair(pods),
     }
 }
@@ -63,6 +92,8 @@ fn random_faults_break_no_invariant_and_the_cluster_recovers() {
             inject(&mut pods, &mut rng);
         }
         repair(&mut pods);
+        // It may have founded a cluster of its own, which it never leaves.
+        restart(&mut pods, ODD_ONE, &mut rng);
         for host in 0..3 {
             if !pods.world.hosts[host].is_up() || pods.world.hosts[host].leaving {
                 restart(&mut pods, host, &mut rng);

@@ -7,17 +7,10 @@ use gossip_sim::pods::Pods;
 use gossip_sim::pods::store::Access;
 use gossip_sim::{Nanos, SECOND};
 
-use super::{GRACE, cluster, cut_off, has_holder_within, node, status, with_grace, within};
+use super::{GRACE, cluster, cut_off, force_takeover, has_holder_within, node, status, with_grace, within};
 
 fn three_pods(hosts: usize) -> Pods {
     cluster(with_grace(GRACE), 3, hosts, 3)
-}
-
-fn force_takeover(pods: &mut Pods, host: usize) -> Result<(), CommandError> {
-    let now = pods.world.hosts[host].now(pods.world.now);
-    let outcome = pods.world.hosts[host].node.as_mut().expect("it runs").force_takeover(now);
-    pods.drain(host);
-    outcome
 }
 
 #[test]
@@ -130,7 +123,7 @@ fn with_never_leases_outlast_any_outage_and_only_an_operator_takes_over() {
         (None, Some(None))
     );
     assert_eq!(force_takeover(&mut pods, 3), Ok(()));
-    has_holder_within(&mut pods, SECOND);
+    assert!(has_holder_within(&mut pods, 2 * SECOND) > SECOND, "it waits for a lease length");
 }
 
 #[test]
@@ -197,7 +190,7 @@ fn a_node_that_must_not_vote_refuses_an_order_and_drops_one_that_it_has() {
     assert_eq!((pods.takeovers, pods.holder()), (1, None));
 
     assert_eq!(force_takeover(&mut pods, 1), Ok(()));
-    has_holder_within(&mut pods, SECOND);
+    assert!(has_holder_within(&mut pods, 2 * SECOND) > SECOND, "it waits for a lease length");
 }
 
 #[test]
@@ -248,4 +241,42 @@ fn a_voter_keeps_its_vote_across_an_eviction() {
     assert!(node(&pods, 1).identity().incarnation > incarnation);
     pods.world.crash(0);
     has_holder_within(&mut pods, 2 * SECOND);
+}
+
+#[test]
+fn pods_that_were_shut_out_are_in_quorum_soon_after_udp_passes() {
+    for from_the_start in [false, true] {
+        let mut pods = Pods::new(with_grace(60 * SECOND), 3, 1);
+        if !from_the_start {
+            super::settle(&mut pods, 3);
+        }
+        (0..2).for_each(|host| cut_off(&mut pods, &[host]));
+        (0..3).filter(|_| from_the_start).for_each(|host| pods.start(host));
+        pods.run_for(80 * SECOND);
+        let holder = pods.holder().expect("one pod has taken over");
+        assert!((0..3).all(|host| status(&pods, host).voters_unheard == (host != holder)));
+        pods.world.network.rules.clear();
+        let in_quorum =
+            |pods: &Pods, host| node(pods, host).quorum().standing() == gossip::Standing::InQuorum;
+        within(&mut pods, 10 * SECOND, "all are in quorum", |pods| (0..3).all(|host| in_quorum(pods, host)));
+    }
+}
+
+#[test]
+fn a_takeover_uses_an_earlier_reading_of_the_wall_clock() {
+    let mut pods = Pods::new(with_grace(GRACE), 1, 1);
+    pods.access.insert(0, Access::Scripted);
+    pods.start(0);
+    let read = pods.scripted.remove(&0).expect("a node begins with a read");
+    let (reply, now) = (pods.serve(0, read), pods.world.hosts[0].now(pods.world.now));
+    pods.world.hosts[0]
+        .node
+        .as_mut()
+        .expect("it runs")
+        .handle_store(gossip::Now { wall: None, ..now }, reply);
+    pods.access.clear();
+    pods.drain(0);
+    has_holder_within(&mut pods, 2 * SECOND);
+    let takeover = pods.store.content.record().expect("a record").last_takeover;
+    assert_eq!(Some(takeover.get().into()), now.wall.map(|wall| wall.as_millis()));
 }

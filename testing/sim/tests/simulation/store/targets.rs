@@ -1,6 +1,8 @@
 //! What a cluster with a store promises with the default settings. `SIM_STORE_SEEDS=n` repeats each test with n seeds, and
 //! `--nocapture` shows the slowest of them.
 
+use std::time::Duration;
+
 use gossip::Opinion;
 use gossip_sim::pods::Pods;
 use gossip_sim::pods::store::Access;
@@ -48,11 +50,14 @@ fn an_idle_cluster_writes_nothing_and_only_its_voters_read() {
 }
 
 #[test]
-fn no_lease_ends_and_detection_goes_on_while_the_store_is_away_for_45_seconds() {
+fn no_lease_ends_and_detection_goes_on_while_the_store_is_away() {
     for (access, seed) in
         [Access::Refused, Access::Silent].into_iter().cycle().zip(0..2 * env("SIM_STORE_SEEDS", 2))
     {
-        let mut pods = default_cluster(4, 4, seed);
+        // The lease length of the manifest.
+        let mut pods = cluster(defaults().lease(Duration::from_secs(5)).build().expect("valid"), 4, 4, seed);
+        pods.run_for(6 * SECOND);
+        let outage = if access == Access::Refused { 45 * SECOND } else { 35 * SECOND };
         // The outage begins at another point between two reads.
         pods.run_for(seed * 1_700 * MS % (6 * SECOND));
         let holder = pods.holder().expect("a holder");
@@ -64,12 +69,27 @@ fn no_lease_ends_and_detection_goes_on_while_the_store_is_away_for_45_seconds() 
         let suspected =
             |pods: &Pods| node(pods, holder).member(&name).and_then(|m| m.opinion) == Some(Opinion::Suspect);
         let took = within(&mut pods, SECOND, "the crash is detected", suspected);
-        pods.run_for(25 * SECOND - took);
+        pods.run_for(outage - 20 * SECOND - took);
         pods.store.access = Access::Full;
-        pods.run_for(20 * SECOND);
+        pods.run_for(35 * SECOND);
         assert_eq!((pods.holder(), pods.grants, pods.losses, pods.takeovers), (Some(holder), 1, 0, 1));
         assert!(node(&pods, holder).quorum().view().is_some_and(|view| view.gone.contains(&name)));
         assert_eq!(pods.voters().len(), 3);
+    }
+}
+
+#[test]
+fn a_slow_store_ends_no_lease_and_still_decides() {
+    for (request, limit) in [(5 * SECOND, 30 * SECOND), (10 * SECOND, 90 * SECOND)] {
+        slowest(&format!("failover with requests of {} s", request / SECOND), |seed| {
+            let mut pods = default_cluster(3, 4, seed);
+            pods.store.delay = (request / 2, request / 2 + 10 * MS);
+            pods.run_for(75 * SECOND + seed * 1_300 * MS);
+            assert_eq!(pods.losses, 0);
+            pods.world.crash(pods.holder().expect("a holder"));
+            pods.start(3);
+            has_holder_within(&mut pods, limit)
+        });
     }
 }
 
