@@ -71,6 +71,7 @@ fn no_node_is_suspended_because_three_parts_meet_for_the_eighth_time() {
 /// their voters restarted during the partition. It counts as reconnected, although its current
 /// incarnation was never suspected.
 #[test]
+#[ignore = "slow: .ci/run runs it"]
 fn no_node_is_dead_because_one_that_meets_the_others_is_new() {
     for seed in 1..=apart_seeds() {
         for restarts in [false, true] {

@@ -41,6 +41,7 @@ fn a_rack_that_was_cut_off_finds_back() {
 }
 
 #[test]
+#[ignore = "slow: .ci/run runs it"]
 fn strangers_that_start_together_find_each_other() {
     for nodes in [100, 300] {
         let strangers = Bootstrap::measure(nodes, 5, &mut |_, _| ()).expect("they meet");
