@@ -1,7 +1,10 @@
 //! A hash of all that the nodes of a run do, which shows whether a code change alters their
 //! behaviour.
 
+use std::fs::OpenOptions;
+use std::io::Write;
 use std::net::{IpAddr, SocketAddr};
+use std::path::PathBuf;
 
 use gossip::Event;
 use gossip::core::quorum::Durable;
@@ -9,44 +12,84 @@ use gossip::wire::pack;
 
 use super::Nanos;
 
-/// A hash over every datagram that the nodes of a run send, every state that they write and every event that they report,
-/// in order, each with its true time and its host.
+/// The variable that names the file to which every simulated world appends its fingerprint.
+const FILE_VARIABLE: &str = "SIM_FINGERPRINT_FILE";
+
+/// Hashes of what the nodes of a run do, in order, each item with its true time and its host.
 ///
-/// It is the same on every machine, and independent of how the code is arranged: states are hashed
-/// in their on-disk encoding, and events in their `Debug` form.
+/// They are the same on every machine, and independent of how the code is arranged. Events have a hash of their own, because
+/// their `Debug` form changes when a type is renamed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct Fingerprint(u64);
+pub struct Fingerprint {
+    /// Every datagram that is sent, and every state that is written, in its on-disk encoding.
+    bytes: Hash,
+    /// Every event that is reported.
+    events: Hash,
+}
 
 impl Fingerprint {
     /// Combines the fingerprints of several runs, in order.
     pub fn joined(all: impl IntoIterator<Item = Self>) -> Self {
-        all.into_iter().fold(Self::default(), |mut joined, Self(one)| {
-            joined.word(one);
-            joined
-        })
+        let mut joined = Self::default();
+        for one in all {
+            joined.bytes.word(one.bytes.0);
+            joined.events.word(one.events.0);
+        }
+        joined
     }
 
     pub fn sent(&mut self, now: Nanos, host: usize, to: SocketAddr, datagram: &[u8]) {
-        self.note(now, host, 's');
+        self.bytes.note(now, host, 's');
         let ip = match to.ip() {
             IpAddr::V4(ip) => ip.to_ipv6_mapped(),
             IpAddr::V6(ip) => ip,
         };
-        self.bytes(&ip.octets());
-        self.word(u64::from(to.port()));
-        self.bytes(datagram);
+        self.bytes.bytes(&ip.octets());
+        self.bytes.word(u64::from(to.port()));
+        self.bytes.bytes(datagram);
     }
 
     pub fn wrote(&mut self, now: Nanos, host: usize, state: &Durable) {
-        self.note(now, host, 'w');
-        self.bytes(&pack(state));
+        self.bytes.note(now, host, 'w');
+        self.bytes.bytes(&pack(state));
     }
 
     pub fn reported(&mut self, now: Nanos, host: usize, event: &Event) {
-        self.note(now, host, 'r');
-        self.bytes(format!("{event:?}").as_bytes());
+        self.events.note(now, host, 'r');
+        self.events.bytes(format!("{event:?}").as_bytes());
     }
+}
 
+/// The fingerprint of a world so far. If `SIM_FINGERPRINT_FILE` is set, it is appended to that file when the world ends.
+#[derive(Debug, Clone, Default)]
+pub struct WorldFingerprint {
+    pub current: Fingerprint,
+    file: Option<PathBuf>,
+}
+
+impl WorldFingerprint {
+    /// `None` unless the file is asked for, because hashing slows a run down.
+    pub fn from_environment() -> Option<Self> {
+        let file = std::env::var_os(FILE_VARIABLE)?;
+        Some(Self { current: Fingerprint::default(), file: Some(file.into()) })
+    }
+}
+
+impl Drop for WorldFingerprint {
+    fn drop(&mut self) {
+        let Some(path) = &self.file else { return };
+        let line = format!("{} {}\n", std::thread::current().name().unwrap_or("-"), self.current);
+        let file = OpenOptions::new().create(true).append(true).open(path);
+        if let Err(error) = file.and_then(|mut file| file.write_all(line.as_bytes())) {
+            panic!("{FILE_VARIABLE}={}: {error}", path.display());
+        }
+    }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+struct Hash(u64);
+
+impl Hash {
     fn note(&mut self, now: Nanos, host: usize, what: char) {
         self.word(now);
         self.word(host as u64);
@@ -73,6 +116,6 @@ impl Fingerprint {
 
 impl std::fmt::Display for Fingerprint {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{:016x}", self.0)
+        write!(f, "{:016x}-{:016x}", self.bytes.0, self.events.0)
     }
 }

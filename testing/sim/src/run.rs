@@ -9,7 +9,7 @@ use super::check::{Check as _, converged, suspicions_are_withdrawn};
 use super::checks::Checks;
 use super::decided::settled;
 use super::fault::Scenario;
-use super::fingerprint::Fingerprint;
+use super::fingerprint::{Fingerprint, WorldFingerprint};
 use super::pools::pools_are_exact;
 use super::state::state_has_converged;
 use super::world::{self, Next, Step, World};
@@ -35,10 +35,11 @@ pub fn run(scenario: &Scenario, log: bool, mutation: Mutation<'_>) -> Result<Wor
 impl Fingerprint {
     /// The fingerprint of a whole run, without checkers.
     pub fn of(scenario: &Scenario) -> Self {
-        let mut run = Run::new(scenario, false, &|world| world.fingerprint = Some(Self::default()));
+        let mut run =
+            Run::new(scenario, false, &|world| world.fingerprint = Some(WorldFingerprint::default()));
         run.unchecked = true;
         while run.step().expect("nothing is checked") {}
-        run.world.fingerprint.expect("it was set above")
+        run.world.fingerprint.expect("it was set above").current
     }
 }
 

@@ -22,7 +22,7 @@ use super::addrs::Addrs;
 use super::agenda::Agenda;
 use super::cpu::Cpu;
 use super::exits::Exits;
-use super::fingerprint::Fingerprint;
+use super::fingerprint::WorldFingerprint;
 use super::host::{Host, Packet, SOCKET_BUFFER};
 use super::network::Network;
 use super::recorder::Recorder;
@@ -92,7 +92,7 @@ pub struct World {
     pub tamper: Option<Tamper>,
     pub log: Option<String>,
     /// The hash of all that the nodes do, if enabled.
-    pub fingerprint: Option<Fingerprint>,
+    pub fingerprint: Option<WorldFingerprint>,
     /// Processes leave heartbeats unread for a while, as the driver does when no peer waits for a
     /// reply.
     pub rests: bool,
@@ -175,7 +175,7 @@ impl World {
             addrs,
             tamper: None,
             log: None,
-            fingerprint: None,
+            fingerprint: WorldFingerprint::from_environment(),
             rests: false,
             cpu: None,
             traffic: None,
@@ -351,7 +351,7 @@ impl World {
         while let Some(event) = self.hosts[index].node.as_mut().and_then(gossip::core::Node::poll_event) {
             self.say(|| format!("n{index}: {event:?}"));
             if let Some(fingerprint) = &mut self.fingerprint {
-                fingerprint.reported(self.now, index, &event);
+                fingerprint.current.reported(self.now, index, &event);
             }
             let host = &mut self.hosts[index];
             host.suspicions.apply(&host.id, &event);
@@ -385,7 +385,7 @@ impl World {
     fn carry(&mut self, from: usize, to: SocketAddr, bytes: &[u8], sealed: Option<[u8; 5]>) {
         self.hosts[from].sent += 1;
         if let Some(fingerprint) = &mut self.fingerprint {
-            fingerprint.sent(self.now, from, to, bytes);
+            fingerprint.current.sent(self.now, from, to, bytes);
         }
         let host = self.addrs.get(&to).copied();
         host.into_iter().for_each(|host| self.refuse_on_path(from, host, to));

@@ -70,7 +70,7 @@ impl World {
         let host = &mut self.hosts[index];
         let Some(durable) = host.node.as_mut().and_then(|node| node.poll_write().cloned()) else { return };
         if let Some(fingerprint) = &mut self.fingerprint {
-            fingerprint.wrote(self.now, index, &durable);
+            fingerprint.current.wrote(self.now, index, &durable);
         }
         host.writing = Some(durable);
         let starts = host.starts;

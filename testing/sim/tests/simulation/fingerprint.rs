@@ -1,10 +1,10 @@
 //! Detects whether a code change alters the nodes' behaviour in any way.
 //!
-//! `SIM_FINGERPRINT=1 cargo test -p gossip-sim --test simulation fingerprint -- --nocapture` prints one hash over everything
+//! `SIM_FINGERPRINT=1 cargo test -p gossip-sim --test simulation fingerprint -- --nocapture` prints a fingerprint of everything
 //! that the nodes send, write and report in 300 random schedules. It stays the same as long as the nodes do exactly the same.
 //!
-//! - `SIM_FINGERPRINT=seeds` also prints the hash of each seed, to find one that differs.
-//! - `SIM_FINGERPRINT=` and 16 hexadecimal digits: the test fails if the hash is another.
+//! - `SIM_FINGERPRINT=seeds` also prints the fingerprint of each seed, to find one that differs.
+//! - `SIM_FINGERPRINT=` and a fingerprint: the test fails if it gets another.
 //! - `SIM_FIRST`, `SIM_SEEDS` and `SIM_THREADS` as for `seeds`.
 
 use gossip_sim::fault::Scenario;
@@ -45,7 +45,7 @@ fn fingerprint_on_request() {
     }
     let joined = Fingerprint::joined(all);
     println!("fingerprint of seeds {first} to {}: {joined}", first + count - 1);
-    if wanted.len() == 16 {
+    if wanted.contains('-') {
         assert_eq!(joined.to_string(), wanted, "the nodes do something else than they did");
     }
 }
