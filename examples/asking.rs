@@ -5,7 +5,7 @@
 //!
 //! The caller supplies the time, so half a day of heartbeats takes only a moment here.
 
-use phi_detector::{AskingDetector, Config, ConfigError};
+use phi_detector::{Config, ConfigError, ProbingDetector};
 use std::time::Duration;
 
 const MS: Duration = Duration::from_millis(1);
@@ -17,7 +17,7 @@ const THRESHOLD: f64 = 4.0;
 fn main() -> Result<(), ConfigError> {
     println!("heartbeat every   suspected after: no probes   with probes   probes per 100 heartbeats");
     for interval in [100 * MS, 1_000 * MS] {
-        let mut detector = AskingDetector::new(Config::new(interval), 10 * MS)?;
+        let mut detector = ProbingDetector::new(Config::new(interval), 10 * MS)?;
         let (mut sample, mut probes, heartbeats) = (0.0_f64, 0, 50_000);
         // One datagram in fifty is lost.
         let mut arrives = || {

@@ -13,8 +13,9 @@ use std::time::{Duration, SystemTime};
 
 use anyhow::Context;
 use examples::stage::{self, Checks, say};
+use gossip::Node;
 use gossip::faults::LinkFaults;
-use gossip::{Epoch, Node};
+use gossip::lease::Epoch;
 
 const NAMES: [&str; 3] = ["ann", "ben", "eve"];
 /// How far Ben's clock is behind the others', in microseconds.
@@ -116,7 +117,7 @@ async fn start(disks: &std::path::Path) -> anyhow::Result<Vec<Node>> {
             faults.set_clock(-i64::from(BEHIND));
         }
         let seeds: Vec<String> = nodes.iter().map(|node| node.addr().to_string()).collect();
-        let builder = Node::builder("clock", name).seeds(seeds).founders(NAMES).data_dir(disks.join(name));
+        let builder = Node::builder("clock", name).seeds(seeds).voters(NAMES).data_dir(disks.join(name));
         nodes.push(builder.faults(faults).start_on_thread().await?);
     }
     let known = async {

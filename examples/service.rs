@@ -15,7 +15,8 @@ use std::time::{Duration, Instant};
 
 use anyhow::ensure;
 use fencing_gate::{GateError, PersistentGate};
-use gossip::{Node, Permit};
+use gossip::Node;
+use gossip::lease::Permit;
 
 /// The name and role of each node. The first three are the voters.
 const NODES: [(&str, &str); 5] =
@@ -25,7 +26,7 @@ const NODES: [(&str, &str); 5] =
 async fn start((name, role): (&str, &str), others: &[Node], dir: &Path) -> anyhow::Result<Node> {
     let node = Node::builder("pictures", name)
         .seeds(others.iter().map(|other| other.addr().to_string()))
-        .founders(["n1", "n2", "n3"])
+        .voters(["n1", "n2", "n3"])
         .data_dir(dir.join(name))
         .metadata("role", role)
         .start_on_thread();
@@ -49,7 +50,7 @@ struct Journal {
 
 impl Journal {
     fn write(&mut self, permit: &Permit<'_>, entry: String) -> Result<(), GateError> {
-        self.gate.admit(permit.genesis().0, permit.lease().as_str(), permit.token().into())?;
+        self.gate.admit(permit.cluster_id().0, permit.lease().as_str(), permit.token().into())?;
         self.entries.push(entry);
         Ok(())
     }
@@ -95,7 +96,7 @@ async fn main() -> anyhow::Result<()> {
     for node in NODES {
         nodes.push(start(node, &nodes, dir.path()).await?);
     }
-    let gate = PersistentGate::create(dir.path().join("gate"), nodes[0].genesis().await?.0, "leader")?;
+    let gate = PersistentGate::create(dir.path().join("gate"), nodes[0].cluster_id().await?.0, "leader")?;
     let journal = Arc::new(Mutex::new(Journal { gate, entries: Vec::new() }));
     for node in &nodes {
         tokio::spawn(lead(node.clone(), journal.clone()));
@@ -107,7 +108,10 @@ async fn main() -> anyhow::Result<()> {
     nodes[1].shutdown().await; // like a crash: no graceful leave
     nodes[2].shutdown().await;
     until("n1 alone stores pictures", async || Ok(route(&nodes[3], "store").await? == ["n1"])).await?;
-    until("no majority, no leader", async || Ok(nodes[0].standing() == gossip::Standing::Isolated)).await?;
+    until("no majority, no leader", async || {
+        Ok(nodes[0].quorum_status() == gossip::voters::QuorumStatus::Isolated)
+    })
+    .await?;
     let written = entries(&journal);
     ensure!(route(&nodes[0], "resize").await? == ["n4", "n5"], "routing must continue without a majority");
 

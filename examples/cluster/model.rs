@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
 use fleet::{Heard, Printed};
-use gossip::report::{LeaseState, Line, Opinion, Report, Standing, Suspicion, Verdict, View};
-use gossip::{Epoch, GenesisId, Incarnation, LeaseName, NodeId};
+use gossip::lease::{ClusterId, Epoch, LeaseName};
+use gossip::report::{LeaseState, Line, Opinion, QuorumStatus, Report, Suspicion, Verdict, View};
+use gossip::{Incarnation, NodeId};
 
 use crate::nodes::Nodes;
 
@@ -46,7 +47,7 @@ pub(crate) enum What {
 pub(crate) struct Quorum {
     /// The newest view that the node has stored.
     pub(crate) view: Option<View>,
-    pub(crate) standing: Option<Standing>,
+    pub(crate) standing: Option<QuorumStatus>,
     /// The verdict on each other node.
     pub(crate) verdicts: BTreeMap<usize, Verdict>,
     /// The leases that the node holds, with their tokens.
@@ -224,7 +225,7 @@ impl Model {
 
     /// Whether all these nodes have stored the same view.
     pub(crate) fn agree(&self, nodes: &[usize]) -> bool {
-        let known = |&index: &usize| -> Option<(Epoch, GenesisId)> {
+        let known = |&index: &usize| -> Option<(Epoch, ClusterId)> {
             self.quorum[index].view.as_ref().map(|view| (view.epoch, view.genesis))
         };
         let Some(first) = nodes.first().map(known) else { return true };

@@ -7,7 +7,7 @@ use std::ops::Range;
 
 use crossterm::style::{Attribute, Color};
 use fleet::State;
-use gossip::report::{Opinion, Report, Standing, Verdict};
+use gossip::report::{Opinion, QuorumStatus, Report, Verdict};
 
 use crate::broken::Broken;
 use crate::model::{Held, Model, What};
@@ -213,8 +213,8 @@ impl Table<'_> {
     fn standing(&self, index: usize) -> (Color, String) {
         let quorum = &self.model.quorum[index];
         let color = match (self.states[index], quorum.standing) {
-            (State::Running, Some(Standing::InQuorum)) => Color::Green,
-            (State::Running, Some(Standing::Isolated | Standing::Evicted)) => Color::Red,
+            (State::Running, Some(QuorumStatus::InQuorum)) => Color::Green,
+            (State::Running, Some(QuorumStatus::Isolated | QuorumStatus::Evicted)) => Color::Red,
             _ => Color::DarkGrey,
         };
         (color, quorum.stands())

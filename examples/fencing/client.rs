@@ -5,7 +5,8 @@ use std::net::SocketAddr;
 
 use anyhow::{Context, bail};
 use examples::stage::Member;
-use gossip::{Lease, Node};
+use gossip::Node;
+use gossip::lease::Lease;
 use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader, Lines, Stdin};
 use tokio::net::TcpStream;
 
@@ -32,7 +33,7 @@ async fn transact(
 ) -> anyhow::Result<()> {
     let lease = node.acquire(LEASE).await?;
     println!("holds the lease, token {}", lease.token());
-    let (genesis, token) = (lease.genesis().0, lease.token());
+    let (genesis, token) = (lease.cluster_id().0, lease.token());
     let balance = ask(storage, &format!("read {genesis} {token}")).await?;
     let Ok(balance) = balance.parse::<i64>() else { bail!("the storage says: {balance}") };
     println!("read {balance}");

@@ -25,7 +25,7 @@ struct Storage {
 pub(crate) async fn run(member: &Member, with_gate: bool) -> anyhow::Result<()> {
     // The storage is the third voter. So the storage and either client are a majority.
     let node = member.start("fencing-example").await?;
-    let genesis = node.genesis().await?;
+    let genesis = node.cluster_id().await?;
     let path = member.data.join("balance.gate");
     let gate = with_gate.then(|| PersistentGate::create(path, genesis.0, LEASE)).transpose()?;
     let listener = TcpListener::bind("127.0.0.1:0").await.context("the storage cannot listen")?;

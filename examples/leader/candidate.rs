@@ -4,7 +4,8 @@
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use examples::stage::Member;
-use gossip::{Lease, NodeError};
+use gossip::error::NodeError;
+use gossip::lease::Lease;
 
 /// The time between two pieces of work.
 const WORK_INTERVAL: Duration = Duration::from_millis(50);

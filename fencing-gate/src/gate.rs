@@ -96,8 +96,14 @@ impl FencingGate {
     }
 
     /// The cluster id that tokens must have.
-    pub fn genesis(&self) -> u64 {
+    pub fn cluster_id(&self) -> u64 {
         self.genesis
+    }
+
+    /// The name of [`cluster_id`](Self::cluster_id) in earlier releases.
+    #[doc(hidden)]
+    pub fn genesis(&self) -> u64 {
+        self.cluster_id()
     }
 
     /// The lease that this gate checks.

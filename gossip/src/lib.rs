@@ -53,7 +53,7 @@
 //!   it rises, the observer probes the node directly and indirectly, and failed probes raise it further. At the threshold, the
 //!   observer publishes a versioned *opinion*: [`Opinion::Suspect`], or [`Opinion::Unsure`] if others have just reached the node.
 //! - **Local pauses** are subtracted from every peer's silence, and a node that hears no peer is unsure instead of suspicious.
-//! - **Verdicts** are decided by the voters ([`ConfigBuilder::founders`]). A view first suspends the node, which stops the voters
+//! - **Verdicts** are decided by the voters ([`ConfigBuilder::voters`]). A view first suspends the node, which stops the voters
 //!   from giving it *vouchers* (short liveness leases). Once a majority certifies that its vouchers have expired, a view declares
 //!   that incarnation dead, which is final. See [`Verdict`], [`Event::Verdict`], and `docs/protocol.md` in the repository.
 //! - **Leases** are granted in views ([`Node::acquire`]), and the view's number is the fencing token. A lease is valid while its
@@ -76,7 +76,7 @@
 //!    node holds back everything that depends on it. Pass the last state written as [`core::Setup::durable`] at the next start.
 //! 6. Drain [`core::Node::poll_transmit`], and send the datagrams.
 //! 7. Drain [`core::Node::poll_event`].
-//! 8. Check whether the node has stopped permanently ([`core::Node::end`]) or needs a new incarnation ([`core::Node::over`]).
+//! 8. Check whether the node has stopped permanently ([`core::Node::end`]) or needs a new incarnation ([`core::Node::must_rejoin`]).
 //!    Events report both too, but may be dropped.
 //!
 //! # Features
@@ -104,12 +104,15 @@
 //! Nodes are assumed to be honest. A corrupt datagram, or one from another cluster, is counted and ignored. A forged one is
 //! accepted unless the cluster has keys ([`seal`]). Constants or [`Config`] bound all names, metadata, members and queues.
 
+pub mod clock;
 mod codec;
 mod config;
 pub mod core;
+#[cfg(feature = "seal")]
+pub mod crypto;
 #[cfg(feature = "tokio")]
 mod driver;
-mod error;
+pub mod error;
 #[cfg(feature = "tokio")]
 pub mod exit;
 #[cfg(feature = "faulty-links")]
@@ -117,58 +120,35 @@ pub mod faults;
 #[cfg(feature = "tokio")]
 mod handle;
 mod hash;
-mod holder;
+mod input_error;
+pub mod lease;
+pub mod member;
 pub mod metrics;
 mod output;
 pub mod pool;
 mod range;
-#[cfg(feature = "seal")]
-pub mod seal;
 pub mod state;
 pub mod store;
+pub mod voters;
+// Public for dissectors, fuzzers and simulators. Neither applications nor drivers need it.
+#[doc(hidden)]
 pub mod wire;
 
-/// An alias of [`seal`]: authenticated encryption of datagrams.
-#[cfg(feature = "seal")]
-pub use seal as crypto;
+// Last, so that the documentation of a type begins with its own methods.
+mod earlier_names;
 
 pub use config::{Config, ConfigBuilder};
-pub use error::{CommandError, ConfigError, IdError, MetadataError, SetError, TellError};
-
+#[doc(hidden)]
+pub use earlier_names::*;
 #[cfg(feature = "tokio")]
-pub use driver::command::KeysInUse;
-#[cfg(feature = "tokio")]
-pub use driver::error::{KeyFileError, StartError, StopReason, Stopped, StorageError};
-#[cfg(feature = "tokio")]
-pub use driver::handover::{Handover, HandoverError};
-#[cfg(feature = "tokio")]
-pub use driver::{OnEviction, OnWrongClock};
-#[cfg(feature = "tower")]
-pub use handle::Discover;
-#[cfg(feature = "tokio")]
-pub use handle::{
-    Builder, Changes, Clock, Events, Expired, Farewell, HeldOpinion, HolderWatch, Lease, Node, NodeError,
-    Permit, Pool, PoolBuilder, Watch,
-};
+pub use handle::{Builder, Events, LeaveOutcome, Node, Pool, Watch};
 #[cfg(feature = "stream")]
-pub use handle::{ChangeStream, EventStream, MemberStream};
-pub use holder::{Holder, LeaseWait};
+pub use handle::{EventStream, MemberStream};
 pub use output::report;
 
-pub use crate::core::clock_offset::{Ahead, Bounds, MemberClock, Order};
-pub use crate::core::events::counters::Counters;
-pub use crate::core::events::event::{Event, Refusal, Verdict};
-pub use crate::core::events::votes::{VoterCondition, Votes};
-pub use crate::core::quorum::{
-    ClusterId, Denial, Epoch, GenesisId, LeaseName, LeaseState, QuorumStatus, Standing, StorageState, View,
-};
-pub use crate::core::status::cluster_version::{ViewLevel, ViewLevel as ClusterVersion};
-pub use crate::core::types::identity::{
-    BootId, Identity, Incarnation, InstanceId, NodeId, StorageId, Version,
-};
-pub use crate::core::types::metadata::{Metadata, MetadataChange};
-pub use crate::core::types::opinion::{Opinion, Suspicion, SuspicionReason};
-pub use crate::core::types::record::{Pause, Record, Status};
-pub use crate::core::types::time::Now;
-pub use crate::core::{Link, Member};
-pub use crate::wire::DATAGRAM_MAX;
+pub use crate::core::events::event::{Event, Verdict};
+pub use crate::core::node::member::Member;
+pub use crate::core::types::identity::{Identity, Incarnation, NodeId};
+pub use crate::core::types::metadata::Metadata;
+pub use crate::core::types::opinion::{Opinion, Suspicion};
+pub use crate::core::types::record::{Record, Status};

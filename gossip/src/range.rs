@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::error::ConfigError;
+use crate::input_error::ConfigError;
 
 /// Refuses a duration outside `min..=max`.
 pub(crate) fn duration(

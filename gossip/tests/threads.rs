@@ -49,7 +49,7 @@ fn voter(index: usize, disk: &TempDir, seeds: &[SocketAddr]) -> Builder {
     Node::builder("apart-test", NAMES[index])
         .configure(|c| c.interval(LEASE / 10))
         .seeds(seeds.iter().map(SocketAddr::to_string))
-        .founders(NAMES)
+        .voters(NAMES)
         .lease(LEASE)
         .data_dir(disk.path())
 }
@@ -84,7 +84,7 @@ async fn a_program_that_blocks_its_runtime_keeps_its_lease_if_the_node_has_its_o
 async fn nothing_is_left_of_a_node_that_has_stopped() {
     let _alone = ALONE.lock().await;
     let disk = tempfile::tempdir().expect("a directory");
-    let builder = || Node::builder("apart-test", "n1").founders(["n1"]).data_dir(disk.path());
+    let builder = || Node::builder("apart-test", "n1").voters(["n1"]).data_dir(disk.path());
     for dropped in [false, true] {
         let node = builder().start_on_thread().await.expect("starts");
         // A grant is written to the disk. That must need no further thread, which the system might refuse.
@@ -141,10 +141,10 @@ fn block_on<T>(future: impl Future<Output = T>) -> T {
 fn no_runtime_is_needed() {
     let _alone = ALONE.blocking_lock();
     let disk = tempfile::tempdir().expect("a directory");
-    let node = Node::builder("apart-test", "n1").founders(["n1"]).data_dir(disk.path());
+    let node = Node::builder("apart-test", "n1").voters(["n1"]).data_dir(disk.path());
     // Longer than a busy machine keeps a thread waiting.
     let node = node.lease(Duration::from_secs(4));
-    assert!(matches!(block_on(node.clone().start()), Err(gossip::StartError::Runtime)));
+    assert!(matches!(block_on(node.clone().start()), Err(gossip::error::StartError::Runtime)));
     let node = block_on(node.start_on_thread()).expect("starts");
     let lease = block_on(node.acquire("db")).expect("granted");
     let token = lease.token();

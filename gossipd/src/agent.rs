@@ -3,7 +3,8 @@
 use std::sync::Arc;
 use std::time::Instant;
 
-use gossip::{Node, NodeError, Pool};
+use gossip::error::NodeError;
+use gossip::{Node, Pool};
 use tokio::sync::{OnceCell, watch};
 
 use crate::answer::Problem;

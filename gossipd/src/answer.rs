@@ -15,10 +15,10 @@ use std::str::FromStr;
 use axum::Json;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use gossip::error::{NodeError, Stopped};
 use gossip::pool::Filter;
 use gossip::report::{self, Line};
 use gossip::state::WriteError;
-use gossip::{NodeError, Stopped};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 pub(crate) use about::{About, DescribedEvent, ObserverOpinion};
@@ -104,8 +104,8 @@ impl From<NodeError> for Problem {
             NodeError::Leases { .. } => (StatusCode::CONFLICT, "leases"),
             NodeError::Denied { .. } => (StatusCode::CONFLICT, "denied"),
             NodeError::Released { .. } => (StatusCode::CONFLICT, "released"),
-            NodeError::Command(gossip::CommandError::Voters) => (StatusCode::BAD_REQUEST, "invalid"),
-            NodeError::Command(gossip::CommandError::NoSuchMember) => {
+            NodeError::Command(gossip::error::CommandError::Voters) => (StatusCode::BAD_REQUEST, "invalid"),
+            NodeError::Command(gossip::error::CommandError::NoSuchMember) => {
                 (StatusCode::NOT_FOUND, Self::NOT_FOUND)
             }
             NodeError::State(WriteError::Full { .. }) => (StatusCode::CONFLICT, "full"),

@@ -11,8 +11,10 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use std::time::Duration;
 
 use axum::http::StatusCode;
-use gossip::exit::ExternalWork;
-use gossip::{Handover, LeaseName, Node, Stopped};
+use gossip::Node;
+use gossip::error::Stopped;
+use gossip::exit::{ExternalWork, Handover};
+use gossip::lease::LeaseName;
 use tokio::sync::{Notify, OwnedMutexGuard, watch};
 use tokio::time::{sleep, timeout};
 
@@ -51,7 +53,7 @@ impl Slot {
 /// A lease that was granted a moment ago. Dropping it releases the lease.
 #[derive(Debug)]
 pub(crate) struct Granted {
-    lease: gossip::Lease,
+    lease: gossip::lease::Lease,
     /// Keeps an exit of this agent from freeing its leases. An agent that has inherited leases needs none.
     work: Option<ExternalWork>,
     turn: OwnedMutexGuard<()>,

@@ -8,8 +8,10 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
+use gossip::error::{StartError, StopReason, Stopped};
+use gossip::exit::Handover;
 use gossip::report::Report;
-use gossip::{Builder, Handover, Node, StartError, StopReason, Stopped};
+use gossip::{Builder, Node};
 use tokio::net::TcpListener;
 use tokio::time::{sleep, timeout};
 use tracing_subscriber::filter::Targets;

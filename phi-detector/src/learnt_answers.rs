@@ -6,22 +6,22 @@ use crate::calibration::Calibration;
 use crate::error::ConfigError;
 use core::time::Duration;
 
-/// What an [`AskingDetector`](crate::AskingDetector) has learnt about how quickly a live peer replies to a probe.
+/// What an [`ProbingDetector`](crate::ProbingDetector) has learnt about how quickly a live peer replies to a probe.
 ///
 /// Save it with the [`Learnt`](crate::Learnt) of the same detector, which covers heartbeats. The feature `serde` makes it serialisable.
 ///
 /// ```
 /// use core::time::Duration;
-/// use phi_detector::{AskingDetector, Config};
+/// use phi_detector::{ProbingDetector, Config};
 ///
 /// let (second, first_answer) = (Duration::from_secs(1), Duration::from_millis(50));
-/// let mut detector = AskingDetector::new(Config::new(second), first_answer)?;
+/// let mut detector = ProbingDetector::new(Config::new(second), first_answer)?;
 /// detector.heartbeat(0, second);
 /// detector.asked(second * 3);
 /// detector.answered(second * 3 + first_answer / 10);
 ///
 /// let (heartbeats, answers) = (detector.heartbeats().learnt(), detector.learnt_answers());
-/// let restored = AskingDetector::restore(Config::new(second), first_answer, &heartbeats, &answers)?;
+/// let restored = ProbingDetector::restore(Config::new(second), first_answer, &heartbeats, &answers)?;
 /// assert_eq!(restored.learnt_answers(), answers);
 /// # Ok::<(), phi_detector::ConfigError>(())
 /// ```

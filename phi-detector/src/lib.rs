@@ -21,7 +21,7 @@
 //! ```
 //!
 //! - [`Monitor`] watches many peers with a single timer.
-//! - [`AskingDetector`] is for observers that can also probe a peer. It detects a crash sooner, with fewer heartbeats.
+//! - [`ProbingDetector`] is for observers that can also probe a peer. It detects a crash sooner, with fewer heartbeats.
 //! - [`Learnt`] is a detector's learnt state, which you can save, restore and pool across peers.
 //! - [`Normal`] and [`Exponential`] are the classic estimators, behind the same trait [`AccrualDetector`].
 //!
@@ -41,7 +41,6 @@ extern crate std;
 
 mod accrual;
 mod arrivals;
-mod asking;
 mod calibrated;
 mod calibration;
 mod config;
@@ -57,13 +56,13 @@ mod math;
 #[cfg(feature = "alloc")]
 mod monitor;
 mod normal;
+mod probing;
 mod response_times;
 mod search;
 mod time;
 mod window;
 
 pub use accrual::{AccrualDetector, Arrival};
-pub use asking::AskingDetector;
 pub use calibration::Calibration;
 pub use config::Config;
 pub use detector::PhiDetector;
@@ -76,3 +75,8 @@ pub use learnt_answers::LearntAnswers;
 #[cfg(feature = "alloc")]
 pub use monitor::{Heard, Monitor, Status, Suspicion};
 pub use normal::{Normal, NormalConfig};
+pub use probing::ProbingDetector;
+
+// The name in earlier releases.
+#[doc(hidden)]
+pub use probing::ProbingDetector as AskingDetector;

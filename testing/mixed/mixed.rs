@@ -59,7 +59,7 @@ fn count(world: &World, hosts: Range<usize>, version: Version) -> usize {
 }
 
 fn level(world: &World, host: usize) -> u8 {
-    world.view(host).map_or(0, |view| view.level().get())
+    world.view(host).map_or(0, |view| view.cluster_version().get())
 }
 
 /// A node of 0.1.0 that does not vote does not keep the operator from raising the level. It stays a member, trusted by all, without views.
@@ -155,7 +155,15 @@ fn exit_notices_free_leases_beside_a_release_without_them() {
             };
             let (before, after) = (advance(59), advance(67));
             let notices = count(&before, 3..4, Today) == 1 && count(&before, 0..3, Today) > 0;
-            let owners = |world: &World| world.view(4).expect("a view").leases.iter().map(|(_, grant)| grant.owner.id.to_string()).collect::<Vec<_>>();
+            let owners = |world: &World| {
+                world
+                    .view(4)
+                    .expect("a view")
+                    .leases
+                    .iter()
+                    .map(|(_, grant)| grant.owner.id.to_string())
+                    .collect::<Vec<_>>()
+            };
             let frees = notices && seed % 4 != 0;
             assert_eq!(owners(&after), [if frees { "n4" } else { "n3" }], "seed {seed}");
             early += usize::from(frees && count(&before, 0..3, V0_2) > 0);
@@ -181,12 +189,17 @@ fn a_rolling_update_with_a_store_keeps_a_leader_in_both_directions() {
                 mix::with(to, || pods.start(PODS + old));
                 pods.run_for(3 * SECOND);
                 pods.leave(old);
-                let passed_on = pods.run_until(2 * SECOND, |pods| pods.holder().is_some_and(|holder| holder != old));
+                let passed_on =
+                    pods.run_until(2 * SECOND, |pods| pods.holder().is_some_and(|holder| holder != old));
                 assert!(passed_on.is_some(), "{from:?} to {to:?}, seed {seed}: no leader after n{old}");
                 pods.run_for(5 * SECOND);
             }
             assert_eq!(count(&pods.world, PODS..2 * PODS, to[0]), PODS);
-            assert_eq!((pods.voters(), pods.takeovers, &pods.violation), (vec![3, 4, 5], 1, &None), "seed {seed}");
+            assert_eq!(
+                (pods.voters(), pods.takeovers, &pods.violation),
+                (vec![3, 4, 5], 1, &None),
+                "seed {seed}"
+            );
         }
     }
 }

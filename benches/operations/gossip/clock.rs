@@ -10,7 +10,7 @@ pub(crate) fn ask(criterion: &mut Criterion) -> Result<(), Box<dyn Error>> {
     let (runtime, disk) =
         (tokio::runtime::Builder::new_current_thread().enable_all().build()?, tempfile::tempdir()?);
     // A cluster of one, which is its own majority. The node has a thread of its own.
-    let start = Node::builder("bench", "n1").founders(["n1"]).data_dir(disk.path()).start_on_thread();
+    let start = Node::builder("bench", "n1").voters(["n1"]).data_dir(disk.path()).start_on_thread();
     let node = runtime.block_on(start)?;
     while node.clock().now().is_none() {
         std::thread::sleep(Duration::from_millis(10));

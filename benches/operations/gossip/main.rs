@@ -16,9 +16,10 @@ use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use criterion::{BatchSize, BenchmarkId, Criterion, Throughput};
-use gossip::seal::{Keys, Sealer};
+use gossip::Config;
+use gossip::core::DATAGRAM_MAX;
+use gossip::crypto::{Keys, Sealer};
 use gossip::wire::{Encoder, Head, Item, decode};
-use gossip::{Config, DATAGRAM_MAX};
 
 use neighbourhood::{Neighbourhood, encoded, heartbeat, record};
 
@@ -72,7 +73,7 @@ fn handle_many(near: &mut Neighbourhood, count: u64) -> Duration {
 
 fn wire(criterion: &mut Criterion) {
     let config = Config::builder("bench").build().unwrap_or_else(|e| panic!("{e}"));
-    let (from, to) = (record(1).identity.life(), record(0).identity.life().tag());
+    let (from, to) = (record(1).identity.instance_id(), record(0).identity.instance_id().tag());
     let head = Head::Heartbeat(heartbeat((1_000, 999), Duration::from_secs(100)));
     let mut group = criterion.benchmark_group("wire");
     let bytes = encoded(&config, from, to, &head);
@@ -107,7 +108,7 @@ fn seal(criterion: &mut Criterion) {
     let keys = keys.unwrap_or_else(|e| panic!("{e}"));
     let [a, b] = [record(1), record(0)].map(|record| record.identity.clone());
     let head = Head::Heartbeat(heartbeat((1_000, 999), Duration::from_secs(100)));
-    let plain = encoded(&config, a.life(), b.life().tag(), &head);
+    let plain = encoded(&config, a.instance_id(), b.instance_id().tag(), &head);
     let mut group = criterion.benchmark_group("seal");
     group.throughput(Throughput::Bytes(plain.len() as u64));
     // Both know each other already.

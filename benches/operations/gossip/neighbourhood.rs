@@ -4,12 +4,12 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use gossip::core::{Node, Setup};
-use gossip::wire::{Ack, Count, Encoder, Head, Heartbeat, HeartbeatInterval, Life, Micros, Standing, Tag};
-use gossip::{
-    BootId, Config, DATAGRAM_MAX, Identity, Incarnation, Metadata, NodeId, Now, Opinion, Record, Status,
-    StorageId, Version,
+use gossip::core::{DATAGRAM_MAX, Node, Now, Setup};
+use gossip::member::{BootId, StorageId, Version};
+use gossip::wire::{
+    Ack, Count, Encoder, Head, Heartbeat, HeartbeatInterval, InstanceId, Micros, QuorumStatus, Tag,
 };
+use gossip::{Config, Identity, Incarnation, Metadata, NodeId, Opinion, Record, Status};
 
 pub(crate) const INTERVAL: Duration = Duration::from_millis(100);
 
@@ -19,8 +19,8 @@ pub(crate) type Datagram = (SocketAddr, Vec<u8>);
 pub(crate) struct Neighbourhood {
     pub(crate) node: Node,
     config: Config,
-    own: Life,
-    neighbours: Vec<(SocketAddr, Life)>,
+    own: InstanceId,
+    neighbours: Vec<(SocketAddr, InstanceId)>,
     now: Duration,
     /// The sequence numbers of the neighbours' last heartbeat, and of the node's own.
     seq: u64,
@@ -64,9 +64,9 @@ impl Neighbourhood {
         node.introduce(Now::from(now), (1..members).map(record));
         // The node has an opinion of exactly those members that it observes.
         let observed = node.members().filter(|member| member.opinion.is_some());
-        let neighbours = observed.map(|m| (m.record.addr, m.record.identity.life())).collect();
+        let neighbours = observed.map(|m| (m.record.addr, m.record.identity.instance_id())).collect();
         let buf = Box::new([0; DATAGRAM_MAX]);
-        Self { node, config, own: own.identity.life(), neighbours, now, seq: 0, own_seq: 0, buf }
+        Self { node, config, own: own.identity.instance_id(), neighbours, now, seq: 0, own_seq: 0, buf }
     }
 
     /// Runs the node's timers until each neighbour has had its turn, and writes what it sends. Returns the number of datagrams.
@@ -114,7 +114,7 @@ pub(crate) fn heartbeat((seq, acked): (u64, u64), sent: Duration) -> Heartbeat {
         interval: HeartbeatInterval::clamped(INTERVAL),
         ack: Some(Ack { seq: Count::clamped(acked), held: 20_000 }),
         ack_lag: 1,
-        standing: Standing::Unvoted,
+        standing: QuorumStatus::Unvoted,
         epoch: None,
         returning: false,
         voucher: None,
@@ -122,7 +122,7 @@ pub(crate) fn heartbeat((seq, acked): (u64, u64), sent: Duration) -> Heartbeat {
     }
 }
 
-pub(crate) fn encoded(config: &Config, from: Life, to: Tag, head: &Head) -> Vec<u8> {
+pub(crate) fn encoded(config: &Config, from: InstanceId, to: Tag, head: &Head) -> Vec<u8> {
     let mut buf = [0; DATAGRAM_MAX];
     let len = Encoder::new(config, &mut buf, from, to, head).finish();
     buf[..len].to_vec()

@@ -5,8 +5,9 @@ use std::hint::black_box;
 use std::sync::Arc;
 
 use criterion::{Criterion, Throughput};
+use gossip::error::MetadataError;
 use gossip::pool::{Peer, Snapshot};
-use gossip::{Metadata, MetadataError, Node};
+use gossip::{Metadata, Node};
 
 use crate::neighbourhood::record;
 

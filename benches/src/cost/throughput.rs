@@ -6,13 +6,12 @@ use std::time::{Duration, Instant};
 
 use anyhow::Context as _;
 use clap::Parser;
+use gossip::core::DATAGRAM_MAX;
+use gossip::member::{BootId, StorageId, Version};
 use gossip::wire::{
-    Count, Encoder, Head, Heartbeat, HeartbeatInterval, History, Item, Micros, Minor, More, Standing, Tag,
+    Count, Encoder, Head, Heartbeat, HeartbeatInterval, History, Item, Micros, Minor, More, QuorumStatus, Tag,
 };
-use gossip::{
-    BootId, Config, DATAGRAM_MAX, Identity, Incarnation, Metadata, Node, NodeId, Record, Status, StorageId,
-    Version,
-};
+use gossip::{Config, Identity, Incarnation, Metadata, Node, NodeId, Record, Status};
 use rand::rngs::SmallRng;
 use rand::{Rng as _, RngExt as _, SeedableRng as _};
 
@@ -143,7 +142,7 @@ impl Sender {
                     interval: HeartbeatInterval::clamped(INTERVAL),
                     ack: None,
                     ack_lag: u16::MAX,
-                    standing: Standing::Unvoted,
+                    standing: QuorumStatus::Unvoted,
                     epoch: None,
                     returning: false,
                     voucher: None,
@@ -162,8 +161,8 @@ impl Sender {
             boot: BootId([1; 16]),
         };
         let mut buf = [0; DATAGRAM_MAX];
-        let mut encoder =
-            Encoder::new(&self.config, &mut buf, identity.life(), self.tag, head).to_reader(Minor::OURS);
+        let mut encoder = Encoder::new(&self.config, &mut buf, identity.instance_id(), self.tag, head)
+            .to_reader(Minor::OURS);
         if introduce {
             let (addr, metadata) = (self.socket.local_addr()?, Metadata::default());
             let record =
@@ -307,7 +306,7 @@ impl Watched {
         let runtime = runtime()?;
         let node = runtime
             .block_on(Node::builder(CLUSTER, "receiver").configure(|c| c.interval(INTERVAL)).start())?;
-        let tag = runtime.block_on(node.identity())?.life().tag();
+        let tag = runtime.block_on(node.identity())?.instance_id().tag();
         Ok(Self { runtime, node, tag, received: 0 })
     }
 }

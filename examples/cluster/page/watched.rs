@@ -5,8 +5,9 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use fleet::State;
-use gossip::report::{Report, Standing, Suspicion};
-use gossip::{NodeId, StopReason};
+use gossip::NodeId;
+use gossip::error::StopReason;
+use gossip::report::{QuorumStatus, Report, Suspicion};
 use gossip_page::{Picture, Story};
 use serde::Serialize;
 
@@ -29,7 +30,7 @@ pub(crate) struct Watched {
 struct Told {
     name: NodeId,
     story: Story,
-    standing: Option<Standing>,
+    standing: Option<QuorumStatus>,
     /// Its last answer to `suspicions`.
     suspicions: Option<Report>,
 }
@@ -102,7 +103,7 @@ impl Watched {
     /// quorum.
     pub(crate) fn seen_by(&self, nodes: &Nodes) -> usize {
         let running = nodes.in_state(State::Running);
-        let in_quorum = |index: &&usize| self.nodes[**index].standing == Some(Standing::InQuorum);
+        let in_quorum = |index: &&usize| self.nodes[**index].standing == Some(QuorumStatus::InQuorum);
         let chosen = self.chosen.filter(|index| running.contains(index));
         let best = || running.iter().find(in_quorum).or(running.first()).copied();
         chosen.or_else(best).or(self.chosen).unwrap_or(0)

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use examples::stage::{Checks, say};
 use fleet::State;
-use gossip::report::{LeaseState, Report, Standing, Verdict};
+use gossip::report::{LeaseState, QuorumStatus, Report, Verdict};
 
 use crate::model::{Fact, Model, Quorum, What};
 use crate::nodes::Nodes;
@@ -124,7 +124,7 @@ impl Tour<'_> {
                 tour.has_said(victim, |report| {
                     matches!(report, Report::Lease { state: LeaseState::Expired, token: of, .. } if *of == token)
                 }) && tour.has_said(victim, |report| {
-                    matches!(report, Report::Standing { standing: Standing::Isolated, .. })
+                    matches!(report, Report::Standing { standing: QuorumStatus::Isolated, .. })
                 })
             },
         )?;
@@ -162,7 +162,7 @@ impl Tour<'_> {
         })?;
         self.until_with(
             "each node of the smaller side sees by its own clock that it is isolated",
-            |tour| (cut..count).all(|index| tour.stands(index, Standing::Isolated)),
+            |tour| (cut..count).all(|index| tour.stands(index, QuorumStatus::Isolated)),
             |tour| tour.standings(cut..count),
         )?;
         self.until_with(

@@ -3,8 +3,9 @@
 use std::time::{Duration, Instant};
 
 use examples::stage::say;
-use gossip::report::{Opinion, Report, Standing, Verdict};
-use gossip::{Epoch, Incarnation};
+use gossip::Incarnation;
+use gossip::lease::Epoch;
+use gossip::report::{Opinion, QuorumStatus, Report, Verdict};
 
 use super::{ACQUIRE, LEASE, LIMIT, Tour};
 use crate::model::{Fact, What};
@@ -42,7 +43,7 @@ impl Tour<'_> {
         self.model.dead_since(by, node).is_some()
     }
 
-    pub(super) fn stands(&self, index: usize, standing: Standing) -> bool {
+    pub(super) fn stands(&self, index: usize, standing: QuorumStatus) -> bool {
         self.model.quorum[index].standing == Some(standing)
     }
 
@@ -98,7 +99,9 @@ impl Tour<'_> {
         let all: Vec<usize> = (0..self.nodes.len()).collect();
         self.until_with(
             what,
-            |tour| tour.model.agree(&all) && all.iter().all(|&index| tour.stands(index, Standing::InQuorum)),
+            |tour| {
+                tour.model.agree(&all) && all.iter().all(|&index| tour.stands(index, QuorumStatus::InQuorum))
+            },
             |tour| tour.view(0),
         )
     }

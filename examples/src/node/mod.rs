@@ -23,9 +23,10 @@ use std::process::ExitCode;
 use std::sync::Arc;
 
 use anyhow::Context;
+use gossip::error::{NodeError, StopReason, Stopped};
 use gossip::faults::LinkFaults;
 use gossip::report::Report;
-use gossip::{Event, Events, Node, NodeError, StopReason, Stopped};
+use gossip::{Event, Events, Node};
 use tokio::sync::{Mutex, mpsc};
 
 pub use args::Args;
@@ -61,7 +62,7 @@ pub fn run(args: &Args) -> ExitCode {
 async fn run_node(args: &Args) -> anyhow::Result<()> {
     let mut signals = host::Signals::new()?;
     let faults = LinkFaults::new(u64::from(std::process::id()));
-    let start = args.builder()?.faults(faults.clone()).start_apart();
+    let start = args.builder()?.faults(faults.clone()).start_on_thread();
     let node = tokio::select! {
         node = start => node?,
         () = signals.next() => return Ok(()),
@@ -258,7 +259,7 @@ impl Session {
                 self.node.remove_metadata(key).await?;
                 self.report_metadata(self.node.id().clone()).await;
             }
-            Command::Tell { topic, body } => self.node.tell_all(&topic, body.as_bytes()).await?,
+            Command::Tell { topic, body } => self.node.broadcast(&topic, body.as_bytes()).await?,
             Command::Pause { max } => self.node.announce_pause(max).await?,
             Command::Resume => self.node.resume().await?,
             Command::View => {
@@ -267,7 +268,7 @@ impl Session {
                 )?;
                 self.printer.print(Report::view(&view));
             }
-            Command::Votes => match self.node.votes().await? {
+            Command::Votes => match self.node.voter_health().await? {
                 Some(votes) => self.printer.print(Report::votes(&votes)),
                 None => self.printer.print(Report::error("there are no voters yet")),
             },
@@ -282,7 +283,7 @@ impl Session {
             }
             Command::Standing => {
                 let epoch = self.node.view().await?.map(|view| view.epoch);
-                let (standing, storage) = (self.node.standing(), self.node.storage());
+                let (standing, storage) = (self.node.quorum_status(), self.node.storage());
                 self.printer.print(Report::standing(self.node.id(), standing, epoch, storage));
             }
             Command::Acquire { lease } => self.acquire(lease),
@@ -295,11 +296,11 @@ impl Session {
             }
             Command::Voters { names } => self.node.change_voters(&names).await?,
             Command::Lease { length } => self.node.change_lease_length(length).await?,
-            Command::Level => match self.node.level().await? {
+            Command::Level => match self.node.cluster_version().await? {
                 Some(level) => self.printer.print(Report::level(&level)),
                 None => self.printer.print(Report::error("there are no voters yet")),
             },
-            Command::RaiseLevel => self.node.raise_level().await?,
+            Command::RaiseLevel => self.node.raise_cluster_version().await?,
             Command::Fault(fault) => {
                 fault.apply(&self.faults);
                 self.printer.print(Report::fault(fault.to_string()));

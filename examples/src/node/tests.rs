@@ -4,12 +4,12 @@
 use std::time::Duration;
 
 use clap::{CommandFactory, Parser};
-use gossip::{Config, Event, NodeId, StorageId};
+use gossip::member::StorageId;
+use gossip::{Config, Event, NodeId};
 
-use super::advice;
 use super::args::Args;
 use super::command::Command;
-use super::host;
+use super::{advice, host};
 
 fn error(line: &str) -> String {
     format!("{:#}", line.parse::<Command>().expect_err(line))

@@ -5,7 +5,8 @@ use std::path::Path;
 use std::time::{Duration, SystemTime};
 
 use anyhow::{Context, bail};
-use gossip::{Lease, Node};
+use gossip::Node;
+use gossip::lease::Lease;
 use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
 use tokio::sync::Mutex;
 
@@ -30,7 +31,7 @@ pub(crate) async fn write_while_held(
         if lease.check().is_err() {
             return Ok(());
         }
-        let (micros, genesis) = (now.as_micros(), lease.genesis());
+        let (micros, genesis) = (now.as_micros(), lease.cluster_id());
         let line = format!("{micros} {} {} {genesis} {}\n", node.id(), lease.name(), lease.token());
         storage.write_all(line.as_bytes()).await?;
         let mut answer = String::new();

@@ -68,7 +68,7 @@ impl Member {
         let seeds = self.peers.iter().map(SocketAddr::to_string);
         let builder = Node::builder(cluster, &self.name).bind(self.bind).seeds(seeds);
         let builder =
-            builder.founders(self.voters.iter().flatten()).lease(Duration::from_secs(1)).data_dir(&self.data);
+            builder.voters(self.voters.iter().flatten()).lease(Duration::from_secs(1)).data_dir(&self.data);
         builder.start_on_thread().await.with_context(|| format!("{} cannot start its node", self.name))
     }
 }

@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use gossip::{Config, ConfigBuilder, Counters};
+use gossip::metrics::Counters;
+use gossip::{Config, ConfigBuilder};
 use serde_json::{Value, json};
 
 fn root() -> PathBuf {

@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 
 use fleet::{Fleet, Printed};
 use gossip::Incarnation;
-use gossip::report::{LeaseState, Line, Report, Standing, Verdict};
+use gossip::report::{LeaseState, Line, QuorumStatus, Report, Verdict};
 use tempfile::TempDir;
 
 const VOTERS: [usize; 3] = [0, 1, 2];
@@ -138,7 +138,7 @@ impl Cluster {
 
     fn await_quorum(&mut self, node: usize) {
         self.await_report("a majority", node, |report| {
-            matches!(report, Report::Standing { standing: Standing::InQuorum, .. }).then_some(())
+            matches!(report, Report::Standing { standing: QuorumStatus::InQuorum, .. }).then_some(())
         });
     }
 

@@ -26,7 +26,7 @@ pub(super) fn serialize(gate: &FencingGate) -> Vec<u8> {
     let mut file = Vec::with_capacity(FILE_LEN_MAX);
     file.extend_from_slice(MAGIC);
     file.extend_from_slice(&VERSION.to_le_bytes());
-    file.extend_from_slice(&gate.genesis().to_le_bytes());
+    file.extend_from_slice(&gate.cluster_id().to_le_bytes());
     file.push(u8::from(gate.highest().is_some()));
     file.extend_from_slice(&gate.highest().map_or(0, Token::get).to_le_bytes());
     // A name has at most 64 bytes.

@@ -120,9 +120,9 @@ impl<D: Disk> StoredGate<D> {
         let path = disk.path().to_owned();
         let Some(bytes) = disk.read()? else { return Err(GateError::Missing { path }) };
         let gate = format::parse(&bytes, &path)?;
-        if (gate.genesis(), gate.lease()) != (wanted.genesis(), wanted.lease()) {
+        if (gate.cluster_id(), gate.lease()) != (wanted.cluster_id(), wanted.lease()) {
             let describe = |gate: &FencingGate| {
-                format!("lease \"{}\" of cluster id {:016x}", gate.lease(), gate.genesis())
+                format!("lease \"{}\" of cluster id {:016x}", gate.lease(), gate.cluster_id())
             };
             return Err(GateError::Foreign { path, found: describe(&gate), wanted: describe(wanted) });
         }

@@ -32,7 +32,7 @@ impl Minor {
     pub const OURS: Self = Self::REACHABILITY;
     /// The first version that knows cluster versions.
     const LEVELS: Self = Self::MORE;
-    /// The cluster version ([`View::level`](crate::View::level)) that this release moves to once all voters support it.
+    /// The cluster version ([`View::cluster_version`](crate::voters::View::cluster_version)) that this release moves to once all voters support it.
     /// It is at most [`OURS`](Self::OURS), and lower if views need nothing newer.
     pub const LEVEL: Self = Self::LARGE_DELTAS;
     const MAX: u8 = 0x0f;

@@ -1,4 +1,4 @@
-//! The parts of the builder that are not rows of the table: profiles, aliases, the bootstrap, `build`, and serde.
+//! The parts of the builder that are not rows of the table: profiles, the bootstrap, `build`, and serde.
 
 use std::time::Duration;
 
@@ -6,8 +6,8 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 use super::settings::{Config, ConfigBuilder, Settings};
 use crate::core::quorum::LeaseConstraints;
-use crate::core::view::GenesisId;
-use crate::error::ConfigError;
+use crate::core::view::ClusterId;
+use crate::input_error::ConfigError;
 
 impl Config {
     /// Starts a configuration for the cluster with this name, with the default settings.
@@ -24,7 +24,7 @@ impl Config {
     ///
     /// let refused = Config::builder("orders-prod").interval(Duration::from_nanos(1)).build();
     /// assert_eq!(refused.unwrap_err().to_string(), "interval = 1ns is outside 10ms..=60s");
-    /// # Ok::<(), gossip::ConfigError>(())
+    /// # Ok::<(), gossip::error::ConfigError>(())
     /// ```
     pub fn builder(cluster: impl Into<String>) -> ConfigBuilder {
         ConfigBuilder::new(cluster.into())
@@ -32,11 +32,6 @@ impl Config {
 }
 
 impl ConfigBuilder {
-    /// An alias of [`probe_relays`](Self::probe_relays): sets the number of indirect probes.
-    pub fn indirect_probes(self, count: usize) -> Self {
-        self.probe_relays(count)
-    }
-
     /// Selects the low-cost profile *(all nodes or none)*: a heartbeat every 0.8 s, to six neighbours, or to every member in a
     /// cluster of up to 8.
     ///
@@ -72,24 +67,19 @@ impl ConfigBuilder {
     /// **After the bootstrap, take the list out of the configuration**, unless the initial voters cannot lose their data
     /// directories together. If all of them do, and they hear no node of the old cluster, they bootstrap a second cluster. It has
     /// another cluster id, and its fencing tokens start again from the beginning.
-    pub fn founders(mut self, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
-        self.founders = names.into_iter().map(Into::into).collect();
+    pub fn voters(mut self, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
+        self.voters = names.into_iter().map(Into::into).collect();
         self
     }
 
-    /// An alias of [`founders`](Self::founders). After the bootstrap, the list has no effect on the voters.
-    pub fn voters(self, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
-        self.founders(names)
-    }
-
     /// Discards the state of the cluster with this id, which can never decide again because most of its voters have lost their data
-    /// directories ([`Votes::is_lost`](crate::Votes::is_lost)). The initial voters then bootstrap a new cluster. Default: none.
+    /// directories ([`VoterHealth::is_lost`](crate::voters::VoterHealth::is_lost)). The initial voters then bootstrap a new cluster. Default: none.
     ///
     /// This node deletes its view of the old cluster, and refuses nodes that still belong to it. **Its leases, their fencing tokens
     /// and its tombstones are lost**: a holder that still runs in the old cluster does not exclude the holder of the same lease in
     /// the new one. So stop all nodes, and start all with this setting *(same on all)*. Once the new cluster has a view, the
     /// setting has no effect and can be removed.
-    pub fn abandon_history(mut self, genesis: GenesisId) -> Self {
+    pub fn abandon_history(mut self, genesis: ClusterId) -> Self {
         self.abandon_history = Some(genesis);
         self
     }
@@ -113,7 +103,7 @@ impl ConfigBuilder {
 /// ```
 /// use gossip::ConfigBuilder;
 ///
-/// let file = r#"{ "cluster": "orders", "interval": "200ms", "threshold": 4, "founders": ["n1", "n2", "n3"] }"#;
+/// let file = r#"{ "cluster": "orders", "interval": "200ms", "threshold": 4, "voters": ["n1", "n2", "n3"] }"#;
 /// let settings: ConfigBuilder = serde_json::from_str(file)?;
 /// // The file replaces all earlier settings, including the cluster's name.
 /// let node = gossip::Node::builder("orders", "n1").configure(|_| settings);

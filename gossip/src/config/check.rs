@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use crate::core::types::identity::NodeId;
 use crate::core::view::VOTERS_MAX;
-use crate::error::ConfigError;
+use crate::input_error::ConfigError;
 use crate::range::{count, duration, number};
 
 type Checked<T> = Result<T, ConfigError>;

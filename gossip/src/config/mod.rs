@@ -14,9 +14,9 @@ pub use self::settings::{Config, ConfigBuilder};
 use crate::codec::limits::{DATAGRAM_MAX, SEAL_LEN, SKIPS_MAX};
 use crate::core::quorum::Settings;
 use crate::core::types::identity::NodeId;
-use crate::core::view::VouchFor;
-use crate::error::ConfigError;
+use crate::core::view::LeaseLength;
 use crate::hash;
+use crate::input_error::ConfigError;
 
 /// The name of a cluster and what is derived from it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -41,8 +41,8 @@ impl Cluster {
 impl Config {
     pub(crate) fn quorum_settings(&self) -> Settings {
         Settings {
-            founders: self.founders.clone(),
-            vouch_for: VouchFor::clamped(self.lease),
+            founders: self.voters.clone(),
+            vouch_for: LeaseLength::clamped(self.lease),
             rho: self.clock_drift_max,
             margin: self.lease_margin,
             interval: self.interval,
@@ -64,13 +64,8 @@ impl Config {
     }
 
     /// The names of the initial voters, sorted. Empty if this node was given none.
-    pub fn founders(&self) -> &[NodeId] {
-        &self.founders
-    }
-
-    /// An alias of [`founders`](Self::founders).
     pub fn voters(&self) -> &[NodeId] {
-        self.founders()
+        &self.voters
     }
 
     /// The name of the cluster.

@@ -11,8 +11,8 @@ use super::check::{duration_or_never, factor, initial_voters, up_to_threshold, w
 use super::table::settings;
 use super::text::{ClusterIdText, Time, TimeOrNever, present};
 use crate::core::types::identity::NodeId;
-use crate::core::view::{GenesisId, VouchFor};
-use crate::error::ConfigError;
+use crate::core::view::{ClusterId, LeaseLength};
+use crate::input_error::ConfigError;
 use crate::range::{count, duration, number};
 
 const KIB: usize = 1 << 10;
@@ -30,7 +30,7 @@ settings! {
     ///
     /// Nodes with different intervals work together, because every heartbeat states its sender's interval. But the lease length
     /// is the same for the whole cluster, and must be at least five intervals of each node: with less, a healthy node may lose
-    /// its leases ([`Event::LeaseLengthUnfit`](crate::Event::LeaseLengthUnfit)). If the [initial voters](Self::founders) have
+    /// its leases ([`Event::LeaseLengthUnfit`](crate::Event::LeaseLengthUnfit)). If the [initial voters](Self::voters) have
     /// different intervals, set the same [`lease`](Self::lease) on all of them, because its default depends on the interval.
     interval: Duration as Time = 100 * MS, check whole_millis(10 * MS, MINUTE);
 
@@ -68,11 +68,11 @@ settings! {
 
     /// Sets how many other nodes probe a silent node at a time on this node's behalf (SWIM's ping-req). Default 3; 0 (no indirect
     /// probes) to 8.
-    probe_relays: usize = 3, check count(0, 8), alias "indirect_probes";
+    indirect_probes: usize = 3, check count(0, 8), key "probe_relays";
 
     /// Sets whether ICMP "port unreachable" counts as evidence of a crash. Default true. Only Linux reports it to the node.
     ///
-    /// A killed process is then [suspected](crate::SuspicionReason::Refused) as soon as a neighbour sends it a datagram. Voters ignore
+    /// A killed process is then [suspected](crate::member::SuspicionReason::Refused) as soon as a neighbour sends it a datagram. Voters ignore
     /// such a suspicion until the node has also been silent, so a firewall that rejects datagrams costs no more leases than one that
     /// drops them.
     icmp: bool = true;
@@ -182,7 +182,7 @@ settings! {
     ///
     /// A longer lease makes verdicts slower: no node is declared dead sooner than this after its last heartbeat. A node that hears
     /// no majority steps down slightly earlier, by `clock_drift_max` and `lease_margin`.
-    lease: Duration as Time = (10 * interval).max(VouchFor::MIN);
+    lease: Duration as Time = (10 * interval).max(LeaseLength::MIN);
 
     /// Sets the largest relative error that the rate of any node's monotonic clock may have. Default 10⁻³; 10⁻³ to 0.1.
     ///
@@ -237,17 +237,17 @@ settings! {
     /// "never", leases outlast any outage, and only [`force_takeover`](crate::core::Node::force_takeover) replaces lost voters.
     ///
     /// Nodes may differ: a takeover waits for the longest grace period of any voter.
-    store_grace: Duration as TimeOrNever = MINUTE.max(10 * lease.min(VouchFor::MAX)),
-        check duration_or_never(10 * lease.min(VouchFor::MAX), 24 * HOUR);
+    store_grace: Duration as TimeOrNever = MINUTE.max(10 * lease.min(LeaseLength::MAX)),
+        check duration_or_never(10 * lease.min(LeaseLength::MAX), 24 * HOUR);
 
     /// Sets how long a node waits for its [store](crate::store) to answer one request. Default a third of `store_grace`, at most 12 s;
     /// 100 ms to 10 min, and at most half of `store_grace`, so that one unanswered request ends no lease.
     store_timeout: Duration as Time = (store_grace / 3).min(12 * SECOND),
         check duration(100 * MS, (store_grace / 2).min(10 * MINUTE));
 
-    /// Sets how long all members must support a higher cluster version ([`View::level`](crate::View::level)) before the voters
+    /// Sets how long all members must support a higher cluster version ([`View::cluster_version`](crate::voters::View::cluster_version)) before the voters
     /// raise it. Default 1 h; 1 interval to 10,000 h, or [`Duration::MAX`] to leave it to
-    /// [`raise_level`](crate::core::Node::raise_level).
+    /// [`raise_cluster_version`](crate::core::Node::raise_cluster_version).
     ///
     /// Until then, each node can be rolled back to its previous release. To keep the version, set this on all voters, because the
     /// first voter whose time has passed raises it.

@@ -3,19 +3,24 @@
 /// Generates, for each row, a field of `Config`, a method of `ConfigBuilder` with the row's documentation, and a key of the file.
 ///
 /// ```text
-/// name: Type [as FileType] = default [, check function(arguments)] [, alias "other key"];
+/// name: Type [as FileType] = default [, check function(arguments)] [, key "earlier name"];
 /// ```
 ///
 /// `build` evaluates the rows in order, so a default or an argument can name an earlier setting. It calls a check as
-/// `function("name", value, arguments)`. `founders` and `abandon_history` are not rows, because their types differ between the
+/// `function("name", value, arguments)`. `voters` and `abandon_history` are not rows, because their types differ between the
 /// builder and the configuration.
+///
+/// A setting that had another name in a release keeps that as its `key`: a `Config` is written with it, files may use it, and it is
+/// the `field` of an error.
 macro_rules! settings {
+    (@key $name:ident) => { stringify!($name) };
+    (@key $name:ident $key:literal) => { $key };
     (@file $type:ty) => { $type };
     (@file $type:ty, $file:ty) => { $file };
     ($(
         $(#[$doc:meta])*
         $name:ident: $type:ty $(as $file:ty)? = $default:expr
-        $(, check $check:ident($($argument:expr),*))? $(, alias $alias:literal)?;
+        $(, check $check:ident($($argument:expr),*))? $(, key $key:literal)?;
     )*) => {
         /// The settings of a node, fixed before it starts. Make one with [`Config::builder`].
         ///
@@ -28,9 +33,9 @@ macro_rules! settings {
         pub struct Config {
             pub(crate) cluster: Cluster,
             $(pub(crate) $name: $type,)*
-            pub(crate) founders: Vec<NodeId>,
+            pub(crate) voters: Vec<NodeId>,
             /// The id of a cluster whose state this node discards.
-            pub(crate) abandoned: Option<GenesisId>,
+            pub(crate) abandoned: Option<ClusterId>,
         }
 
         /// Collects the settings for a [`Config`].
@@ -39,13 +44,13 @@ macro_rules! settings {
         pub struct ConfigBuilder {
             cluster: String,
             $(pub(super) $name: Option<$type>,)*
-            pub(super) founders: Vec<String>,
-            pub(super) abandon_history: Option<GenesisId>,
+            pub(super) voters: Vec<String>,
+            pub(super) abandon_history: Option<ClusterId>,
         }
 
         impl ConfigBuilder {
             pub(super) fn new(cluster: String) -> Self {
-                Self { cluster, $($name: None,)* founders: Vec::new(), abandon_history: None }
+                Self { cluster, $($name: None,)* voters: Vec::new(), abandon_history: None }
             }
 
             $(
@@ -60,10 +65,11 @@ macro_rules! settings {
             pub(super) fn resolve(self) -> Result<Config, ConfigError> {
                 $(
                     let $name: $type = self.$name.unwrap_or($default);
-                    $(let $name = $check(stringify!($name), $name, $($argument),*)?;)?
+                    let _key = settings!(@key $name $($key)?);
+                    $(let $name = $check(_key, $name, $($argument),*)?;)?
                 )*
-                let (founders, cluster) = (initial_voters(&self.founders)?, Cluster::new(&self.cluster)?);
-                Ok(Config { cluster, $($name,)* founders, abandoned: self.abandon_history })
+                let (voters, cluster) = (initial_voters(&self.voters)?, Cluster::new(&self.cluster)?);
+                Ok(Config { cluster, $($name,)* voters, abandoned: self.abandon_history })
             }
         }
 
@@ -77,11 +83,11 @@ macro_rules! settings {
             #[serde(default, skip_serializing)]
             pub(super) fast: bool,
             $(
-                #[serde(default, deserialize_with = "present" $(, alias = $alias)?)]
+                #[serde(default, deserialize_with = "present" $(, alias = $key, rename(serialize = $key))?)]
                 $name: Option<settings!(@file $type $(, $file)?)>,
             )*
-            #[serde(default, alias = "voters")]
-            founders: Vec<String>,
+            #[serde(default, alias = "founders", rename(serialize = "founders"))]
+            voters: Vec<String>,
             #[serde(default, deserialize_with = "present", skip_serializing_if = "Option::is_none")]
             abandon_history: Option<ClusterIdText>,
         }
@@ -93,7 +99,7 @@ macro_rules! settings {
                     economy: false,
                     fast: false,
                     $($name: Some(config.$name.into()),)*
-                    founders: config.founders.iter().map(ToString::to_string).collect(),
+                    voters: config.voters.iter().map(ToString::to_string).collect(),
                     abandon_history: config.abandoned.map(ClusterIdText),
                 }
             }
@@ -104,7 +110,7 @@ macro_rules! settings {
                 ConfigBuilder {
                     cluster: base.cluster,
                     $($name: self.$name.map(Into::into).or(base.$name),)*
-                    founders: self.founders,
+                    voters: self.voters,
                     abandon_history: self.abandon_history.map(|id| id.0),
                 }
             }

@@ -1,5 +1,5 @@
 use super::*;
-use crate::GenesisId;
+use crate::core::view::ClusterId;
 
 #[test]
 fn defaults_and_the_economy_profile_are_valid() {
@@ -78,9 +78,9 @@ fn what_would_break_the_arithmetic_of_leases_is_refused() {
 fn a_file_has_every_setting_of_the_builder() {
     let builder = Config::builder("orders")
         .economy()
-        .founders(["n2", "n1"])
+        .voters(["n2", "n1"])
         .lease_margin(Duration::from_micros(1_500))
-        .abandon_history(GenesisId(0xab))
+        .abandon_history(ClusterId(0xab))
         .readmit_voters(true)
         .raise_after(Duration::MAX)
         .sealed(true);
@@ -112,9 +112,9 @@ fn a_file_is_read_as_people_write_it_and_its_mistakes_are_named() {
     assert!(serde_json::from_str::<ConfigBuilder>(r#"{"cluster":"c","fast":true,"economy":true}"#).is_err());
     assert_eq!(Ok(built(r#""economy":true"#)), c().economy().build());
     assert_eq!(Ok(built(r#""economy":true,"rings":5"#)), c().economy().rings(5).build());
-    assert_eq!(Ok(built(r#""voters":["n1"]"#)), c().founders(["n1"]).build());
-    assert_eq!(Ok(built(r#""indirect_probes":1"#)), c().probe_relays(1).build());
-    assert_eq!(c().indirect_probes(1).build(), c().probe_relays(1).build());
+    assert_eq!(Ok(built(r#""voters":["n1"]"#)), c().voters(["n1"]).build());
+    assert_eq!(Ok(built(r#""indirect_probes":1"#)), c().indirect_probes(1).build());
+    assert_eq!(built(r#""probe_relays":1"#), built(r#""indirect_probes":1"#));
     let refused = |text: &str| read(text).expect_err(text).to_string();
     assert!(refused(r#""intervall":"1s""#).starts_with("unknown field `intervall`, expected one of"));
     for time in ["100", "ms", "-1s", "1.2.3s", "1 fortnight", "1e400s", ""] {

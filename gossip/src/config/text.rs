@@ -102,10 +102,10 @@ impl<'de> Deserialize<'de> for TimeOrNever {
 }
 
 /// A cluster id in hexadecimal digits, as a view shows it.
-pub(super) struct ClusterIdText(pub(super) crate::GenesisId);
+pub(super) struct ClusterIdText(pub(super) crate::core::view::ClusterId);
 
 impl FromStr for ClusterIdText {
-    type Err = crate::IdError;
+    type Err = crate::input_error::IdError;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         text.parse().map(Self)

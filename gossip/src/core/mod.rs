@@ -21,13 +21,17 @@
 
 pub(crate) mod clock_offset;
 mod context;
+#[cfg(feature = "seal")]
+pub(crate) mod crypto;
 mod detection;
 pub(crate) mod events;
+pub(crate) mod holder;
 mod lifecycle;
 mod membership;
-mod node;
+pub(crate) mod node;
 pub(crate) mod paxos;
 pub(crate) mod peer_clock;
+pub(crate) mod pool;
 pub mod quorum;
 pub(crate) mod state;
 pub(crate) mod status;
@@ -38,17 +42,30 @@ pub(crate) mod view;
 ///
 /// [`Node`] uses Paxos. A program that drives a [`Quorum`](quorum::Quorum) itself can supply any engine that agrees on opaque values,
 /// such as a key-value store with transactions.
+#[doc(hidden)]
 pub mod register {
     pub use super::paxos::{Ballot, Ballots, Paxos, RegisterMessage, Round};
-    pub use super::quorum::{Desk, Register};
+    pub use super::quorum::{Register, RegisterContext, RegisterContext as Desk};
 }
 
 pub use self::clock_offset::Clock;
 pub use self::context::outbox::Transmit;
-pub use self::detection::between_looks;
-pub use self::lifecycle::rejoin_backoff::{Comebacks, RejoinBackoff};
-pub use self::lifecycle::{End, Over, Why};
+pub use self::detection::read_delay_max;
+pub use self::lifecycle::rejoin_backoff::RejoinBackoff;
+pub use self::lifecycle::{End, Rejoin, RejoinReason};
 pub use self::membership::roster::Roster;
 pub use self::node::handover::Handover;
-pub use self::node::member::{Link, Member};
 pub use self::node::{Node, Setup};
+pub use self::types::identity::InstanceId;
+pub use self::types::time::Now;
+pub use crate::codec::limits::DATAGRAM_MAX;
+
+// Documented at the root of the crate, and in `member`.
+#[doc(hidden)]
+pub use self::node::member::{Link, Member};
+
+// The names in earlier releases.
+#[doc(hidden)]
+pub use self::{
+    Rejoin as Over, RejoinBackoff as Comebacks, RejoinReason as Why, read_delay_max as between_looks,
+};

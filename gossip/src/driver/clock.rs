@@ -5,9 +5,8 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 #[cfg(target_os = "linux")]
 use rustix::time::{ClockId, clock_gettime};
 
-use crate::Now;
 use crate::core::peer_clock::offset::READ_TIME_MAX_US;
-use crate::core::types::time::Moment;
+use crate::core::types::time::{Moment, Now};
 
 /// The CPU time that this thread has used. `None` except on Linux.
 pub(super) fn thread_cpu_time() -> Option<Duration> {

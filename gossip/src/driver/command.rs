@@ -10,9 +10,13 @@ use super::error::KeyFileError;
 use super::feeds;
 use super::handover::Handover;
 use super::shared_status::LeaseCell;
+use crate::NodeId;
 use crate::core::Node as Core;
-use crate::seal::{Entry, Keys};
-use crate::{CommandError, Denial, LeaseName, NodeId, Now};
+use crate::core::crypto::{Entry, Keys};
+use crate::core::types::quorum_status::Denial;
+use crate::core::types::time::Now;
+use crate::core::view::LeaseName;
+use crate::input_error::CommandError;
 
 /// A closure to run on the core.
 pub(crate) type Call = Box<dyn FnOnce(&mut Core, Now) + Send>;

@@ -8,9 +8,10 @@ use super::command::{KeyRequest, KeysInUse};
 use super::error::KeyFileError;
 use super::key_file::Reader;
 use crate::core::Node as Core;
-use crate::seal::{Counts, Entry, Keys, Sealer};
+use crate::core::crypto::{Counts, Entry, Keys, Sealer};
+use crate::core::types::time::Now;
 use crate::wire::{InstanceId, Reject};
-use crate::{Config, Event, Identity, Now};
+use crate::{Config, Event, Identity};
 
 pub(super) fn reply_without_keys(request: KeyRequest) {
     match request {

@@ -5,9 +5,10 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use crate::error::{ConfigError, IdError, MetadataError, shown_as_messages};
-use crate::seal::KeysError;
-use crate::{Epoch, Incarnation, NodeId};
+use crate::core::crypto::KeysError;
+use crate::core::view::Epoch;
+use crate::input_error::{ConfigError, IdError, MetadataError, shown_as_messages};
+use crate::{Incarnation, NodeId};
 
 /// Why a node did not start. Nothing was sent.
 #[derive(thiserror::Error)]
@@ -348,7 +349,7 @@ pub enum StopReason {
     )]
     StoreReplaced {
         /// The cluster id in the record.
-        cluster_id: crate::GenesisId,
+        cluster_id: crate::core::view::ClusterId,
     },
     /// The node has joined a cluster that does not use the node's [store](crate::store). It has written nothing about that cluster.
     #[error(
@@ -357,7 +358,7 @@ pub enum StopReason {
     )]
     WrongStore {
         /// The id of that cluster.
-        cluster_id: crate::GenesisId,
+        cluster_id: crate::core::view::ClusterId,
     },
     /// The socket no longer works.
     #[error("its socket failed: {0}")]

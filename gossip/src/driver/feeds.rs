@@ -7,9 +7,11 @@ use std::time::Duration;
 
 use tokio::sync::{oneshot, watch};
 
+use crate::Member;
 use crate::core::Node as Core;
-use crate::pool::{Snapshot, Tracker};
-use crate::{Epoch, GenesisId, Holder, LeaseName, Member};
+use crate::core::holder::Holder;
+use crate::core::pool::{Snapshot, Tracker};
+use crate::core::view::{ClusterId, Epoch, LeaseName};
 
 /// The pause after reading the members: this much for each member, within the bounds below.
 const PAUSE_PER_MEMBER: Duration = Duration::from_micros(25);
@@ -36,7 +38,7 @@ pub(super) struct Feeds {
     /// The state of the core that was last published.
     published: Option<Stamp>,
     /// The newest view that holders were read from. A new incarnation without a disk starts with no view, or with an older one.
-    view: Option<(GenesisId, Epoch)>,
+    view: Option<(ClusterId, Epoch)>,
     pause_until: Duration,
 }
 
@@ -179,12 +181,11 @@ mod tests {
 
     use super::*;
     use crate::core::Setup;
+    use crate::core::pool::{Filter, HOLD_DEFAULT};
     use crate::core::quorum::Durable;
+    use crate::core::types::identity::{BootId, StorageId, Version};
     use crate::driver::no_voters::NoVotersWarning;
-    use crate::pool::{Filter, HOLD_DEFAULT};
-    use crate::{
-        BootId, Config, Identity, Incarnation, Metadata, NodeId, Record, Status, StorageId, Version,
-    };
+    use crate::{Config, Identity, Incarnation, Metadata, NodeId, Record, Status};
 
     const MS: Duration = Duration::from_millis(1);
 

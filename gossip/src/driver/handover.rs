@@ -14,8 +14,8 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::clock::Clocks;
+use crate::core::crypto::Counts;
 use crate::core::types::time::Moment;
-use crate::seal::Counts;
 use crate::{Config, NodeId, core, wire};
 
 const HEAD: &[u8; 10] = b"handover\x01\x00";

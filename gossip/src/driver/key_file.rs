@@ -15,7 +15,7 @@ use zeroize::Zeroizing;
 
 use super::command::{Command, KeyFileResult, KeyRequest, ReloadReply};
 use super::error::KeyFileError;
-use crate::seal::{Entry, Keys};
+use crate::core::crypto::{Entry, Keys};
 
 const READ_INTERVAL: Duration = Duration::from_secs(10);
 /// A changed file is used once it has been stable for this long, because a partly written file may be a valid list.
@@ -227,7 +227,7 @@ impl ChangeTracker {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::seal::KeysError;
+    use crate::core::crypto::KeysError;
 
     const KEY: &str = "key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=\n";
 

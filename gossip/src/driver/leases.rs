@@ -12,8 +12,10 @@ use tokio::sync::{mpsc, oneshot};
 use super::command::{AcquireError, Command, LeaseReply, OwnedLease};
 use crate::core::Node as Core;
 use crate::core::quorum::{LEASES_MAX, Wanted};
+use crate::core::types::quorum_status::Denial;
+use crate::core::view::{Epoch, LeaseName};
 use crate::driver::shared_status::{LeaseCell, SharedStatus};
-use crate::{CommandError, Denial, Epoch, LeaseName};
+use crate::input_error::CommandError;
 
 /// All lease handles and pending requests. Dropping this invalidates the handles.
 #[derive(Debug)]
@@ -113,7 +115,7 @@ impl Leases {
         {}
         self.status.publish_storage(core.quorum().storage());
         self.status.publish_clock(core.clock());
-        self.status.publish(core.quorum().standing(), core.quorum().lease_until());
+        self.status.publish(core.quorum().quorum_status(), core.quorum().lease_until());
     }
 
     /// Invalidates handles whose lease has ended, and releases leases whose handle is invalid. Returns whether the core changed.
@@ -179,7 +181,7 @@ impl Leases {
     fn deliver(&mut self, core: &Core, lease: LeaseName, token: Epoch) {
         let (Some(answer), Some(view)) = (self.waiting.remove(&lease), core.quorum().view()) else { return };
         // The deadline must be published before the owner can check the handle.
-        self.status.publish(core.quorum().standing(), core.quorum().lease_until());
+        self.status.publish(core.quorum().quorum_status(), core.quorum().lease_until());
         let cell = Arc::new(LeaseCell::new(self.status.clone(), lease.clone(), token, view.genesis));
         self.cells.insert(lease, cell.clone());
         // If the caller has stopped waiting, the handle is dropped here, and the next iteration releases the lease.
@@ -237,8 +239,9 @@ mod tests {
     use super::*;
     use crate::core::Setup;
     use crate::core::quorum::Durable;
+    use crate::core::types::identity::{BootId, StorageId};
     use crate::driver::clock::Clocks;
-    use crate::{BootId, Config, Identity, Incarnation, Metadata, NodeId, StorageId};
+    use crate::{Config, Identity, Incarnation, Metadata, NodeId};
 
     fn name() -> LeaseName {
         LeaseName::new("db").expect("a name")

@@ -14,8 +14,10 @@ use tokio::time::{Timeout, timeout};
 use super::clock::Clocks;
 use super::state_feed::StateFeed;
 use crate::core::Clock;
-use crate::core::quorum::Moment;
-use crate::{Epoch, GenesisId, LeaseName, Now, Standing, StorageState};
+use crate::core::quorum::{Moment, StorageState};
+use crate::core::types::quorum_status::QuorumStatus;
+use crate::core::types::time::Now;
+use crate::core::view::{ClusterId, Epoch, LeaseName};
 
 /// The shared state; one per node.
 #[derive(Debug)]
@@ -32,7 +34,7 @@ pub(crate) struct SharedStatus {
 #[derive(Debug, Default)]
 struct Published {
     until: Moment,
-    standing: Standing,
+    standing: QuorumStatus,
     storage: StorageState,
     clock: Option<Clock>,
     /// The latest clock reading of any handle. It is used if the clocks appear to go back, so that no lease revives (V6).
@@ -50,7 +52,7 @@ impl SharedStatus {
 
     /// Publishes the quorum status and the lease deadline. The task calls this after invalidating the handles of all leases that
     /// have ended, and before it sends anything.
-    pub(super) fn publish(&self, standing: Standing, until: Moment) {
+    pub(super) fn publish(&self, standing: QuorumStatus, until: Moment) {
         let mut published = self.lock();
         (published.standing, published.until) = (standing, until);
     }
@@ -76,11 +78,11 @@ impl SharedStatus {
     }
 
     /// The current quorum status. It is checked against the clocks, because the task may be late in publishing a change.
-    pub(crate) fn standing(&self) -> Standing {
+    pub(crate) fn quorum_status(&self) -> QuorumStatus {
         let mut published = self.lock();
         let now = published.read(&self.clocks);
         match published.standing {
-            Standing::InQuorum if published.until.passed_on_either(now) => Standing::Isolated,
+            QuorumStatus::InQuorum if published.until.passed_on_either(now) => QuorumStatus::Isolated,
             standing => standing,
         }
     }
@@ -91,7 +93,7 @@ impl SharedStatus {
         let now = published.read(&self.clocks);
         let until = published.until;
         let left = until.boot.saturating_sub(now.boot).min(until.raw.saturating_sub(now.raw));
-        (published.standing == Standing::InQuorum && !left.is_zero()).then_some(left)
+        (published.standing == QuorumStatus::InQuorum && !left.is_zero()).then_some(left)
     }
 
     pub(crate) fn storage(&self) -> StorageState {
@@ -131,7 +133,7 @@ pub(crate) struct LeaseCell {
     status: Arc<SharedStatus>,
     lease: LeaseName,
     token: Epoch,
-    genesis: GenesisId,
+    genesis: ClusterId,
     /// Set under the lock of `status`, and never reset.
     invalid: std::sync::atomic::AtomicBool,
     /// Locked only while `status` is locked.
@@ -154,7 +156,7 @@ impl Watchdog {
 }
 
 impl LeaseCell {
-    pub(super) fn new(status: Arc<SharedStatus>, lease: LeaseName, token: Epoch, genesis: GenesisId) -> Self {
+    pub(super) fn new(status: Arc<SharedStatus>, lease: LeaseName, token: Epoch, genesis: ClusterId) -> Self {
         Self {
             status,
             lease,
@@ -174,7 +176,7 @@ impl LeaseCell {
         self.token
     }
 
-    pub(crate) fn genesis(&self) -> GenesisId {
+    pub(crate) fn cluster_id(&self) -> ClusterId {
         self.genesis
     }
 
@@ -258,13 +260,13 @@ mod tests {
     fn status(until: Duration) -> (Arc<SharedStatus>, LeaseCell) {
         let status = Arc::new(SharedStatus::new(None, Clocks::start()));
         let cell = cell(&status);
-        status.publish(Standing::InQuorum, Moment { boot: until, raw: until });
+        status.publish(QuorumStatus::InQuorum, Moment { boot: until, raw: until });
         (status, cell)
     }
 
     fn cell(status: &Arc<SharedStatus>) -> LeaseCell {
         let lease = LeaseName::new("db").expect("a name");
-        LeaseCell::new(status.clone(), lease, Epoch::GENESIS.next(), GenesisId(1))
+        LeaseCell::new(status.clone(), lease, Epoch::GENESIS.next(), ClusterId(1))
     }
 
     const FAR: Duration = Duration::from_secs(3600);
@@ -289,10 +291,10 @@ mod tests {
     fn a_later_deadline_does_not_revive_an_expired_lease() {
         let (status, first) = status(Duration::ZERO);
         assert!(first.remaining().is_none());
-        assert_eq!(status.standing(), Standing::Isolated);
-        status.publish(Standing::InQuorum, Now::from(FAR).into());
+        assert_eq!(status.quorum_status(), QuorumStatus::Isolated);
+        status.publish(QuorumStatus::InQuorum, Now::from(FAR).into());
         assert!(first.remaining().is_none());
-        assert_eq!(status.standing(), Standing::InQuorum);
+        assert_eq!(status.quorum_status(), QuorumStatus::InQuorum);
         assert!(cell(&status).remaining().is_some(), "a new grant has a new cell");
     }
 
@@ -331,7 +333,7 @@ mod tests {
     async fn the_end_is_detected_by_the_clock_or_by_notification() {
         let (first_status, by_clock) = status(Duration::ZERO);
         let soon = first_status.now();
-        first_status.publish(Standing::InQuorum, Moment::from(soon).plus(Duration::from_millis(20)));
+        first_status.publish(QuorumStatus::InQuorum, Moment::from(soon).plus(Duration::from_millis(20)));
         by_clock.ended().await;
         assert!(by_clock.is_invalid());
         let (_, notified) = status(FAR);

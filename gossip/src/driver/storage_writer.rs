@@ -8,9 +8,10 @@ use tokio::sync::oneshot;
 
 use super::error::StorageError;
 use super::storage::Storage;
+use crate::Incarnation;
 use crate::core::quorum::Durable;
+use crate::core::types::identity::StorageId;
 use crate::driver::disk_thread::Worker;
-use crate::{Incarnation, StorageId};
 
 /// The result of a write: the storage, and the new incarnation if the write started one.
 type Written = (Box<Storage>, Result<Option<Incarnation>, StorageError>);

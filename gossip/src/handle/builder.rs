@@ -115,15 +115,10 @@ impl Builder {
     }
 
     /// Names the initial voters, which bootstrap the cluster. Each of them needs the same list and a
-    /// [`data_dir`](Self::data_dir). See [`ConfigBuilder::founders`].
-    pub fn founders(mut self, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
-        self.config = self.config.founders(names);
+    /// [`data_dir`](Self::data_dir). See [`ConfigBuilder::voters`].
+    pub fn voters(mut self, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
+        self.config = self.config.voters(names);
         self
-    }
-
-    /// An alias of [`founders`](Self::founders). After the bootstrap, the list has no effect on who votes.
-    pub fn voters(self, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
-        self.founders(names)
     }
 
     /// Sets the lease length: how long a voter's voucher for a node lasts. See [`ConfigBuilder::lease`].
@@ -144,7 +139,7 @@ impl Builder {
     }
 
     /// Decides verdicts and leases in an external [store](crate::store), such as etcd or the Kubernetes API. The node then needs no
-    /// seeds, and takes neither [initial voters](Self::founders) nor a [data directory](Self::data_dir).
+    /// seeds, and takes neither [initial voters](Self::voters) nor a [data directory](Self::data_dir).
     ///
     /// Give all nodes of the cluster the same store. Other nodes find this one at the address that it writes there, so
     /// [`bind`](Self::bind) or [`advertise`](Self::advertise) must name it. The start does not wait for the store, but

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use super::Node;
+use crate::core::clock_offset::{Bounds, ClockOffset, MemberClock};
 use crate::driver::error::Stopped;
-use crate::{Ahead, Bounds, MemberClock};
 
 /// Reads the cluster time and clock offsets. Created by [`Node::clock`], and holds a handle to the node.
 ///
@@ -28,8 +28,8 @@ impl Node {
     /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
     /// # let disk = tempfile::tempdir()?;
     /// // A cluster of one, which is its own majority.
-    /// let node = Node::builder("demo", "n1").founders(["n1"]).data_dir(disk.path()).start_on_thread().await?;
-    /// node.genesis().await?;
+    /// let node = Node::builder("demo", "n1").voters(["n1"]).data_dir(disk.path()).start_on_thread().await?;
+    /// node.cluster_id().await?;
     /// let clock = node.clock();
     /// # while clock.now().is_none() { tokio::time::sleep(std::time::Duration::from_millis(5)).await; }
     /// let first = clock.now().ok_or("most of the voters are not heard")?;
@@ -55,7 +55,7 @@ impl Clock {
     }
 
     /// How far this host's wall clock is ahead of the cluster time. `None` as for [`now`](Self::now).
-    pub fn ahead(&self) -> Option<Ahead> {
+    pub fn ahead(&self) -> Option<ClockOffset> {
         let (clock, now) = self.node.shared.shared_status.clock()?;
         clock.ahead(now)
     }

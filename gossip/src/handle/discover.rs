@@ -9,8 +9,8 @@ use tower::discover;
 
 use super::{ChangeStream, Node, Pool};
 use crate::NodeId;
+use crate::core::pool::{Change, Peer};
 use crate::driver::error::Stopped;
-use crate::pool::{Change, Peer};
 
 impl Pool {
     /// The pool as a [`tower::discover::Discover`], with one service for each member, keyed by its name.

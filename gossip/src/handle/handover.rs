@@ -13,7 +13,7 @@ impl Node {
     /// and tokens. Use it to replace a program or its settings while something else works under its leases.
     ///
     /// The other nodes see a pause, which is [announced](Self::announce_pause) as lasting at most `pause`. No lease is extended: unless
-    /// the next process is heard by the voters within [`good_for`](crate::Permit::good_for), the leases end as after a crash. The
+    /// the next process is heard by the voters within [`good_for`](crate::lease::Permit::good_for), the leases end as after a crash. The
     /// handles in this process end at once, but the leases are not released.
     ///
     /// Returns `None`, and keeps running, if the node holds no lease, is leaving or has a [store](crate::store), and always on systems
@@ -21,7 +21,8 @@ impl Node {
     ///
     /// ```
     /// # use std::time::Duration;
-    /// # use gossip::{Handover, Node};
+    /// # use gossip::exit::Handover;
+    /// # use gossip::Node;
     /// # #[tokio::main(flavor = "current_thread")]
     /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
     /// # let disk = tempfile::tempdir()?;

@@ -3,9 +3,10 @@
 use tokio::sync::watch;
 
 use super::{Node, NodeError};
+use crate::core::holder::{Holder, LeaseWait};
+use crate::core::view::LeaseName;
 use crate::driver::error::Stopped;
 use crate::driver::feeds::Request;
-use crate::{Holder, LeaseName, LeaseWait};
 
 /// Leases of any node.
 impl Node {
@@ -27,7 +28,7 @@ impl Node {
     /// # #[tokio::main(flavor = "current_thread")]
     /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
     /// # let disk = tempfile::tempdir()?;
-    /// let node = Node::builder("demo", "n1").founders(["n1"]).data_dir(disk.path()).start_on_thread().await?;
+    /// let node = Node::builder("demo", "n1").voters(["n1"]).data_dir(disk.path()).start_on_thread().await?;
     /// let mut leader = node.watch_holder("leader").await?;
     /// assert_eq!(leader.next().await?, None);
     ///
@@ -54,7 +55,8 @@ impl Node {
     /// A wait that [`on_wrong_clock`](crate::Builder::on_wrong_clock) imposes is reported by [`Event::ClockOff`](crate::Event::ClockOff).
     ///
     /// ```
-    /// use gossip::{LeaseWait, Node};
+    /// use gossip::lease::LeaseWait;
+    /// use gossip::Node;
     ///
     /// # #[tokio::main(flavor = "current_thread")]
     /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {

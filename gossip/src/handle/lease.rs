@@ -3,9 +3,9 @@
 use std::fmt;
 use std::time::Duration;
 
+use crate::core::view::{ClusterId, Epoch, LeaseName};
 use crate::driver::command::OwnedLease;
 use crate::driver::shared_status::LeaseCell;
-use crate::{Epoch, GenesisId, LeaseName};
 
 /// A lease that a majority of the voters has granted to this process. Created by [`Node::acquire`](crate::Node::acquire).
 ///
@@ -24,7 +24,7 @@ use crate::{Epoch, GenesisId, LeaseName};
 /// loop {
 ///     // Check before every write: a permit covers only this moment.
 ///     let Ok(permit) = lease.check() else { break };
-///     write(permit.genesis().0, permit.lease().as_str(), permit.token().get()).await;
+///     write(permit.cluster_id().0, permit.lease().as_str(), permit.token().get()).await;
 /// }
 /// println!("no longer the leader: step down");
 /// # Ok(())
@@ -57,7 +57,7 @@ pub struct Expired {
     pub token: Epoch,
 }
 
-crate::error::shown_as_messages!(Expired);
+crate::input_error::shown_as_messages!(Expired);
 
 impl Lease {
     pub(super) fn new(owned: OwnedLease) -> Self {
@@ -125,8 +125,8 @@ impl Lease {
     }
 
     /// The id of the cluster in which the token is valid.
-    pub fn genesis(&self) -> GenesisId {
-        self.owned.cell().genesis()
+    pub fn cluster_id(&self) -> ClusterId {
+        self.owned.cell().cluster_id()
     }
 
     /// Releases the lease. Finish all work under it first, because the next holder may start a few milliseconds later.
@@ -147,8 +147,8 @@ impl Permit<'_> {
     }
 
     /// The id of the cluster in which the token is valid. Present it to the resource too.
-    pub fn genesis(&self) -> GenesisId {
-        self.cell.genesis()
+    pub fn cluster_id(&self) -> ClusterId {
+        self.cell.cluster_id()
     }
 
     /// The name of the lease that the permit is for.
@@ -157,7 +157,7 @@ impl Permit<'_> {
     }
 
     /// How long after the check the lease remains valid even if no further voucher arrives. Only this node can end it earlier, by
-    /// releasing it or because of a wrong clock ([`OnWrongClock`](crate::OnWrongClock)).
+    /// releasing it or because of a wrong clock ([`OnWrongClock`](crate::clock::OnWrongClock)).
     ///
     /// Use this to plan, such as whether to start a job, and still check before each step. New vouchers extend the lease.
     pub fn good_for(&self) -> Duration {

@@ -36,17 +36,21 @@ use std::time::Duration;
 use tokio::sync::{broadcast, mpsc, oneshot, watch};
 
 use crate::core::Node as Core;
+use crate::core::events::counters::Counters;
 use crate::core::state::WriteError;
+use crate::core::types::quorum_status::Denial;
+use crate::core::types::time::Now;
+use crate::core::view::LeaseName;
 use crate::driver::error::{KeyFileError, StopReason, Stopped};
 use crate::driver::exit::writer::ExitFiles;
 use crate::driver::shared_status::SharedStatus;
 use crate::driver::{Command, Status, ask, feeds};
-use crate::error::{
-    CommandError, ConfigError, IdError, MetadataError, SetError, TellError, shown_as_messages,
+use crate::input_error::{
+    BroadcastError, CommandError, ConfigError, IdError, MetadataError, SetError, shown_as_messages,
 };
 use crate::metrics::Metrics;
 use crate::output::report::Report;
-use crate::{Counters, Denial, Event, Identity, LeaseName, Member, NodeId, Now, Opinion, Suspicion};
+use crate::{Event, Identity, Member, NodeId, Opinion, Suspicion};
 
 /// A handle to a running node. Clones refer to the same node. See the [crate documentation](crate) for an example.
 ///
@@ -99,7 +103,7 @@ pub enum NodeError {
     Keys(#[from] KeyFileError),
     /// The broadcast exceeds a limit. Nothing was sent.
     #[error(transparent)]
-    Tell(#[from] TellError),
+    Tell(#[from] BroadcastError),
     /// The name of a lease or voter is invalid.
     #[error("this name cannot be used: {0}")]
     Name(#[from] IdError),
@@ -155,7 +159,7 @@ impl From<SetError> for NodeError {
 
 /// The result of a graceful leave.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Farewell {
+pub struct LeaveOutcome {
     /// How many nodes acknowledged the leave.
     pub acknowledged: usize,
     /// How many nodes were notified.
@@ -290,7 +294,7 @@ impl Node {
     /// Waits until the node has synchronised its member list with another node, or knows that it is the first.
     ///
     /// If no seed replies, the call waits forever, so use a timeout. It covers only the first incarnation: after a rejoin
-    /// ([`reborn`](Self::reborn)) it returns at once, whereas [`Event::Ready`] is emitted in every incarnation.
+    /// ([`rejoined`](Self::rejoined)) it returns at once, whereas [`Event::Ready`] is emitted in every incarnation.
     pub async fn ready(&self) -> Result<(), Stopped> {
         let mut status = self.shared.status.clone();
         match status.wait_for(|s| s.ready || s.stopped.is_some()).await {
@@ -409,12 +413,7 @@ impl Node {
     /// [`NodeError`] if the message exceeds a limit, or if the node is leaving or has stopped. Nothing is sent then.
     pub async fn broadcast(&self, topic: &str, body: &[u8]) -> Result<(), NodeError> {
         let (topic, body) = (topic.to_owned(), body.to_vec());
-        Ok(self.ask(move |core, now| core.tell_all(now, &topic, &body)).await??)
-    }
-
-    /// The older name of [`broadcast`](Self::broadcast).
-    pub async fn tell_all(&self, topic: &str, body: &[u8]) -> Result<(), NodeError> {
-        self.broadcast(topic, body).await
+        Ok(self.ask(move |core, now| core.broadcast(now, &topic, &body)).await??)
     }
 
     /// Tells this node's observers to expect no heartbeats for up to `max`.
@@ -453,11 +452,11 @@ impl Node {
     /// # Errors
     ///
     /// [`Stopped`] if the node stops, or had already stopped, for another reason.
-    pub async fn leave(&self) -> Result<Farewell, Stopped> {
+    pub async fn leave(&self) -> Result<LeaveOutcome, Stopped> {
         // This fails only if the node is already leaving or has stopped, and the next line covers both cases.
         _ = self.ask(|core, now| core.leave(now)).await;
         match self.stopped().await {
-            StopReason::Left { acknowledged, told } => Ok(Farewell { acknowledged, told }),
+            StopReason::Left { acknowledged, told } => Ok(LeaveOutcome { acknowledged, told }),
             other => Err(Stopped(other)),
         }
     }

@@ -6,9 +6,9 @@ use std::vec;
 use tokio::sync::watch;
 
 use super::{Node, NodeError};
+use crate::core::pool::{Change, Filter, HOLD_DEFAULT, Snapshot, Tracker};
 use crate::driver::error::Stopped;
 use crate::driver::feeds::Request;
-use crate::pool::{Change, Filter, HOLD_DEFAULT, Snapshot, Tracker};
 
 /// Pools.
 impl Node {

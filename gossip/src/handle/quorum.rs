@@ -4,22 +4,24 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::{Lease, Node, NodeError};
-use crate::core::quorum::LEASES_MAX;
+use crate::core::events::voter_health::VoterHealth;
+use crate::core::quorum::{LEASES_MAX, StorageState};
+use crate::core::status::cluster_version::ClusterVersion;
+use crate::core::types::quorum_status::QuorumStatus;
+use crate::core::view::{ClusterId, LeaseName, View};
 use crate::driver::command::AcquireError;
 use crate::driver::error::Stopped;
 use crate::driver::{Command, ask};
-use crate::error::IdError;
-use crate::{
-    GenesisId, Incarnation, LeaseName, NodeId, Standing, StorageState, Verdict, View, ViewLevel, Votes,
-};
+use crate::input_error::IdError;
+use crate::{Incarnation, NodeId, Verdict};
 
 /// Queries.
 impl Node {
     /// This node's current quorum status, by its own clocks and without contacting another node.
     ///
     /// Use it for display, or to stop accepting work. Only [`Lease::check`] tells whether you may act under a lease.
-    pub fn standing(&self) -> Standing {
-        self.shared.shared_status.standing()
+    pub fn quorum_status(&self) -> QuorumStatus {
+        self.shared.shared_status.quorum_status()
     }
 
     /// How long this node stays in quorum, by its own clocks, if no further voucher arrives. `None` if it is not in quorum. While
@@ -36,8 +38,8 @@ impl Node {
 
     /// The health of the voters as seen from this node, and how many more may fail. `None` before the bootstrap.
     /// [`Event::Votes`](crate::Event::Votes) reports each change.
-    pub async fn votes(&self) -> Result<Option<Votes>, Stopped> {
-        self.ask(|core, _| core.votes()).await
+    pub async fn voter_health(&self) -> Result<Option<VoterHealth>, Stopped> {
+        self.ask(|core, _| core.voter_health()).await
     }
 
     /// This node's stored view: the voters, the nodes that are suspended, dead or have left, and the lease holders. `None` until
@@ -49,7 +51,7 @@ impl Node {
     /// Waits for the first [`view`](Self::view), and returns the cluster id. Without voters it waits forever, so use a timeout.
     ///
     /// The id never changes, even across restarts. A resource needs it to create its gate (see the crate `fencing-gate`).
-    pub async fn genesis(&self) -> Result<GenesisId, Stopped> {
+    pub async fn cluster_id(&self) -> Result<ClusterId, Stopped> {
         let mut status = self.shared.status.clone();
         match status.wait_for(|s| s.genesis.is_some() || s.stopped.is_some()).await.map(|s| s.genesis) {
             Ok(Some(genesis)) => Ok(genesis),
@@ -60,8 +62,8 @@ impl Node {
     /// The cluster version, and the nodes that block a higher one. `None` before the bootstrap.
     ///
     /// Check this during an upgrade: once the version is raised, no node can be downgraded to a release that does not support it.
-    pub async fn level(&self) -> Result<Option<ViewLevel>, Stopped> {
-        self.ask(|core, _| core.level()).await
+    pub async fn cluster_version(&self) -> Result<Option<ClusterVersion>, Stopped> {
+        self.ask(|core, _| core.cluster_version()).await
     }
 
     /// The verdict on a current or former member. The voters decide *dead*, *left* and *suspended*, whereas *alive* and
@@ -74,8 +76,8 @@ impl Node {
     /// Waits until this node's incarnation is higher than `before`, and returns it.
     ///
     /// The node starts a new incarnation by itself when other nodes know a higher one than its own, or when it has been declared
-    /// dead ([`OnEviction::Return`](crate::OnEviction::Return)).
-    pub async fn reborn(&self, before: Incarnation) -> Result<Incarnation, Stopped> {
+    /// dead ([`OnEviction::Return`](crate::voters::OnEviction::Return)).
+    pub async fn rejoined(&self, before: Incarnation) -> Result<Incarnation, Stopped> {
         let mut status = self.shared.status.clone();
         let waited = status.wait_for(|s| s.stopped.is_some() || s.incarnation > Some(before)).await;
         match waited.map(|s| s.incarnation.filter(|_| s.stopped.is_none())) {
@@ -90,8 +92,8 @@ impl Node {
     /// Requests a lease, and waits until a majority of the voters has granted it. Use a timeout, because the call waits while
     ///
     /// - another node holds the lease (see [`holder`](Self::holder));
-    /// - no majority of the voters is reachable (see [`standing`](Self::standing));
-    /// - there are no voters, because no [`founders`](crate::ConfigBuilder::founders) are configured or not all have started.
+    /// - no majority of the voters is reachable (see [`quorum_status`](Self::quorum_status));
+    /// - there are no voters, because no [`voters`](crate::ConfigBuilder::voters) are configured or not all have started.
     ///   There is then no [`view`](Self::view), and [`Event::FoundersMissing`](crate::Event::FoundersMissing) names the missing
     ///   ones after about ten seconds.
     ///
@@ -108,7 +110,7 @@ impl Node {
     /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
     /// # let disk = tempfile::tempdir()?;
     /// // A cluster of one, which is its own majority.
-    /// let node = Node::builder("demo", "n1").founders(["n1"]).data_dir(disk.path()).start_on_thread().await?;
+    /// let node = Node::builder("demo", "n1").voters(["n1"]).data_dir(disk.path()).start_on_thread().await?;
     /// let lease = node.acquire("orders/leader").await?;
     /// let permit = lease.check()?;
     /// println!("{permit}");
@@ -198,14 +200,14 @@ impl Node {
     /// an earlier release remain, but can neither vote nor acquire leases ([`Event::Outdated`](crate::Event::Outdated)).
     ///
     /// The call returns once this node has recorded the request. An [`Event::View`](crate::Event::View) with the new
-    /// [`level`](View::level) confirms it. If the version is already the highest, nothing happens.
+    /// [`cluster_version`](View::cluster_version) confirms it. If the version is already the highest, nothing happens.
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if a voter is unreachable or too old ([`CommandError::Behind`](crate::CommandError::Behind)), or if the node
+    /// [`NodeError`] if a voter is unreachable or too old ([`CommandError::Behind`](crate::error::CommandError::Behind)), or if the node
     /// is leaving or has stopped.
-    pub async fn raise_level(&self) -> Result<(), NodeError> {
-        Ok(self.ask(move |core, now| core.raise_level(now)).await??)
+    pub async fn raise_cluster_version(&self) -> Result<(), NodeError> {
+        Ok(self.ask(move |core, now| core.raise_cluster_version(now)).await??)
     }
 
     /// What this node knows about its [store](crate::store). `None` if it has none.

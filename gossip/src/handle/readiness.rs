@@ -15,7 +15,7 @@ impl Builder {
     /// Sets the node's failure domain, such as an availability zone or a rack. Default: none.
     ///
     /// See [`Snapshot::replicas_across_zones`](crate::pool::Snapshot::replicas_across_zones) and
-    /// [`PoolBuilder::in_zone`](crate::PoolBuilder::in_zone).
+    /// [`PoolBuilder::in_zone`](crate::pool::PoolBuilder::in_zone).
     pub fn zone(self, zone: impl Into<String>) -> Self {
         self.reserved(Metadata::ZONE, Some(zone.into()).filter(|zone| !zone.is_empty()))
     }

@@ -13,6 +13,9 @@ use tokio::sync::{broadcast, mpsc, oneshot, watch};
 use tokio::task::JoinHandle;
 
 use super::{Builder, Node, Shared};
+use crate::core::crypto::Keys;
+use crate::core::types::identity::StorageId;
+use crate::core::view::ClusterId;
 use crate::driver::clock::Clocks;
 use crate::driver::disk_thread::Worker;
 use crate::driver::error::StartError;
@@ -27,9 +30,8 @@ use crate::driver::storage::Storage;
 use crate::driver::storage_writer::Opened;
 use crate::driver::store_thread::StoreThread;
 use crate::driver::{self, Handles, Launch, Status};
-use crate::seal::Keys;
 use crate::wire::Minor;
-use crate::{Config, GenesisId, Identity, Incarnation, Metadata, NodeId, StorageId};
+use crate::{Config, Identity, Incarnation, Metadata, NodeId};
 
 /// The capacity of the command queue. Callers wait while it is full.
 const COMMANDS_MAX: usize = 64;
@@ -58,7 +60,7 @@ impl Builder {
     /// # Cancel safety
     ///
     /// Dropping the future starts nothing, though it may skip an incarnation number, which is harmless. The data directory stays
-    /// locked until pending disk I/O ends: retry a start that fails with [`StorageError::Locked`](crate::StorageError::Locked).
+    /// locked until pending disk I/O ends: retry a start that fails with [`StorageError::Locked`](crate::error::StorageError::Locked).
     pub async fn start(self) -> Result<Node, StartError> {
         self.launch(false, None).await.map(|(node, _)| node)
     }
@@ -70,7 +72,7 @@ impl Builder {
     /// cancellation are as for [`start`](Self::start).
     ///
     /// An application that hangs keeps its leases, unless it uses
-    /// [`Lease::end_unless_checked`](crate::Lease::end_unless_checked).
+    /// [`Lease::end_unless_checked`](crate::lease::Lease::end_unless_checked).
     ///
     /// ```
     /// use std::time::Duration;
@@ -79,7 +81,7 @@ impl Builder {
     /// # #[tokio::main(flavor = "current_thread")]
     /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
     /// # let disk = tempfile::tempdir()?;
-    /// let node = Node::builder("demo", "n1").founders(["n1"]).data_dir(disk.path()).start_on_thread().await?;
+    /// let node = Node::builder("demo", "n1").voters(["n1"]).data_dir(disk.path()).start_on_thread().await?;
     /// let lease = node.acquire("orders/leader").await?;
     /// std::thread::sleep(Duration::from_millis(1500)); // blocks the runtime for longer than a lease lasts
     /// println!("{}", lease.check()?); // still held
@@ -92,11 +94,6 @@ impl Builder {
     /// [`StartError`], as for [`start`](Self::start), or if the thread cannot be spawned.
     pub async fn start_on_thread(self) -> Result<Node, StartError> {
         self.spawn(None).await
-    }
-
-    /// The older name of [`start_on_thread`](Self::start_on_thread).
-    pub async fn start_apart(self) -> Result<Node, StartError> {
-        self.start_on_thread().await
     }
 
     pub(super) async fn spawn(self, handover: Option<Handover>) -> Result<Node, StartError> {
@@ -264,7 +261,7 @@ impl Builder {
 fn check_store(config: &Config, has_data_dir: bool, has_addr: bool) -> Result<(), StartError> {
     let problem = match () {
         () if has_data_dir => "keeps nothing on disk: remove the data directory from its options",
-        () if !config.founders().is_empty() => {
+        () if !config.voters().is_empty() => {
             "chooses the voters itself: remove the initial voters from its options"
         }
         () if config.abandoned.is_some() => {
@@ -337,7 +334,7 @@ fn advertised(wanted: Option<SocketAddr>, bound: SocketAddr) -> Result<SocketAdd
 /// numbered from the storage or, without one, from the wall clock.
 async fn identify(
     data_dir: Option<PathBuf>,
-    (abandon_founding, abandoned): (bool, Option<GenesisId>),
+    (abandon_founding, abandoned): (bool, Option<ClusterId>),
     cluster: String,
     id: NodeId,
     handover: Option<Handover>,

@@ -5,9 +5,12 @@ use std::net::UdpSocket;
 use std::time::Duration;
 
 use super::*;
+use crate::codec::limits::DATAGRAM_MAX;
+use crate::core::events::event::Refusal;
 use crate::core::types::identity::InstanceId;
+use crate::driver::OnEviction;
 use crate::wire::{self, Encoder, Head};
-use crate::{Config, DATAGRAM_MAX, Incarnation, OnEviction, Refusal};
+use crate::{Config, Incarnation};
 
 const CLUSTER: &str = "handle-test";
 
@@ -54,7 +57,7 @@ async fn a_refusal_ends_the_incarnation_even_if_its_event_is_dropped() {
     let highest = before.next().next();
     let flood = std::iter::repeat_n(Refusal::Full, 16);
     refuse(&node, std::iter::once(Refusal::Incarnation { highest }).chain(flood)).await;
-    assert!(with_timeout("the rejoin", node.reborn(before)).await.expect("runs") > highest);
+    assert!(with_timeout("the rejoin", node.rejoined(before)).await.expect("runs") > highest);
 }
 
 /// A refusal that names the node's own incarnation means eviction if the node has joined, and otherwise a low number.
@@ -74,7 +77,7 @@ async fn a_refusal_evicts_only_a_node_that_has_joined() {
         let before = incarnation(&node).await;
         let highest = if above { before.next() } else { before };
         refuse(&node, [Refusal::Incarnation { highest }]).await;
-        with_timeout("the rejoin", node.reborn(before)).await.expect("it goes on");
+        with_timeout("the rejoin", node.rejoined(before)).await.expect("it goes on");
     }
 }
 
@@ -86,7 +89,7 @@ async fn a_new_incarnation_uses_the_current_seed_addresses() {
     let first = incarnation(&node).await;
     assert!(node.shared.commands.send(Command::Seeds(vec![after])).await.is_ok());
     refuse(&node, [Refusal::Incarnation { highest: first }]).await;
-    with_timeout("the rejoin", node.reborn(first)).await.expect("runs");
+    with_timeout("the rejoin", node.rejoined(first)).await.expect("runs");
     let own = node.identity().await.expect("runs").instance_id();
 
     socket.set_nonblocking(true).expect("set");

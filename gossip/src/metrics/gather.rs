@@ -5,9 +5,14 @@ use std::time::Duration;
 use super::collector::{Collector, flag};
 use super::{Kind, Metrics};
 use crate::core::Node;
+use crate::core::events::counters::Counters;
+use crate::core::events::voter_health::VoterCondition;
+use crate::core::quorum::StorageState;
 use crate::core::state::Status;
+use crate::core::types::quorum_status::QuorumStatus;
+use crate::core::types::time::Now;
+use crate::report;
 use crate::wire::Reject;
-use crate::{Counters, Now, Standing, StorageState, VoterCondition, report};
 
 /// The name, help text and source of a counter without labels.
 type CounterMetric = (&'static str, &'static str, fn(&Counters) -> u64);
@@ -160,21 +165,23 @@ impl Node {
 
     fn collect_quorum(&self, all: &mut Collector, now: Now) {
         let quorum = self.quorum();
-        let standing = quorum.standing();
-        for one in [Standing::Unvoted, Standing::InQuorum, Standing::Isolated, Standing::Evicted] {
-            let label = report::Standing::from(one).to_string();
+        let standing = quorum.quorum_status();
+        for one in
+            [QuorumStatus::Unvoted, QuorumStatus::InQuorum, QuorumStatus::Isolated, QuorumStatus::Evicted]
+        {
+            let label = report::QuorumStatus::from(one).to_string();
             all.add(Kind::Gauge, STANDING, &[("standing", &label)], flag(one == standing));
         }
         for one in [StorageState::None, StorageState::Good, StorageState::Failed] {
             all.add(Kind::Gauge, STORAGE, &[("state", &one.to_string())], flag(one == quorum.storage()));
         }
         let left = match standing {
-            Standing::InQuorum => quorum.lease_until().boot.saturating_sub(now.boot),
+            QuorumStatus::InQuorum => quorum.lease_until().boot.saturating_sub(now.boot),
             _ => Duration::ZERO,
         };
         let help = "How long this node stays in quorum without further vouchers";
         all.gauge("gossip_quorum_left_seconds", help, left.as_secs_f64());
-        let (Some(view), Some(votes)) = (quorum.view(), self.votes()) else { return };
+        let (Some(view), Some(votes)) = (quorum.view(), self.voter_health()) else { return };
         let genesis = view.genesis.to_string();
         all.add(
             Kind::Gauge,

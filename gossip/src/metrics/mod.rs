@@ -54,6 +54,8 @@ mod tests;
 
 use std::fmt;
 
+pub use crate::core::events::counters::Counters;
+
 /// All metrics of a node at one moment. Created by [`Node::metrics`](crate::Node::metrics).
 ///
 /// Their number depends on the node's own leases, not on the size of the cluster: no label names another node.

@@ -4,8 +4,11 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use super::{Kind, Metric, Metrics};
+use crate::core::events::counters::Counters;
+use crate::core::types::identity::{BootId, StorageId};
+use crate::core::types::time::Now;
 use crate::core::{Node, Setup};
-use crate::{BootId, Config, Counters, Identity, Incarnation, Metadata, NodeId, Now, StorageId};
+use crate::{Config, Identity, Incarnation, Metadata, NodeId};
 
 fn node() -> Node {
     let identity = Identity {

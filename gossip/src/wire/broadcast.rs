@@ -4,7 +4,7 @@ use std::fmt;
 use std::sync::Arc;
 
 use crate::core::types::identity::InstanceId;
-use crate::error::TellError;
+use crate::input_error::BroadcastError;
 
 /// A broadcast: a small application message to all members, which nodes forward unchanged.
 ///
@@ -30,14 +30,14 @@ impl Hint {
     ///
     /// # Errors
     ///
-    /// [`TellError`] if the topic or the whole message is too long, or the topic is empty or has control characters.
-    pub fn new(instance: InstanceId, number: u32, topic: &str, body: &[u8]) -> Result<Self, TellError> {
+    /// [`BroadcastError`] if the topic or the whole message is too long, or the topic is empty or has control characters.
+    pub fn new(instance: InstanceId, number: u32, topic: &str, body: &[u8]) -> Result<Self, BroadcastError> {
         let (topic_len, len) = (topic.len(), topic.len() + body.len());
         if topic.is_empty() || topic_len > Self::TOPIC_LEN_MAX || topic.chars().any(char::is_control) {
-            return Err(TellError::Topic { len: topic_len });
+            return Err(BroadcastError::Topic { len: topic_len });
         }
         if len > Self::LEN_MAX {
-            return Err(TellError::Length { len });
+            return Err(BroadcastError::Length { len });
         }
         let mut bytes = Vec::with_capacity(Self::HEAD_LEN + len);
         bytes.extend(instance.0.to_le_bytes());
@@ -68,11 +68,6 @@ impl Hint {
     /// The instance id of the original sender.
     pub fn instance_id(&self) -> InstanceId {
         InstanceId(self.0.first_chunk().map_or(0, |bytes| u64::from_le_bytes(*bytes)))
-    }
-
-    /// The earlier name of [`instance_id`](Self::instance_id).
-    pub fn life(&self) -> InstanceId {
-        self.instance_id()
     }
 
     /// The sequence number among that sender's broadcasts.
@@ -128,10 +123,10 @@ mod tests {
     #[test]
     fn limits_apply_to_encoding_and_decoding() {
         let new = |topic: &str, body: &[u8]| Hint::new(InstanceId(7), 9, topic, body);
-        assert_eq!(new("", b""), Err(TellError::Topic { len: 0 }));
-        assert_eq!(new(&"t".repeat(33), b""), Err(TellError::Topic { len: 33 }));
-        assert_eq!(new("a\nb", b""), Err(TellError::Topic { len: 3 }));
-        assert_eq!(new("t", &[0; 256]), Err(TellError::Length { len: 257 }));
+        assert_eq!(new("", b""), Err(BroadcastError::Topic { len: 0 }));
+        assert_eq!(new(&"t".repeat(33), b""), Err(BroadcastError::Topic { len: 33 }));
+        assert_eq!(new("a\nb", b""), Err(BroadcastError::Topic { len: 3 }));
+        assert_eq!(new("t", &[0; 256]), Err(BroadcastError::Length { len: 257 }));
         let mut bytes = new("topic", &[7; 251]).expect("short enough").as_bytes().to_vec();
         bytes.extend([0; 300]);
         for (at, wrong) in [(12, 0), (12, 6), (12, 33), (13, 252), (14, 0xff), (14, b'\n')] {

@@ -8,7 +8,7 @@
 //! | data on an existing message | a kind of [`More`](super::More), which is `#[non_exhaustive]`. A receiver skips kinds that it does not know. Nodes of minor version 0 refuse the datagram, so do not send them one |
 //! | a message that needs no reply | a kind of `More` after [`Head::Delta`](super::Head::Delta), which has no effect by itself |
 //! | a message that needs a reply | the same, to receivers of the new minor version; the old way for the others |
-//! | a [`Refusal`](crate::Refusal), which is `#[non_exhaustive]` | a variant at the end, to receivers of the new minor version; older nodes get the nearest one that they know |
+//! | a [`Refusal`](crate::member::Refusal), which is `#[non_exhaustive]` | a variant at the end, to receivers of the new minor version; older nodes get the nearest one that they know |
 //! | anything in a record or in opinions | only when all members can read it, and with a new version of the record |
 //! | a field at the end of a message | never: its bytes could be read as an item |
 //! | anything in views or deltas | from a higher cluster version on ([`Minor::LEVEL`](super::Minor::LEVEL)): voters compare hashes of them |
@@ -23,7 +23,7 @@ use super::membership::{Caller, Reachability};
 use super::state::{Message, StateMessage, StateRounds, StateSummary};
 use crate::codec::Tag;
 use crate::core::types::exit_notice::ExitNotice;
-use crate::core::view::GenesisId;
+use crate::core::view::ClusterId;
 use crate::wire::broadcast::Hint;
 
 /// An extension item, encoded as kind, length and bytes. A known kind ignores trailing bytes, so that it can grow. An
@@ -77,7 +77,7 @@ const PROBE_REFUSED_KIND: u16 = 25;
 #[doc(alias = "ClusterId")]
 pub struct History {
     /// The cluster id, or `None` if the sender knows none yet.
-    pub genesis: Option<GenesisId>,
+    pub genesis: Option<ClusterId>,
     /// The sender does not know the receiver, and asks for another join request to this instance, with a cluster id.
     pub unknown: bool,
 }
@@ -95,7 +95,7 @@ impl History {
 
     fn of_bytes(bytes: &[u8]) -> Option<Self> {
         let (genesis, rest) = bytes.split_first_chunk()?;
-        let genesis = Some(GenesisId(u64::from_le_bytes(*genesis))).filter(|genesis| genesis.0 != 0);
+        let genesis = Some(ClusterId(u64::from_le_bytes(*genesis))).filter(|genesis| genesis.0 != 0);
         Some(Self { genesis, unknown: rest.first()? & 1 == 1 })
     }
 }

@@ -5,8 +5,9 @@
 use serde::{Deserialize, Serialize};
 
 use crate::codec::bounded::{Age, Count, HeartbeatInterval, Micros, Tag};
-use crate::core::types::{identity::Key, standing::Standing};
-use crate::core::view::{Epoch, VOTERS_MAX, VouchFor};
+use crate::core::types::identity::Key;
+use crate::core::types::quorum_status::QuorumStatus;
+use crate::core::view::{Epoch, LeaseLength, VOTERS_MAX};
 
 /// A heartbeat to one neighbour.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -23,7 +24,7 @@ pub struct Heartbeat {
     /// means that many or more, or none yet.
     pub ack_lag: u16,
     /// The sender's quorum status.
-    pub standing: Standing,
+    pub standing: QuorumStatus,
     /// The epoch of the sender's stored view, if any.
     pub epoch: Option<Epoch>,
     /// Whether the sender only answers the receiver's heartbeats, and requests none.
@@ -51,7 +52,7 @@ pub struct Voucher {
     /// The epoch of the voter configuration in the voter's stored view.
     pub electorate: Epoch,
     /// The lease length, counted from the receipt of the heartbeat that the same message acknowledges.
-    pub length: VouchFor,
+    pub length: LeaseLength,
 }
 
 /// Slowly changing data, sent once in four intervals.

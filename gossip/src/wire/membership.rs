@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::core::types::identity::{Incarnation, Key};
-use crate::core::view::GenesisId;
+use crate::core::view::ClusterId;
 
 /// The sender's report on one member. The receiver treats it as a reason to probe the member, not as a fact.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -111,7 +111,7 @@ pub enum Refusal {
     /// some nodes kept running. Both nodes report this.
     OtherCluster {
         /// The other node's cluster id.
-        genesis: GenesisId,
+        genesis: ClusterId,
     },
 }
 

@@ -45,7 +45,10 @@ pub use state::{StateMessage, StateRounds, StateSummary};
 
 pub use crate::codec::limits::DATAGRAM_MAX;
 pub use crate::core::paxos::{Ballot, RegisterMessage, Round};
-pub use crate::core::quorum::{Envelope, Message, Standing};
+pub use crate::core::quorum::{Envelope, Message, QuorumStatus};
 pub use crate::core::types::exit_notice::ExitNotice;
-pub use crate::core::types::identity::{InstanceId, Key, Life};
+pub use crate::core::types::identity::{InstanceId, Key};
 pub use crate::core::types::opinion::{Doubt, Doubts, Level, Opinions};
+
+// The names in earlier releases.
+pub use self::{InstanceId as Life, QuorumStatus as Standing};

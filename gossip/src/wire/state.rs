@@ -238,8 +238,9 @@ impl Position {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::Config;
+    use crate::codec::limits::DATAGRAM_MAX;
     use crate::wire::{Encoder, Head, InstanceId, Item, Minor, More, Tag, classify, decode};
-    use crate::{Config, DATAGRAM_MAX};
 
     fn samples(number: u64, copies: usize, len: usize) -> [Message; 6] {
         let (at, small) =

@@ -5,7 +5,8 @@
 use std::time::Duration;
 
 use allocation_counter::measure;
-use gossip::{Lease, Node};
+use gossip::Node;
+use gossip::lease::Lease;
 use tempfile::TempDir;
 
 const NAMES: [&str; 3] = ["n1", "n2", "n3"];

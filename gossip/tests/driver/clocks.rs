@@ -4,8 +4,10 @@
 
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
+use gossip::clock::{MemberClock, OnWrongClock, Order};
 use gossip::faults::LinkFaults;
-use gossip::{Event, Events, LeaseName, MemberClock, Node, OnWrongClock, Order};
+use gossip::lease::LeaseName;
+use gossip::{Event, Events, Node};
 use tempfile::TempDir;
 use tokio::time::{sleep, timeout};
 
@@ -29,7 +31,7 @@ async fn start() -> Trio {
     for name in NAMES {
         let disk = tempfile::tempdir().expect("a directory");
         let seeds: Vec<String> = nodes.iter().map(|node| node.addr().to_string()).collect();
-        let mut builder = Node::builder("clocks", name).seeds(seeds).founders(NAMES).data_dir(disk.path());
+        let mut builder = Node::builder("clocks", name).seeds(seeds).voters(NAMES).data_dir(disk.path());
         if name == NAMES[2] {
             builder = builder.faults(faults.clone()).on_wrong_clock(OnWrongClock::StepDown);
         }

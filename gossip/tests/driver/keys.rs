@@ -6,9 +6,10 @@ use std::future::Future;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use gossip::seal::{Entry, Keys, KeysError};
+use gossip::crypto::{Entry, Keys, KeysError};
+use gossip::error::{KeyFileError, NodeError, StartError};
 use gossip::wire::Reject;
-use gossip::{Builder, Event, KeyFileError, Node, NodeError, StartError};
+use gossip::{Builder, Event, Node};
 use tempfile::TempDir;
 
 const OLD: &str = "key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
@@ -52,7 +53,7 @@ impl Cluster {
     async fn found(&mut self, lines: &[&str]) {
         for name in NAMES {
             self.write(name, lines);
-            let node = self.builder(name).key_file(self.file(name)).founders(NAMES);
+            let node = self.builder(name).key_file(self.file(name)).voters(NAMES);
             let node = node.data_dir(self.dir.path().join(name)).lease(Duration::from_secs(20));
             self.nodes.push(node.start_on_thread().await.expect("starts"));
         }

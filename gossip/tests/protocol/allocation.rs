@@ -6,8 +6,9 @@ use std::time::Duration;
 
 use crate::quiet::{NODES, addr};
 use allocation_counter::measure;
-use gossip::core::{Node, Transmit};
-use gossip::{Config, DATAGRAM_MAX, LeaseName, Now};
+use gossip::Config;
+use gossip::core::{DATAGRAM_MAX, Node, Now, Transmit};
+use gossip::lease::LeaseName;
 
 const VOTERS: u8 = 5;
 

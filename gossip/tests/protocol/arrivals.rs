@@ -6,8 +6,8 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use crate::quiet::{NODES, addr};
-use gossip::core::{Node, between_looks};
-use gossip::{Config, DATAGRAM_MAX, Event, NodeId, Now};
+use gossip::core::{DATAGRAM_MAX, Node, Now, read_delay_max};
+use gossip::{Config, Event, NodeId};
 
 const INTERVAL: Duration = Duration::from_millis(100);
 /// Until then, every node reads datagrams at once in all runs.
@@ -63,7 +63,7 @@ impl Network {
         if self.reading == Reading::AtOnce || arrived < ACQUAINTED {
             return arrived;
         }
-        let look = between_looks(INTERVAL);
+        let look = read_delay_max(INTERVAL);
         look * (arrived.as_nanos().div_ceil(look.as_nanos()) as u32)
     }
 

@@ -13,8 +13,8 @@ use std::time::Duration;
 
 use crate::fuzz::fixture::Disk;
 use crate::fuzz::{decode, fixture, messages, sample, script, state};
-use gossip::Epoch;
-use gossip::core::quorum::{Delta, Message, VouchFor};
+use gossip::core::quorum::{Delta, LeaseLength, Message};
+use gossip::lease::Epoch;
 use gossip::wire::{self, Head, Reject};
 
 type Inputs = BTreeMap<String, Vec<u8>>;
@@ -112,7 +112,7 @@ fn refusals() -> Vec<u8> {
 fn hanging() -> Vec<u8> {
     let mut script = script::header(Disk::Founded, false);
     for number in 0..200 {
-        let length = VouchFor::clamped(Duration::from_millis(500 + number));
+        let length = LeaseLength::clamped(Duration::from_millis(500 + number));
         let (epoch, before) = (Epoch::GENESIS, 0);
         let decided = Message::Decided { epoch, before, delta: Delta::SetVouch(length) };
         script.extend(script::message_step(1, 2, &decided));

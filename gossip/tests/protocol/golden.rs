@@ -3,8 +3,9 @@
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
+use gossip::Config;
+use gossip::core::DATAGRAM_MAX;
 use gossip::wire::{Encoder, Head, InstanceId, Item, Minor, Tag, reseal};
-use gossip::{Config, DATAGRAM_MAX};
 
 /// Encodes a datagram, in which all items must fit.
 pub(crate) fn encode(config: &Config, head: &Head, items: &[Item]) -> Vec<u8> {

@@ -3,8 +3,9 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use gossip::core::{Node, Setup};
-use gossip::{BootId, Config, Identity, Incarnation, Metadata, NodeId, Now, StorageId};
+use gossip::core::{Node, Now, Setup};
+use gossip::member::{BootId, StorageId};
+use gossip::{Config, Identity, Incarnation, Metadata, NodeId};
 
 pub(crate) const NODES: u8 = 8;
 

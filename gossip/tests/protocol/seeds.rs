@@ -3,10 +3,9 @@
 use std::net::{Ipv6Addr, SocketAddr, SocketAddrV6};
 use std::time::Duration;
 
-use gossip::core::{Node, Setup, Transmit};
-use gossip::{
-    BootId, Config, DATAGRAM_MAX, Event, Identity, Incarnation, Metadata, NodeId, Now, Refusal, StorageId,
-};
+use gossip::core::{DATAGRAM_MAX, Node, Now, Setup, Transmit};
+use gossip::member::{BootId, Refusal, StorageId};
+use gossip::{Config, Event, Identity, Incarnation, Metadata, NodeId};
 
 const INTERVAL: Duration = Duration::from_millis(100);
 

@@ -3,13 +3,13 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use gossip::core::quorum::{Durable, Moment, Voters, VouchFor, lease_of};
-use gossip::core::{Node, Setup};
+use gossip::core::quorum::{Durable, LeaseLength, Moment, Voters, lease_of};
+use gossip::core::{DATAGRAM_MAX, Node, Now, Setup};
+use gossip::lease::ClusterId;
+use gossip::member::{BootId, StorageId};
+use gossip::voters::{QuorumStatus, View};
 use gossip::wire::{Count, Frame, Head, Heartbeat, Item, decode};
-use gossip::{
-    BootId, Config, DATAGRAM_MAX, GenesisId, Identity, Incarnation, Metadata, NodeId, Now, Standing,
-    StorageId, View,
-};
+use gossip::{Config, Identity, Incarnation, Metadata, NodeId};
 
 const MS: Duration = Duration::from_millis(1);
 const STEP: Duration = Duration::from_millis(10);
@@ -38,7 +38,7 @@ fn identity(name: &str, disk: u8, incarnation: u64, boot: u8) -> Identity {
 fn view() -> View {
     let mut voters = Voters::default();
     assert!(voters.insert(StorageId([1; 16]), NodeId::new("voter").expect("a name")));
-    View::genesis(GenesisId(7), voters, VouchFor::clamped(VOUCH_FOR))
+    View::genesis(ClusterId(7), voters, LeaseLength::clamped(VOUCH_FOR))
 }
 
 /// The two clocks are far apart, so that a test fails if one is taken for the other.
@@ -89,7 +89,7 @@ impl Host {
     }
 
     fn is_in_quorum(&self) -> bool {
-        self.node.quorum().standing() == Standing::InQuorum
+        self.node.quorum().quorum_status() == QuorumStatus::InQuorum
     }
 }
 
@@ -227,7 +227,7 @@ fn an_acknowledgement_of_a_previous_incarnation_counts_for_nothing() {
             // A datagram for a previous incarnation does not even count as a heartbeat.
             let heard = if readdressed { late.len() as u64 } else { 0 };
             assert_eq!(pair.holder.node.counters().heartbeats, heard, "{what}");
-            assert_eq!(pair.holder.node.quorum().standing(), Standing::Unvoted, "{what}");
+            assert_eq!(pair.holder.node.quorum().quorum_status(), QuorumStatus::Unvoted, "{what}");
             assert_eq!(pair.holder.lease_until(), Moment::default(), "{what}");
             let voter = pair.holder.node.member(&pair.voter.node.identity().id).expect("a member");
             assert_eq!(voter.link.is_some(), readdressed, "{what}");
@@ -285,7 +285,7 @@ fn a_voucher_counts_from_before_its_heartbeat_left() {
         pair.late.drain(..).rfind(|bytes| heartbeat(bytes).is_some()).expect("the voter's next heartbeat");
     pair.run(400 * MS);
     pair.give(&answer);
-    let length = lease_of(VouchFor::clamped(VOUCH_FOR), RHO, MARGIN);
+    let length = lease_of(LeaseLength::clamped(VOUCH_FOR), RHO, MARGIN);
     assert_eq!(pair.holder.lease_until(), Moment::from(at(sent)).plus(length));
 }
 

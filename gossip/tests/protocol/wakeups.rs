@@ -5,8 +5,8 @@ use crate::quiet;
 use std::time::Duration;
 
 use crate::quiet::{NODES, addr};
-use gossip::core::{Node, Transmit};
-use gossip::{Config, DATAGRAM_MAX, Now};
+use gossip::Config;
+use gossip::core::{DATAGRAM_MAX, Node, Now, Transmit};
 
 const INTERVAL: Duration = Duration::from_millis(100);
 

@@ -9,16 +9,17 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use crate::golden::encode;
-use gossip::core::quorum::VouchFor;
+use gossip::core::DATAGRAM_MAX;
+use gossip::core::quorum::LeaseLength;
+use gossip::lease::Epoch;
+use gossip::member::{BootId, Pause, Refusal, StorageId, Version};
 use gossip::wire::{
     Ack, Age, Bucket, Caller, Contact, Count, Doubt, Doubts, Encoder, Frame, Head, Heartbeat,
-    HeartbeatInterval, Item, Key, Level, Life, Micros, Minor, More, Opinions, Pace, Padding, Reach,
-    Reachability, Reject, Stamp, Standing, Sums, Survey, Tag, Time, Voucher, decode, pack, reseal, unpack,
+    HeartbeatInterval, InstanceId, Item, Key, Level, Micros, Minor, More, Opinions, Pace, Padding,
+    QuorumStatus, Reach, Reachability, Reject, Stamp, Sums, Survey, Tag, Time, Voucher, decode, pack, reseal,
+    unpack,
 };
-use gossip::{
-    BootId, Config, DATAGRAM_MAX, Epoch, Identity, Incarnation, Metadata, NodeId, Opinion, Pause, Record,
-    Refusal, Status, StorageId, Version,
-};
+use gossip::{Config, Identity, Incarnation, Metadata, NodeId, Opinion, Record, Status};
 
 fn config() -> Config {
     Config::builder("golden").build().expect("valid")
@@ -64,7 +65,7 @@ fn heartbeat() -> Heartbeat {
         interval: HeartbeatInterval::clamped(Duration::from_millis(100)),
         ack: Some(Ack { seq: Count::clamped(69_999), held: 1234 }),
         ack_lag: 2,
-        standing: Standing::Unvoted,
+        standing: QuorumStatus::Unvoted,
         epoch: None,
         returning: false,
         voucher: None,
@@ -81,12 +82,12 @@ fn age(voter: usize) -> Option<Duration> {
 /// One sample of each message, with its name.
 fn samples() -> Vec<(&'static str, Head, Vec<Item>)> {
     let full = Heartbeat {
-        standing: Standing::InQuorum,
+        standing: QuorumStatus::InQuorum,
         returning: true,
         voucher: Some(Voucher {
             bond: Key(2),
             electorate: Epoch::GENESIS.next(),
-            length: VouchFor::clamped(Duration::from_secs(1)),
+            length: LeaseLength::clamped(Duration::from_secs(1)),
         }),
         survey: Some(Survey {
             digest: Tag(6),
@@ -134,7 +135,7 @@ fn samples() -> Vec<(&'static str, Head, Vec<Item>)> {
         ("probe", Head::Probe { nonce: Tag(1), target: Key(2) }, Vec::new()),
         ("ping", Head::Ping { nonce: Tag(1), origin: Key(2) }, Vec::new()),
         ("pong", Head::Pong { nonce: Tag(1), origin: Key(2) }, Vec::new()),
-        ("alive", Head::Alive { nonce: Tag(1), life: Life(2) }, Vec::new()),
+        ("alive", Head::Alive { nonce: Tag(1), life: InstanceId(2) }, Vec::new()),
         (
             "summary",
             Head::Summary { bucket: Some(Bucket::of(63)), sums: Sums::from_fn(|i| i as u32) },
@@ -165,7 +166,7 @@ fn every_message_has_the_bytes_it_always_had() {
         assert_eq!(gossip::wire::looks_like_heartbeat(&bytes), matches!(head, Head::Heartbeat(_)), "{name}");
         let (frame, found) = decoded(&bytes).expect(name);
         assert_eq!((frame.head, found), (head, items), "{name}");
-        assert_eq!((frame.from, frame.to), (Life(0x1111_2222_3333_4444), Tag(0x5555_6666)));
+        assert_eq!((frame.from, frame.to), (InstanceId(0x1111_2222_3333_4444), Tag(0x5555_6666)));
     }
 }
 
@@ -372,14 +373,14 @@ fn what_was_added_later_is_skipped() {
         said.extend(more.iter().cloned());
         let (config, mut buf) = (config(), [0; DATAGRAM_MAX]);
         // No extension is sent to a node that announces no version.
-        let mut old = Encoder::new(&config, &mut buf, Life(1), Tag(2), &head);
+        let mut old = Encoder::new(&config, &mut buf, InstanceId(1), Tag(2), &head);
         assert!(said.iter().all(|item| old.push(item)), "{name}");
         let len = old.finish();
         let mut read = Vec::new();
         decode(&config, &buf[..len], &mut read).expect(name);
         assert_eq!(read, items, "{name}");
 
-        let mut new = Encoder::new(&config, &mut buf, Life(1), Tag(2), &head).to_reader(Minor::OURS);
+        let mut new = Encoder::new(&config, &mut buf, InstanceId(1), Tag(2), &head).to_reader(Minor::OURS);
         let fitted = said.iter().take_while(|item| new.push(item)).count();
         assert!(fitted > items.len(), "{name}");
         let len = new.finish();
@@ -407,7 +408,7 @@ fn what_minor_version_2_adds_has_these_bytes() {
     for (more, bytes) in cases {
         let (config, mut buf, mut read) = (config(), [0; DATAGRAM_MAX], Vec::new());
         let mut encoder =
-            Encoder::new(&config, &mut buf, Life(1), Tag(2), &Head::Delta).to_reader(Minor::OURS);
+            Encoder::new(&config, &mut buf, InstanceId(1), Tag(2), &Head::Delta).to_reader(Minor::OURS);
         let item = Item::More(more);
         assert!(encoder.push(&item));
         let len = encoder.finish();
@@ -455,7 +456,7 @@ fn an_exit_notice_has_these_bytes() {
         let item = Item::More(More::Exit(Box::new(notice)));
         let (config, mut buf, mut read) = (config(), [0; DATAGRAM_MAX], Vec::new());
         let mut encoder =
-            Encoder::new(&config, &mut buf, Life(1), Tag(0), &Head::Delta).to_reader(Minor::OURS);
+            Encoder::new(&config, &mut buf, InstanceId(1), Tag(0), &Head::Delta).to_reader(Minor::OURS);
         assert!(encoder.push(&item));
         let len = encoder.finish();
         let bytes = [&[7, 38, frees_leases.into(), 36, 2, b'n', b'1'][..], &[3; 16], &[9], &[4; 16]].concat();
@@ -467,7 +468,7 @@ fn an_exit_notice_has_these_bytes() {
 
 #[test]
 fn a_level_holds_the_reason_of_a_suspicion_in_values_that_no_detector_reaches() {
-    use gossip::SuspicionReason::{Exited, Refused, Silence};
+    use gossip::member::SuspicionReason::{Exited, Refused, Silence};
     use gossip::wire::Level;
 
     for (reason, bytes) in [(Silence, &[52][..]), (Refused, &[251, 52, 0xf0]), (Exited, &[251, 52, 0xf4])] {

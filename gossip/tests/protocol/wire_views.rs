@@ -4,31 +4,28 @@
 //! `BLESS=1 cargo test -p gossip --test protocol wire_views::` regenerates the golden files after an intended
 //! change of the format.
 
-use crate::fuzz;
-use crate::golden;
+use crate::{fuzz, golden};
 
 use std::collections::BTreeMap;
 use std::iter;
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::fuzz::fixture::later_view as full_view;
-use crate::fuzz::fixture::{self, Disk, config};
+use crate::fuzz::fixture::{self, Disk, config, later_view as full_view};
 use crate::fuzz::{messages, sample};
-use gossip::core::Node;
 use gossip::core::quorum::{
-    Cause, Delta, Denial, Durable, Electorate, Envelope, Epoch, Founders, GONE_MAX, GenesisId, Gone, Grant,
-    LEASES_MAX, Message, SUSPENDED_MAX, Subject, Subjects, Suspension, Table, VOTERS_MAX, View, Voters,
-    VouchFor, Wish,
+    Cause, ClusterId, Delta, Denial, Durable, Envelope, Epoch, GONE_MAX, Grant, InitialVoters, LEASES_MAX,
+    LeaseLength, Message, RequestKind, SUSPENDED_MAX, Subject, Subjects, Suspension, Table, Tombstone,
+    VOTERS_MAX, View, VoterConfig, Voters,
 };
 use gossip::core::register::Ballots;
+use gossip::core::{DATAGRAM_MAX, Node, Now};
+use gossip::member::{BootId, Refusal, StorageId};
 use gossip::wire::{
     Ballot, Bytes, Frame, Head, Item, Key, Minor, RegisterMessage, Reject, Round, decode, pack, reseal,
     unpack,
 };
-use gossip::{
-    BootId, DATAGRAM_MAX, Event, Identity, Incarnation, NodeId, Now, Opinion, Record, Refusal, StorageId,
-};
+use gossip::{Event, Identity, Incarnation, NodeId, Opinion, Record};
 use serde::Serialize;
 
 // Golden bytes.
@@ -60,7 +57,7 @@ fn full_durable() -> Durable {
         founders: Some(fixture::founders()),
         view: Some(Arc::new(full_view())),
         ballots: fixture::ballots(),
-        vouch_for_max: Some(VouchFor::clamped(Duration::from_secs(3))),
+        vouch_for_max: Some(LeaseLength::clamped(Duration::from_secs(3))),
     }
 }
 
@@ -133,8 +130,8 @@ fn large_ballot() -> Ballot {
     Ballot { round, proposer: large_storage(0), incarnation: Incarnation::MAX }
 }
 
-fn longest_vouch() -> VouchFor {
-    VouchFor::clamped(VouchFor::MAX)
+fn longest_vouch() -> LeaseLength {
+    LeaseLength::clamped(LeaseLength::MAX)
 }
 
 /// The longest delta of this kind.
@@ -177,16 +174,16 @@ fn large_register(kind: &RegisterMessage) -> RegisterMessage {
 }
 
 /// The longest request of this kind.
-fn large_wish(kind: &Wish) -> Wish {
+fn large_wish(kind: &RequestKind) -> RequestKind {
     match kind {
-        Wish::Acquire { .. } => Wish::Acquire { lease: long_name(0) },
-        Wish::Release { .. } => Wish::Release { lease: long_name(0), token: Epoch::MAX },
-        Wish::Leave => Wish::Leave,
-        Wish::Change { .. } => {
-            Wish::Change { voters: large_table(|number| (long_name(number), ())), since: Epoch::MAX }
+        RequestKind::Acquire { .. } => RequestKind::Acquire { lease: long_name(0) },
+        RequestKind::Release { .. } => RequestKind::Release { lease: long_name(0), token: Epoch::MAX },
+        RequestKind::Leave => RequestKind::Leave,
+        RequestKind::Change { .. } => {
+            RequestKind::Change { voters: large_table(|number| (long_name(number), ())), since: Epoch::MAX }
         }
-        Wish::SetVouch { .. } => Wish::SetVouch { length: longest_vouch() },
-        Wish::Unseal { .. } => Wish::Unseal { since: Epoch::MAX },
+        RequestKind::SetVouch { .. } => RequestKind::SetVouch { length: longest_vouch() },
+        RequestKind::Unseal { .. } => RequestKind::Unseal { since: Epoch::MAX },
     }
 }
 
@@ -195,7 +192,7 @@ fn large_message(kind: &Message) -> Message {
     let (question, subject, opinion, epoch) = (u32::MAX, large_subject(), Opinion::Unsure, Epoch::MAX);
     match kind {
         Message::Founding { .. } => Message::Founding {
-            founders: Founders { voters: large_voters(), vouch_for: longest_vouch() },
+            founders: InitialVoters { voters: large_voters(), vouch_for: longest_vouch() },
             complete: true,
         },
         Message::Misfounded { .. } => {
@@ -235,7 +232,7 @@ fn the_largest_of_each_message_fits_into_one_datagram() {
         let name = messages::name(&message);
         let message = large_message(&message);
         assert_eq!(messages::name(&message).split('_').next(), name.split('_').next());
-        let large = Envelope { genesis: GenesisId(u64::MAX), from: large_storage(0), message };
+        let large = Envelope { genesis: ClusterId(u64::MAX), from: large_storage(0), message };
         let head = Head::Quorum(Box::new(large));
         // In a debug build, the encoder panics if something does not fit.
         let bytes = encode(&head, &[]);
@@ -251,10 +248,10 @@ fn large_view() -> View {
     let voters = large_voters;
     View {
         epoch,
-        genesis: GenesisId(u64::MAX),
-        electorate: Electorate { since: epoch, voters: voters(), next: Some(voters()) },
+        genesis: ClusterId(u64::MAX),
+        electorate: VoterConfig { since: epoch, voters: voters(), next: Some(voters()) },
         vouch_for: longest_vouch(),
-        gone: large_table(|number| (long_name(number), Gone { incarnation, cause: Cause::Left, epoch })),
+        gone: large_table(|number| (long_name(number), Tombstone { incarnation, cause: Cause::Left, epoch })),
         floor: Some(incarnation),
         suspended: large_table(|number| (long_name(1000 + number), Suspension { incarnation, since: epoch })),
         leases: large_table(|number| {
@@ -275,7 +272,7 @@ fn a_view_at_all_its_limits_can_be_stored_and_passed_on() {
     assert!(whole.len() < (1 << 18) / 3, "{}: see LEN_MAX of codec/pack.rs", whole.len());
     assert_eq!(unpack(&whole), Ok(view.clone()));
     let durable = Durable {
-        founders: Some(Founders { voters: large_voters(), vouch_for: longest_vouch() }),
+        founders: Some(InitialVoters { voters: large_voters(), vouch_for: longest_vouch() }),
         view: Some(Arc::new(view.clone())),
         ballots: Ballots {
             promised: Some(large_ballot()),

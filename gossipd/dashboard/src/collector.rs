@@ -3,10 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use gossip::report::{Counters, Member, MemberClock, Report, Standing, Storage, Suspicion, View, Voter};
+use gossip::error::Stopped;
+use gossip::member::HeldOpinion;
+use gossip::report::{Counters, Member, MemberClock, QuorumStatus, Report, Storage, Suspicion, View, Voter};
 use gossip::state::Status;
 use gossip::store::StoreStatus;
-use gossip::{HeldOpinion, Node, NodeId, Opinion, Stopped, Verdict};
+use gossip::{Node, NodeId, Opinion, Verdict};
 
 use crate::event_log::EventLog;
 use crate::overview::{DataSize, MATRIX_MAX};
@@ -49,7 +51,7 @@ pub struct Story {
     pub(crate) view: Option<View>,
     pub(crate) votes: Option<VoterHealth>,
     pub(crate) founders_missing: Vec<NodeId>,
-    pub(crate) standing: Option<Standing>,
+    pub(crate) standing: Option<QuorumStatus>,
     pub(crate) storage: Option<Storage>,
     /// The status of the external store, if the node has one.
     pub(crate) store: Option<StoreStatus>,
@@ -202,12 +204,12 @@ impl Story {
             Some(Report::members(&members)),
             Some(Report::suspicions(&opinions)),
             view.as_deref().map(Report::view),
-            node.votes().await?.as_ref().map(Report::votes),
+            node.voter_health().await?.as_ref().map(Report::votes),
             Some(Report::counters(&node.counters().await?)),
             Some(Report::clocks(&clock, &clocks)),
             Some(Report::standing(
                 &self.own,
-                node.standing(),
+                node.quorum_status(),
                 view.as_ref().map(|view| view.epoch),
                 node.storage(),
             )),

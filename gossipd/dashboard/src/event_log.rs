@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, VecDeque};
 use std::time::Duration;
 
 use gossip::NodeId;
-use gossip::report::{LeaseState, Opinion, Report, Standing, SuspicionReason, Verdict, View};
+use gossip::report::{LeaseState, Opinion, QuorumStatus, Report, SuspicionReason, Verdict, View};
 
 use crate::overview::News;
 use crate::phrase::Phrase;
@@ -199,9 +199,9 @@ fn describe(own: &NodeId, report: &Report) -> Option<Phrase> {
             about(node, &format!(", incarnation {incarnation}, {content}: decided in view {epoch}"))
         }
         Report::Standing { standing, .. } => match standing {
-            Standing::InQuorum => about(own, " is in quorum"),
-            Standing::Isolated => about(own, " has lost the majority, and holds no lease"),
-            Standing::Evicted => about(own, " was declared dead"),
+            QuorumStatus::InQuorum => about(own, " is in quorum"),
+            QuorumStatus::Isolated => about(own, " has lost the majority, and holds no lease"),
+            QuorumStatus::Evicted => about(own, " was declared dead"),
             _ => None,
         },
         Report::Lease { name, state, .. } => {

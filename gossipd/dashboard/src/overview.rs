@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
 
-use gossip::report::{Counters, Grant, Opinion, Standing, Storage, Voter};
-use gossip::{Epoch, Incarnation, NodeId};
+use gossip::lease::Epoch;
+use gossip::report::{Counters, Grant, Opinion, QuorumStatus, Storage, Voter};
+use gossip::{Incarnation, NodeId};
 use serde::Serialize;
 
 use crate::phrase::Phrase;
@@ -145,7 +146,7 @@ pub struct News {
 #[non_exhaustive]
 pub struct Own {
     /// Its quorum status: whether a majority of the voters vouches for it.
-    pub standing: Option<Standing>,
+    pub standing: Option<QuorumStatus>,
     /// The state of its storage.
     pub storage: Option<Storage>,
     /// Whether its requests to the external store succeed. Null if it has no store.

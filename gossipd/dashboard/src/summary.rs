@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use gossip::NodeId;
-use gossip::report::{Standing, Storage, VoterCondition};
+use gossip::report::{QuorumStatus, Storage, VoterCondition};
 
 use crate::collector::Story;
 use crate::overview::{Mood, Sentence, State, Summary};
@@ -95,10 +95,10 @@ fn own_problems(writer: &mut Writer, collector: &Story) {
         writer.push(Mood::Bad, own().say(" has stopped, so this page is out of date"));
     }
     match collector.standing {
-        Some(Standing::Isolated) => {
+        Some(QuorumStatus::Isolated) => {
             writer.push(Mood::Bad, own().say(" has lost the majority of the voters: it may hold no lease"));
         }
-        Some(Standing::Evicted) => {
+        Some(QuorumStatus::Evicted) => {
             writer.push(Mood::Bad, own().say(" was declared dead: it may hold no lease"));
         }
         _ => {}

@@ -7,7 +7,11 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::ValueEnum;
-use gossip::{Builder, Config, ConfigBuilder, ConfigError, GenesisId, Node, OnEviction, OnWrongClock};
+use gossip::clock::OnWrongClock;
+use gossip::error::ConfigError;
+use gossip::lease::ClusterId;
+use gossip::voters::OnEviction;
+use gossip::{Builder, Config, ConfigBuilder, Node};
 
 use self::value::{addr, duration, duration_or_never, names, part};
 
@@ -32,7 +36,7 @@ pub struct NodeOptions {
     seeds: Vec<String>,
     /// Names of the initial voters, which declare members dead and grant leases: 3 or 5, the same list for all of them. Later, use
     /// the command `voters`
-    #[arg(long, visible_alias = "founders", value_name = "NAMES", value_delimiter = ',', value_parser = part)]
+    #[arg(long, alias = "founders", value_name = "NAMES", value_delimiter = ',', value_parser = part)]
     voters: Vec<String>,
     /// Let the voters choose and replace themselves after the bootstrap, among the members with --data. Give it to all of them
     #[arg(long)]
@@ -117,7 +121,7 @@ pub struct NodeOptions {
     abandon_founding: bool,
     /// Give up the cluster with this id after most voters have lost their disks. Stop all members first, and give this to all of them
     #[arg(long, value_name = "GENESIS")]
-    abandon_history: Option<GenesisId>,
+    abandon_history: Option<ClusterId>,
     /// Priority mark (DSCP, 0 to 63) of the datagrams that this member sends [default: unmarked]
     #[arg(long, value_parser = clap::value_parser!(u8).range(0..=63))]
     dscp: Option<u8>,
@@ -179,10 +183,10 @@ impl NodeOptions {
             config = config.abandon_history(genesis);
         }
         config
-            .founders(names(&self.voters))
+            .voters(names(&self.voters))
             .auto_voters(self.auto_voters)
             .threshold(self.threshold)
-            .probe_relays(self.probe_relays)
+            .indirect_probes(self.probe_relays)
             .icmp(!self.no_icmp)
             .readmit_voters(self.readmit_voters)
             .raise_after(self.raise_after)

@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
 
+use gossip::lease::Epoch;
 use gossip::report::{MemberClock, Opinion, Status, SuspicionReason, Verdict, VoterCondition};
-use gossip::{Epoch, Incarnation, NodeId};
+use gossip::{Incarnation, NodeId};
 use serde::{Deserialize, Serialize};
 
 use super::EventRecord;

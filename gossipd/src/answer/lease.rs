@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use gossip::{Epoch, LeaseName, NodeId};
+use gossip::NodeId;
+use gossip::lease::{Epoch, LeaseName};
 use serde::{Deserialize, Serialize};
 
 use crate::clock::{Moment, seconds};

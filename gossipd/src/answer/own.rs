@@ -2,8 +2,9 @@
 
 use std::net::SocketAddr;
 
-use gossip::report::{Standing, Storage};
-use gossip::{Epoch, Incarnation, NodeId};
+use gossip::lease::Epoch;
+use gossip::report::{QuorumStatus, Storage};
+use gossip::{Incarnation, NodeId};
 use serde::{Deserialize, Serialize};
 
 /// The status of the agent's own member.
@@ -27,7 +28,7 @@ pub(crate) struct Own {
     #[serde(default)]
     pub(crate) draining: bool,
     pub(crate) leaving: bool,
-    pub(crate) standing: Standing,
+    pub(crate) standing: QuorumStatus,
     /// Whether a majority of the voters is in touch, so that leases can be granted here.
     pub(crate) quorum: bool,
     /// For how many seconds the member stays in quorum if it hears no voter any more. Null if it is not.

@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
 
-use gossip::{Epoch, Incarnation, LeaseName, NodeId};
+use gossip::lease::{Epoch, LeaseName};
+use gossip::{Incarnation, NodeId};
 use serde::{Deserialize, Serialize};
 
 /// A member that requests can be sent to.
@@ -57,8 +58,8 @@ pub(crate) struct Holder {
     pub(crate) metadata: Option<BTreeMap<String, String>>,
 }
 
-impl From<gossip::Holder> for Holder {
-    fn from(holder: gossip::Holder) -> Self {
+impl From<gossip::lease::Holder> for Holder {
+    fn from(holder: gossip::lease::Holder) -> Self {
         let (addr, metadata) =
             holder.peer.as_ref().map(Peer::from).map(|peer| (peer.addr, peer.metadata)).unzip();
         Self {

@@ -58,7 +58,7 @@ mod tests {
 
     #[test]
     fn a_new_key_can_be_used_and_is_another_each_time() {
-        let file = |key: &str| gossip::seal::Keys::parse(format!("key {key}").as_bytes(), "demo");
+        let file = |key: &str| gossip::crypto::Keys::parse(format!("key {key}").as_bytes(), "demo");
         let (one, two) = (new().expect("random"), new().expect("random"));
         assert!(file(&one).is_ok_and(|keys| keys.is_closed()));
         assert_ne!(one, two);

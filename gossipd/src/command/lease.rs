@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use axum::http::Method;
 use clap::Subcommand;
-use gossip::LeaseName;
+use gossip::lease::LeaseName;
 
 use super::Shell;
 use crate::answer::{self, Held, Leases, Released};

@@ -2,7 +2,7 @@
 
 use std::num::NonZeroUsize;
 
-use gossip::LeaseName;
+use gossip::lease::LeaseName;
 use serde::de::DeserializeOwned;
 
 use super::Shell;

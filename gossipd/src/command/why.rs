@@ -121,7 +121,8 @@ fn opinions(suspicions: &[ObserverOpinion]) -> Table {
 
 #[cfg(test)]
 mod tests {
-    use gossip::{Epoch, NodeId};
+    use gossip::NodeId;
+    use gossip::lease::Epoch;
 
     use super::*;
 

@@ -4,7 +4,7 @@ use std::ffi::OsString;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use gossip::LeaseName;
+use gossip::lease::LeaseName;
 
 /// What to run under which lease.
 #[derive(Debug)]

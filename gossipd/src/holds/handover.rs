@@ -8,7 +8,8 @@ use std::os::unix::fs::{MetadataExt as _, OpenOptionsExt as _};
 use std::path::{Path, PathBuf};
 
 use base64ct::{Base64, Encoding as _};
-use gossip::{Handover, LeaseName};
+use gossip::exit::Handover;
+use gossip::lease::LeaseName;
 use rustix::fs::{Mode, OFlags};
 use serde::{Deserialize, Serialize};
 

@@ -9,7 +9,8 @@ use std::future::pending;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use gossip::{Epoch, LeaseName, Node};
+use gossip::Node;
+use gossip::lease::{Epoch, LeaseName};
 use tokio::sync::{mpsc, watch};
 use tokio::time::sleep;
 
@@ -43,7 +44,7 @@ pub(crate) struct Stream {
 
 #[derive(Debug)]
 pub(crate) struct Hold {
-    lease: gossip::Lease,
+    lease: gossip::lease::Lease,
     /// The secret with which the client releases or resumes the lease.
     id: Option<String>,
     stage: watch::Sender<Stage>,
@@ -69,7 +70,7 @@ impl Hold {
     /// Returns the hold, and the task that serves it until the lease is released, lost or handed over.
     pub(super) fn new(
         node: Node,
-        lease: gossip::Lease,
+        lease: gossip::lease::Lease,
         id: Option<String>,
         stream: Option<Stream>,
         phase: watch::Receiver<Phase>,
@@ -174,7 +175,8 @@ impl Hold {
     }
 
     fn line(&self, state: HeldState, length: Duration, good_for: Duration, until: Moment) -> Vec<u8> {
-        let (lease, token, genesis) = (self.name().clone(), self.token(), self.lease.genesis().to_string());
+        let (lease, token, genesis) =
+            (self.name().clone(), self.token(), self.lease.cluster_id().to_string());
         let held = Held { state, lease, token, genesis, length, good_for, until };
         let mut line = serde_json::to_vec(&held).unwrap_or_default();
         line.push(b'\n');

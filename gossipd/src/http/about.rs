@@ -5,7 +5,8 @@ use std::sync::Arc;
 
 use axum::Json;
 use gossip::report::{self, Report};
-use gossip::{Incarnation, NodeId, Status, Suspicion, Verdict, View};
+use gossip::voters::View;
+use gossip::{Incarnation, NodeId, Status, Suspicion, Verdict};
 
 use super::request::Named;
 use crate::access::ToRead;
@@ -28,7 +29,7 @@ pub(super) async fn about(ToRead(agent): ToRead, Named(name): Named) -> Result<J
         )));
     }
     let suspicions = node.suspicion(&id).await?;
-    let votes = node.votes().await?;
+    let votes = node.voter_health().await?;
     let clock = node.clock().members().await?.into_iter().find(|clock| clock.id == id);
     let described_member = member.as_ref().map(Member::from);
     let (usable, unreachable) =

@@ -75,12 +75,17 @@ pub(super) async fn change_lease_length(
 }
 
 pub(super) async fn level(ToRead(agent): ToRead) -> Result<Json<Report>, Problem> {
-    agent.node().level().await?.map(|level| Json(Report::level(&level))).ok_or_else(Problem::no_voters)
+    agent
+        .node()
+        .cluster_version()
+        .await?
+        .map(|level| Json(Report::level(&level)))
+        .ok_or_else(Problem::no_voters)
 }
 
 pub(super) async fn raise_level(ToManage(agent): ToManage) -> Asked {
     agent.refuse_if_leaving()?;
-    agent.node().raise_level().await?;
+    agent.node().raise_cluster_version().await?;
     Ok(ASKED)
 }
 

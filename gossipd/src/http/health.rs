@@ -4,7 +4,7 @@
 
 use axum::http::{StatusCode, header};
 use axum::response::IntoResponse;
-use gossip::{Standing, StorageState, VoterCondition};
+use gossip::voters::{QuorumStatus, StorageState, VoterCondition};
 use serde::Deserialize;
 
 use super::request::{Flag, Params};
@@ -48,7 +48,7 @@ pub(super) async fn ready(
     if !is_ready(node).await? && !node.store_status().await?.is_some_and(|store| store.voters_lost) {
         return Err(Problem::joining());
     }
-    if node.standing() == Standing::Evicted {
+    if node.quorum_status() == QuorumStatus::Evicted {
         return not("evicted", "this member was declared dead, and is coming back");
     }
     if demands.quorum.0 {
@@ -56,7 +56,7 @@ pub(super) async fn ready(
             return not("storage", "the disk has failed: repair it, and restart this member");
         }
         let lost = (node.id().clone(), VoterCondition::DiskLost);
-        if node.votes().await?.is_some_and(|votes| votes.voters.contains(&lost)) {
+        if node.voter_health().await?.is_some_and(|votes| votes.voters.contains(&lost)) {
             return not(
                 "storage",
                 "this disk has no vote yet: give `gossipd voters` the names of all voters",

@@ -1,8 +1,10 @@
 //! Members and suspicions.
 
 use axum::Json;
+use gossip::error::Stopped;
+use gossip::member::HeldOpinion;
 use gossip::report::Report;
-use gossip::{HeldOpinion, Node, NodeId, Opinion, Stopped};
+use gossip::{Node, NodeId, Opinion};
 
 use super::request::Params;
 use crate::access::ToRead;

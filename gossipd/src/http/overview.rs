@@ -8,7 +8,7 @@ use std::time::Duration;
 use axum::body::Bytes;
 use axum::http::header;
 use axum::response::{AppendHeaders, IntoResponse, Response};
-use gossip::Stopped;
+use gossip::error::Stopped;
 use gossip_page::{File, HEADERS, Story};
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep_until};

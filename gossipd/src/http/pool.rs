@@ -4,8 +4,9 @@ use std::num::NonZeroUsize;
 
 use axum::Json;
 use axum::response::{IntoResponse as _, Response};
+use gossip::Node;
+use gossip::lease::LeaseName;
 use gossip::pool::{self, Filter, Snapshot};
-use gossip::{LeaseName, Node};
 use serde::Deserialize;
 
 use super::request::{Flag, Named, Params};
@@ -86,7 +87,7 @@ pub(super) async fn holder(
     let lease =
         LeaseName::new(&name).map_err(|error| Problem::invalid(format!("the name of the lease: {error}")))?;
     require_joined(agent.node()).await?;
-    let describe = move |holder: Option<gossip::Holder>| LeaseHolder {
+    let describe = move |holder: Option<gossip::lease::Holder>| LeaseHolder {
         lease: lease.clone(),
         holder: holder.map(Into::into),
     };

@@ -1,8 +1,10 @@
 //! This member's status, and what the voters have decided. Most answers are those of `docs/events.md`.
 
 use axum::Json;
+use gossip::error::Stopped;
 use gossip::report::{Report, View};
-use gossip::{Metadata, Node, Standing, Stopped, VoterCondition};
+use gossip::voters::{QuorumStatus, VoterCondition};
+use gossip::{Metadata, Node};
 use tokio::time::timeout;
 
 use crate::access::ToRead;
@@ -26,7 +28,7 @@ pub(super) async fn own(ToRead(agent): ToRead) -> Result<Json<Own>, Problem> {
         not_ready: !metadata.is_ready(),
         draining: metadata.is_draining(),
         leaving: agent.is_leaving(),
-        standing: node.standing().into(),
+        standing: node.quorum_status().into(),
         quorum: has_quorum(&agent).await?,
         quorum_left: node.quorum_left().map(|left| left.as_secs_f64()),
         epoch: node.view().await?.map(|view| view.epoch),
@@ -48,10 +50,10 @@ pub(super) async fn is_ready(node: &Node) -> Result<bool, Stopped> {
 
 /// Whether a lease could be granted here. In a large cluster, no majority vouches for a member without a vote before it wants one.
 pub(super) async fn has_quorum(agent: &Agent) -> Result<bool, Stopped> {
-    let Some(votes) = agent.node().votes().await? else { return Ok(false) };
-    let may = match agent.node().standing() {
-        Standing::Unvoted => !votes.voters.contains(&(agent.node().id().clone(), VoterCondition::Well)),
-        standing => standing == Standing::InQuorum,
+    let Some(votes) = agent.node().voter_health().await? else { return Ok(false) };
+    let may = match agent.node().quorum_status() {
+        QuorumStatus::Unvoted => !votes.voters.contains(&(agent.node().id().clone(), VoterCondition::Well)),
+        standing => standing == QuorumStatus::InQuorum,
     };
     Ok(may && votes.may_fail().is_some())
 }
@@ -61,7 +63,7 @@ pub(super) async fn view(ToRead(agent): ToRead) -> Result<Json<View>, Problem> {
 }
 
 pub(super) async fn votes(ToRead(agent): ToRead) -> Result<Json<Report>, Problem> {
-    agent.node().votes().await?.map(|votes| Json(Report::votes(&votes))).ok_or_else(Problem::no_voters)
+    agent.node().voter_health().await?.map(|votes| Json(Report::votes(&votes))).ok_or_else(Problem::no_voters)
 }
 
 pub(super) async fn keys(ToRead(agent): ToRead) -> Result<Json<Report>, Problem> {

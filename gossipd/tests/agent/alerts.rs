@@ -38,7 +38,7 @@ fn figures(text: &str) -> BTreeSet<&str> {
 async fn rules_and_queries_name_figures_that_members_have() {
     let disk = tempfile::tempdir().unwrap();
     let one =
-        Node::builder("demo", "one").founders(["one"]).data_dir(disk.path()).start_on_thread().await.unwrap();
+        Node::builder("demo", "one").voters(["one"]).data_dir(disk.path()).start_on_thread().await.unwrap();
     let two = Node::builder("demo", "two").seed(one.addr().to_string()).start_on_thread().await.unwrap();
     let three = Node::builder("other", "three").store(Unreachable).start_on_thread().await.unwrap();
     let _lease = one.acquire("leader").await.unwrap();

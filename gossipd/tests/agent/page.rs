@@ -4,7 +4,8 @@ use std::net::{TcpListener, UdpSocket};
 use std::process::{Child, Command};
 
 use browser::Browser;
-use gossip::{Event, Node, Standing};
+use gossip::voters::QuorumStatus;
+use gossip::{Event, Node};
 
 struct Agent(Child);
 
@@ -44,7 +45,7 @@ async fn a_new_visitor_of_the_page_sees_earlier_events() {
     let other = join("web-2").await;
     let doomed = join("web-1").await;
     let mut events = doomed.events();
-    while !matches!(events.next().await, Some(Event::Standing { standing: Standing::InQuorum, .. })) {}
+    while !matches!(events.next().await, Some(Event::Standing { standing: QuorumStatus::InQuorum, .. })) {}
     doomed.shutdown().await;
 
     browser.resize(1400, 900);

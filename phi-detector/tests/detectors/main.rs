@@ -2,10 +2,10 @@
 #![allow(clippy::unwrap_used, reason = "helpers of tests are tests")]
 
 mod accrual;
-mod asking;
 mod classic;
 mod contract;
 mod detector;
 mod forgiving;
 mod golden;
 mod monitor;
+mod probing;

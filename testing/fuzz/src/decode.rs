@@ -1,7 +1,7 @@
 //! The invariants of decoding any single datagram.
 
 use allocation_counter::measure;
-use gossip::DATAGRAM_MAX;
+use gossip::core::DATAGRAM_MAX;
 use gossip::wire::{Encoder, Frame, Item, Minor, decode, reseal};
 
 use super::fixture::config;

@@ -5,14 +5,14 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use gossip::core::quorum::{
-    Cause, Delta, Durable, Epoch, Founders, Gone, Grant, Subjects, Suspension, View, Voters, VouchFor,
+    Cause, Delta, Durable, Epoch, Grant, InitialVoters, LeaseLength, Subjects, Suspension, Tombstone, View,
+    Voters,
 };
 use gossip::core::register::Ballots;
-use gossip::core::{Node, Setup};
+use gossip::core::{Node, Now, Setup};
+use gossip::member::{BootId, StorageId, Version};
 use gossip::wire::{Ballot, InstanceId, Round};
-use gossip::{
-    BootId, Config, Identity, Incarnation, Metadata, NodeId, Now, Record, Status, StorageId, Version,
-};
+use gossip::{Config, Identity, Incarnation, Metadata, NodeId, Record, Status};
 
 /// The node under test is number 0. It starts with all nodes below this number as members.
 pub const KNOWN: u8 = 8;
@@ -70,9 +70,9 @@ pub fn instance(number: u8) -> InstanceId {
 pub const VOTERS: u8 = 3;
 
 /// The initial voters.
-pub fn founders() -> Founders {
+pub fn founders() -> InitialVoters {
     let voters = voters(0..VOTERS);
-    Founders { voters, vouch_for: VouchFor::clamped(Duration::from_secs(1)) }
+    InitialVoters { voters, vouch_for: LeaseLength::clamped(Duration::from_secs(1)) }
 }
 
 /// The first view of the cluster.
@@ -144,7 +144,7 @@ pub fn later_view() -> View {
     view.electorate.since = Epoch::try_from(290).expect("in range");
     view.electorate.next = Some(voters(1..5));
     for (number, cause) in [(5, Cause::Dead), (6, Cause::Left)] {
-        assert!(view.gone.insert(id(number), Gone { incarnation, cause, epoch: Epoch::GENESIS.next() }));
+        assert!(view.gone.insert(id(number), Tombstone { incarnation, cause, epoch: Epoch::GENESIS.next() }));
     }
     view.floor = Some(Incarnation::FIRST);
     assert!(view.suspended.insert(id(7), Suspension { incarnation, since: view.electorate.since }));

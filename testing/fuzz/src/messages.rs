@@ -7,7 +7,9 @@ use std::fmt::Debug;
 use std::iter;
 use std::time::Duration;
 
-use gossip::core::quorum::{Delta, Denial, Envelope, Epoch, Message, Names, RequestKind, Subject, VouchFor};
+use gossip::core::quorum::{
+    Delta, Denial, Envelope, Epoch, LeaseLength, Message, Names, RequestKind, Subject,
+};
 use gossip::wire::{Bytes, RegisterMessage};
 use gossip::{Incarnation, Opinion};
 
@@ -118,7 +120,7 @@ pub fn after_delta(delta: &Delta) -> Option<Delta> {
         Delta::Leave(_) => Delta::Seal(voters(1..5)),
         Delta::Seal(_) => Delta::Unseal,
         Delta::Unseal => Delta::Change,
-        Delta::Change => Delta::SetVouch(VouchFor::clamped(Duration::from_secs(2))),
+        Delta::Change => Delta::SetVouch(LeaseLength::clamped(Duration::from_secs(2))),
         Delta::SetVouch(_) => return None,
     })
 }
@@ -131,7 +133,7 @@ pub fn after_request_kind(wish: &RequestKind) -> Option<RequestKind> {
         RequestKind::Release { .. } => RequestKind::Leave,
         RequestKind::Leave => RequestKind::Change { voters: names(), since: Epoch::GENESIS },
         RequestKind::Change { .. } => {
-            RequestKind::SetVouch { length: VouchFor::clamped(Duration::from_secs(2)) }
+            RequestKind::SetVouch { length: LeaseLength::clamped(Duration::from_secs(2)) }
         }
         RequestKind::SetVouch { .. } => RequestKind::Unseal { since: Epoch::GENESIS },
         RequestKind::Unseal { .. } => return None,

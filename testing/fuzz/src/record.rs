@@ -2,9 +2,10 @@
 
 use std::time::Duration;
 
-use gossip::core::{Node, Setup};
+use gossip::core::{DATAGRAM_MAX, Node, Setup};
+use gossip::member::{BootId, StorageId};
 use gossip::store::{Record, StoreReply, StoreRequest, Version};
-use gossip::{BootId, DATAGRAM_MAX, Identity, Incarnation, Metadata, NodeId, StorageId};
+use gossip::{Identity, Incarnation, Metadata, NodeId};
 
 use super::fixture::config;
 
@@ -74,7 +75,7 @@ pub fn sample() -> Record {
     let view = super::fixture::later_view();
     record.decisions = vec![(0x0123_4567_89ab_cdef, gossip::core::quorum::Delta::Unseal)];
     // The golden bytes have this value.
-    record.last_takeover = gossip::Epoch::try_from(1).expect("in range");
+    record.last_takeover = gossip::lease::Epoch::try_from(1).expect("in range");
     (record.view, record.claim) = (Some(view.into()), Some(claim));
     record
 }

@@ -4,11 +4,14 @@ use std::iter;
 use std::sync::Arc;
 use std::time::Duration;
 
+use gossip::core::DATAGRAM_MAX;
+use gossip::lease::Epoch;
+use gossip::member::{Refusal, Version};
 use gossip::wire::{
     Ack, Age, Bucket, Contact, Count, Doubt, Doubts, Encoder, Head, Heartbeat, HeartbeatInterval, Item, Key,
-    Level, Message, Micros, Opinions, Padding, Stamp, Standing, Sums, Survey, Tag, Voucher,
+    Level, Message, Micros, Opinions, Padding, QuorumStatus, Stamp, Sums, Survey, Tag, Voucher,
 };
-use gossip::{DATAGRAM_MAX, Epoch, Incarnation, Opinion, Record, Refusal, Status, Version};
+use gossip::{Incarnation, Opinion, Record, Status};
 
 use super::fixture::{self, addr, config, instance, record};
 use super::messages;
@@ -89,7 +92,7 @@ fn first() -> Head {
         interval: HeartbeatInterval::clamped(Duration::from_millis(100)),
         ack: Some(Ack { seq: Count::clamped(1), held: 1234 }),
         ack_lag: 2,
-        standing: Standing::InQuorum,
+        standing: QuorumStatus::InQuorum,
         returning: false,
         epoch: Some(Epoch::GENESIS),
         voucher: Some(Voucher {

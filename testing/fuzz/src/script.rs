@@ -8,11 +8,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use allocation_counter::measure;
-use gossip::core::Node;
+use gossip::NodeId;
 use gossip::core::quorum::{Load, Message, View};
+use gossip::core::{DATAGRAM_MAX, Node, Now};
+use gossip::metrics::Counters;
 use gossip::state::Batch;
 use gossip::wire::{self, Head, InstanceId, Tag, reseal};
-use gossip::{Counters, DATAGRAM_MAX, NodeId, Now};
 
 use super::fixture::{self, Disk, EVENTS_MAX, MEMBERS_MAX, addr, config};
 use super::{messages, sample, state};

@@ -3,7 +3,8 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use gossip::{Epoch, Event, Incarnation, NodeId};
+use gossip::lease::Epoch;
+use gossip::{Event, Incarnation, NodeId};
 
 use super::check::Check;
 use super::host::Host;

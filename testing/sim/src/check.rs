@@ -4,8 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use gossip::core::Node;
+use gossip::member::Version;
 use gossip::wire::Minor;
-use gossip::{Event, Identity, Incarnation, NodeId, Opinion, Record, Suspicion, Version};
+use gossip::{Event, Identity, Incarnation, NodeId, Opinion, Record, Suspicion};
 
 use super::host::Host;
 use super::world::World;

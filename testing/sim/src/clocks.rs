@@ -4,8 +4,9 @@
 //! changes are exempt. Everything else counts: drift, slewing, earlier clock steps, asymmetric
 //! delays and pauses. If all bounds contain the true value, the bounds of any two nodes overlap.
 
-use gossip::core::Node;
-use gossip::{Epoch, Event, NodeId, Now};
+use gossip::core::{Node, Now};
+use gossip::lease::Epoch;
+use gossip::{Event, NodeId};
 
 use super::check::Check;
 use super::host::Host;

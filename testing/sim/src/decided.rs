@@ -4,8 +4,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use gossip::core::quorum::{Cause, Delta, Durable, Electorate, Moment, majority};
-use gossip::{Epoch, Event, GenesisId, Incarnation, LeaseName, NodeId, Opinion, Standing, StorageId, View};
+use gossip::core::quorum::{Cause, Delta, Durable, Moment, VoterConfig, majority};
+use gossip::lease::{ClusterId, Epoch, LeaseName};
+use gossip::member::StorageId;
+use gossip::voters::{QuorumStatus, View};
+use gossip::{Event, Incarnation, NodeId, Opinion};
 
 use super::Nanos;
 use super::check::Check;
@@ -16,10 +19,10 @@ use super::world::World;
 /// and is on the disks of a majority of its voters.
 #[derive(Debug, Clone, Default)]
 pub struct OneViewChain {
-    views: BTreeMap<(GenesisId, Epoch), Arc<View>>,
+    views: BTreeMap<(ClusterId, Epoch), Arc<View>>,
     /// The newest view seen on each host, and in which run of its node.
     seen: BTreeMap<usize, (u64, Epoch)>,
-    genesis: Option<GenesisId>,
+    genesis: Option<ClusterId>,
 }
 
 impl Check for OneViewChain {
@@ -107,7 +110,7 @@ pub struct NoTwoInQuorum {
     /// The highest token granted so far for each lease, and the host that got it.
     granted: BTreeMap<LeaseName, (Epoch, usize)>,
     /// The cluster id to which the other fields belong.
-    genesis: Option<GenesisId>,
+    genesis: Option<ClusterId>,
 }
 
 impl Check for NoTwoInQuorum {
@@ -133,7 +136,8 @@ impl Check for NoTwoInQuorum {
         }
         self.not_dead_and_in(world, host)?;
         for event in events {
-            let Event::Lease { lease, token: Some(token), state: gossip::LeaseState::Granted } = event else {
+            let Event::Lease { lease, token: Some(token), state: gossip::lease::LeaseState::Granted } = event
+            else {
                 continue;
             };
             if let Some((before, by)) = self.granted.insert(lease.clone(), (*token, host))
@@ -221,7 +225,7 @@ impl SuspectedByMajority {
                     let until = if *opinion == Opinion::Suspect { Nanos::MAX } else { world.now };
                     self.suspected.insert((disk, target.clone()), until);
                 }
-                Event::Standing { standing: Standing::Isolated, .. } => {
+                Event::Standing { standing: QuorumStatus::Isolated, .. } => {
                     self.troubled.insert(world.hosts[host].id.clone(), Nanos::MAX);
                 }
                 Event::Standing { .. } => {
@@ -322,7 +326,7 @@ impl World {
 
     /// Whether any host, running or not, still has this cluster id in memory or on disk. If none
     /// has, the voters may bootstrap a new cluster (I1).
-    pub fn remembers(&self, genesis: GenesisId) -> bool {
+    pub fn remembers(&self, genesis: ClusterId) -> bool {
         let on_disk = |disk: &Durable| {
             let list = disk.founders.as_ref().map(|founders| founders.id());
             disk.view.as_ref().map(|view| view.genesis) == Some(genesis) || list == Some(genesis)
@@ -356,7 +360,7 @@ impl World {
                 .is_some_and(|host| well(host) && !newest.is_some_and(|view| host.is_behind(view)))
         };
         newest.is_some_and(|view| {
-            let Electorate { voters, next, .. } = &view.electorate;
+            let VoterConfig { voters, next, .. } = &view.electorate;
             majority(voters, up) && next.as_ref().is_none_or(|next| majority(next, up))
         })
     }
@@ -381,8 +385,8 @@ pub fn settled(world: &World) -> Result<(), String> {
         }
         let Some(node) = &world.hosts[host].node else { continue };
         let mesh = up.len() <= world.config_mesh;
-        if mesh && !world.hosts[host].leaving && node.quorum().standing() != Standing::InQuorum {
-            return Err(format!("L2: n{host} is {:?}", node.quorum().standing()));
+        if mesh && !world.hosts[host].leaving && node.quorum().quorum_status() != QuorumStatus::InQuorum {
+            return Err(format!("L2: n{host} is {:?}", node.quorum().quorum_status()));
         }
         for &other in up.iter().filter(|&&other| !world.hosts[other].leaving) {
             let verdict = node.verdict(&world.hosts[other].id);

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::net::SocketAddr;
 
 use gossip::core::quorum::Moment;
+use gossip::lease::{ClusterId, LeaseName};
 use gossip::wire::ExitNotice;
-use gossip::{GenesisId, LeaseName};
 
 #[derive(Debug, Clone, Default)]
 pub struct Exits {
@@ -24,7 +24,7 @@ pub struct Exits {
 #[derive(Debug, Clone)]
 pub(crate) struct Command {
     pub(crate) host: usize,
-    pub(crate) cluster: GenesisId,
+    pub(crate) cluster: ClusterId,
     pub(crate) lease: LeaseName,
     /// On the clocks of its host.
     pub(crate) until: Moment,

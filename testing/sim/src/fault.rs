@@ -2,8 +2,9 @@
 
 use std::net::SocketAddr;
 
+use gossip::Metadata;
 use gossip::core::quorum::Durable;
-use gossip::{Metadata, StorageId};
+use gossip::member::StorageId;
 
 use super::Nanos;
 use super::network::Rule;
@@ -269,8 +270,8 @@ impl Scenario {
     }
 }
 
-fn lease_name(lease: u8) -> gossip::LeaseName {
-    gossip::LeaseName::new(format!("lease-{lease}")).expect("a short name")
+fn lease_name(lease: u8) -> gossip::lease::LeaseName {
+    gossip::lease::LeaseName::new(format!("lease-{lease}")).expect("a short name")
 }
 
 /// Faults and requests that apply only to a cluster with voters.
@@ -373,7 +374,7 @@ impl World {
                 return vec![by];
             }
             &Fault::Raise(host) => {
-                self.command(host, |node, now| node.raise_level(now).is_ok());
+                self.command(host, |node, now| node.raise_cluster_version(now).is_ok());
                 return vec![host];
             }
             &Fault::Metadata(host) => {
@@ -465,7 +466,7 @@ impl World {
     fn command(
         &mut self,
         host: usize,
-        command: impl FnOnce(&mut gossip::core::Node, gossip::Now) -> bool,
+        command: impl FnOnce(&mut gossip::core::Node, gossip::core::Now) -> bool,
     ) -> bool {
         let now = self.hosts[host].now(self.now);
         if self.hosts[host].paused {

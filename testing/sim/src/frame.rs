@@ -1,7 +1,8 @@
 //! Encodes a datagram with a valid checksum, as another implementation of the protocol would.
 
+use gossip::Config;
+use gossip::core::DATAGRAM_MAX;
 use gossip::wire::{Encoder, Frame, Item, Minor};
-use gossip::{Config, DATAGRAM_MAX};
 
 /// Encodes a frame, and those of its items that fit.
 pub fn encoded(config: &Config, frame: &Frame, items: &[Item]) -> Vec<u8> {

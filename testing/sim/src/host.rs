@@ -5,10 +5,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use gossip::core::quorum::Durable;
-use gossip::core::{Node, RejoinBackoff, Setup};
-use gossip::seal::Sealer;
+use gossip::core::{Node, Now, RejoinBackoff, Setup};
+use gossip::crypto::Sealer;
+use gossip::member::StorageId;
+use gossip::voters::View;
 use gossip::wire::{InstanceId, Minor, Tag};
-use gossip::{Config, Identity, Incarnation, Metadata, NodeId, Now, Record, StorageId, View};
+use gossip::{Config, Identity, Incarnation, Metadata, NodeId, Record};
 
 use super::rng::Rng;
 use super::suspicions::AnnouncedSuspicions;
@@ -315,7 +317,7 @@ impl Host {
 
     /// Whether the process runs a release that cannot follow this view.
     pub fn is_behind(&self, view: &View) -> bool {
-        self.node.as_ref().is_some_and(|node| Minor::announced(node.identity().boot) < view.level())
+        self.node.as_ref().is_some_and(|node| Minor::announced(node.identity().boot) < view.cluster_version())
     }
 
     /// Whether the host runs a node that has not stopped, paused or not.

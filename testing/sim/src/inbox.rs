@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use gossip::Event;
-use gossip::core::{Node, between_looks};
+use gossip::core::{Node, read_delay_max};
 use gossip::wire::looks_like_heartbeat;
 
 use super::Nanos;
@@ -76,8 +76,8 @@ impl World {
         self.rests && host.node.as_ref().is_some_and(|node: &Node| node.can_wait(now))
     }
 
-    fn between_looks(&self) -> Nanos {
-        between_looks(self.config.interval()).as_nanos() as Nanos
+    fn read_delay_max(&self) -> Nanos {
+        read_delay_max(self.config.interval()).as_nanos() as Nanos
     }
 
     /// Schedules the next read of the socket if datagrams are waiting and nothing else would make
@@ -89,8 +89,8 @@ impl World {
         }
         let starved = host.starved;
         // The process has polled its socket periodically since it last received something.
-        let looks = self.now.saturating_sub(host.looked).div_ceil(self.between_looks()).max(1);
-        let mut at = if self.rests(index) { host.looked + looks * self.between_looks() } else { self.now };
+        let looks = self.now.saturating_sub(host.looked).div_ceil(self.read_delay_max()).max(1);
+        let mut at = if self.rests(index) { host.looked + looks * self.read_delay_max() } else { self.now };
         if starved > 0 {
             at += self.rng.between(0, starved);
         }

@@ -3,8 +3,9 @@
 
 use std::sync::Arc;
 
+use gossip::member::Version;
 use gossip::wire::{Doubt, Doubts, Frame, Head, Item, Level, Opinions, decode};
-use gossip::{Config, Incarnation, Opinion, Record, Version};
+use gossip::{Config, Incarnation, Opinion, Record};
 
 use super::frame::encoded;
 use super::host::Packet;

@@ -1,8 +1,9 @@
 //! Mutants for the checkers of decisions: nodes, disks and networks that break one rule each.
 
-use gossip::core::quorum::{Delta, Envelope, Message, VouchFor, Wish};
+use gossip::core::quorum::{Delta, Envelope, LeaseLength, Message, RequestKind};
+use gossip::lease::Epoch;
 use gossip::wire::{Frame, Head, Item, More, RegisterMessage};
-use gossip::{Epoch, NodeId, Opinion};
+use gossip::{NodeId, Opinion};
 
 use super::mutant::forge;
 use super::world::{Kept, World};
@@ -80,7 +81,7 @@ pub fn stretches_vouchers(world: &mut World) {
         if let Head::Heartbeat(heartbeat) = &mut frame.head
             && let Some(voucher) = &mut heartbeat.voucher
         {
-            voucher.length = VouchFor::clamped(3 * voucher.length.get());
+            voucher.length = LeaseLength::clamped(3 * voucher.length.get());
         }
     }));
 }
@@ -141,7 +142,7 @@ pub fn certifies_nothing(world: &mut World) {
 /// Requests for leases that never arrive.
 pub fn asks_for_nothing(world: &mut World) {
     forge_message(world, |_, message| {
-        if matches!(message, Message::Request { wish: Wish::Acquire { .. }, .. }) {
+        if matches!(message, Message::Request { wish: RequestKind::Acquire { .. }, .. }) {
             *message = Message::Enlist;
         }
     });
@@ -210,14 +211,14 @@ pub fn trusts_all(world: &mut World) {
 /// A forged request releases the lease of n4, and n4 never learns of the decision.
 pub fn gives_back_for_another(world: &mut World) {
     let mut asked: Option<Box<Envelope>> = None;
-    let mut granted: Option<Wish> = None;
+    let mut granted: Option<RequestKind> = None;
     forge_around(world, 4, move |from, meant, frame, items| match (&mut frame.head, &granted) {
         (Head::Quorum(envelope), None) => match &envelope.message {
-            Message::Request { wish: Wish::Acquire { .. }, .. } if from == 4 => {
+            Message::Request { wish: RequestKind::Acquire { .. }, .. } if from == 4 => {
                 asked = Some(envelope.clone());
             }
             Message::Decided { epoch: token, delta: Delta::Acquire { lease, .. }, .. } if meant => {
-                granted = Some(Wish::Release { lease: lease.clone(), token: *token });
+                granted = Some(RequestKind::Release { lease: lease.clone(), token: *token });
             }
             _ => {}
         },

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use gossip::{Epoch, Event, NodeId, Opinion, Standing};
+use gossip::lease::Epoch;
+use gossip::voters::QuorumStatus;
+use gossip::{Event, NodeId, Opinion};
 
 use super::Nanos;
 use super::check::Check;
@@ -36,7 +38,7 @@ impl SuspectedByObservers {
                     let until = if *opinion == Opinion::Suspect { Nanos::MAX } else { world.now };
                     self.suspected.insert((target.clone(), host, own.starts), until);
                 }
-                Event::Standing { standing: Standing::Isolated, .. } => {
+                Event::Standing { standing: QuorumStatus::Isolated, .. } => {
                     self.isolated.insert(own.id.clone(), Nanos::MAX);
                 }
                 Event::Standing { .. } => {

@@ -1,7 +1,9 @@
 //! A cluster that was bootstrapped before the run begins, and whose view already has tombstones.
 
-use gossip::core::quorum::{Cause, GONE_MAX, Gone, Voters, VouchFor};
-use gossip::{Epoch, GenesisId, Incarnation, NodeId, View};
+use gossip::core::quorum::{Cause, GONE_MAX, LeaseLength, Tombstone, Voters};
+use gossip::lease::{ClusterId, Epoch};
+use gossip::voters::View;
+use gossip::{Incarnation, NodeId};
 
 use super::rng::Rng;
 use super::world::World;
@@ -27,12 +29,14 @@ impl Record {
         for host in &world.hosts[..voters] {
             assert!(first.insert(host.disk, host.id.clone()));
         }
-        let vouch_for = VouchFor::clamped(10 * world.config.interval());
-        let mut view = View::genesis(GenesisId(7), first, vouch_for);
+        let vouch_for = LeaseLength::clamped(10 * world.config.interval());
+        let mut view = View::genesis(ClusterId(7), first, vouch_for);
         for number in 0..GONE_MAX - self.room {
             let name = NodeId::new(format!("gone{number}")).expect("a name");
             let incarnation = Incarnation::new(self.lowest + number as u64).expect("in range");
-            assert!(view.gone.insert(name, Gone { incarnation, cause: Cause::Dead, epoch: Epoch::GENESIS }));
+            assert!(
+                view.gone.insert(name, Tombstone { incarnation, cause: Cause::Dead, epoch: Epoch::GENESIS })
+            );
         }
         for host in &mut world.hosts {
             host.durable.view = Some(view.clone().into());

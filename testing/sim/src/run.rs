@@ -159,7 +159,7 @@ impl<'a> Run<'a> {
 
     /// Checks for violations that may happen at any time and are recorded in counters.
     pub fn sound(&self) -> Result<(), String> {
-        if self.world.network.stats.longest > gossip::DATAGRAM_MAX {
+        if self.world.network.stats.longest > gossip::core::DATAGRAM_MAX {
             return Err(format!("a datagram of {} bytes", self.world.network.stats.longest));
         }
         if self.world.rewound > 0 {

@@ -1,6 +1,6 @@
 //! Encrypted links between the hosts.
 
-use gossip::seal::Keys;
+use gossip::crypto::Keys;
 
 use super::fault::Scenario;
 pub use super::recorder::Recorder;

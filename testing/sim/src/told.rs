@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use gossip::{Epoch, Event, GenesisId, Incarnation, NodeId, Verdict};
+use gossip::lease::{ClusterId, Epoch};
+use gossip::{Event, Incarnation, NodeId, Verdict};
 
 use super::check::Check;
 use super::world::World;
@@ -15,9 +16,9 @@ use super::world::World;
 #[derive(Debug, Clone, Default)]
 pub struct SameOrder {
     /// What each view decided about each name.
-    decided: BTreeMap<(GenesisId, Epoch, NodeId), (Incarnation, Verdict)>,
+    decided: BTreeMap<(ClusterId, Epoch, NodeId), (Incarnation, Verdict)>,
     /// The last decision that each host reported in its current incarnation, with its cluster id.
-    last: BTreeMap<usize, (GenesisId, Epoch, NodeId)>,
+    last: BTreeMap<usize, (ClusterId, Epoch, NodeId)>,
 }
 
 impl Check for SameOrder {
@@ -38,7 +39,7 @@ impl Check for SameOrder {
             }
         }
         // A node reports locally derived verdicts even without a view.
-        let genesis = world.view(host).map_or(GenesisId(0), |view| view.genesis);
+        let genesis = world.view(host).map_or(ClusterId(0), |view| view.genesis);
         told.into_iter().try_for_each(|said| self.hear(genesis, host, said))
     }
 }
@@ -46,7 +47,7 @@ impl Check for SameOrder {
 impl SameOrder {
     fn hear(
         &mut self,
-        genesis: GenesisId,
+        genesis: ClusterId,
         host: usize,
         (id, incarnation, verdict): (&NodeId, Incarnation, Verdict),
     ) -> Result<(), String> {

@@ -14,9 +14,12 @@ use std::fmt::Write as _;
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use gossip::core::DATAGRAM_MAX;
 use gossip::core::quorum::Durable;
-use gossip::seal::{Keys, Sealer};
-use gossip::{Config, DATAGRAM_MAX, Event, NodeId, Refusal, Standing, StorageId};
+use gossip::crypto::{Keys, Sealer};
+use gossip::member::{Refusal, StorageId};
+use gossip::voters::QuorumStatus;
+use gossip::{Config, Event, NodeId};
 
 use super::addrs::Addrs;
 use super::agenda::Agenda;
@@ -362,7 +365,8 @@ impl World {
             self.hosts[index].rejoin_backoff.note(now, well);
         }
         self.obey(index, &events);
-        if self.lookups && self.hosts[index].node.as_mut().is_some_and(gossip::core::Node::takes_seeds) {
+        if self.lookups && self.hosts[index].node.as_mut().is_some_and(gossip::core::Node::poll_seed_refresh)
+        {
             self.look_up(index);
         }
         self.schedule_wake(index);
@@ -452,7 +456,7 @@ impl World {
                     self.rewound += 1;
                     highest.get()
                 }
-                Event::Standing { standing: Standing::Evicted, .. } => self.hosts[index].stored,
+                Event::Standing { standing: QuorumStatus::Evicted, .. } => self.hosts[index].stored,
                 _ => continue,
             };
             let up = self.hosts[index].is_up() && !self.hosts[index].leaving;
@@ -470,7 +474,7 @@ impl World {
 
     fn come_back_later(&mut self, index: usize, incarnation: u64) {
         let host = &mut self.hosts[index];
-        let why = host.node.as_ref().and_then(|node| node.over()).map(|over| over.why);
+        let why = host.node.as_ref().and_then(|node| node.must_rejoin()).map(|over| over.why);
         if let Some(why) = why.filter(|_| host.waits_in != Some(host.starts)) {
             host.waits_in = Some(host.starts);
             let (wait, starts) = (host.rejoin_backoff.wait(why), host.starts);

@@ -6,8 +6,9 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use anyhow::Result;
+use gossip::Node;
+use gossip::metrics::Counters;
 use gossip::state::{Batch, Change};
-use gossip::{Counters, Node};
 
 use crate::node::{Args, Library, addr, on_stamp};
 use crate::workload::STAMP;
@@ -49,7 +50,7 @@ pub async fn start(args: &Args) -> Result<Gossip> {
     Ok(Gossip { node, counted: Cell::default(), least_left })
 }
 
-async fn hold(node: Node, mut lease: gossip::Lease, least_left: Arc<AtomicU64>) -> Result<()> {
+async fn hold(node: Node, mut lease: gossip::lease::Lease, least_left: Arc<AtomicU64>) -> Result<()> {
     loop {
         let left = lease.check().ok().and(node.quorum_left());
         least_left.fetch_min(left.unwrap_or_default().as_millis() as u64, Ordering::Relaxed);

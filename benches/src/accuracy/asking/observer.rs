@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use phi_detector::{AskingDetector, Config};
+use phi_detector::{Config, ProbingDetector};
 
 use super::BUDGETS;
 use super::link::Link;
@@ -12,7 +12,7 @@ use crate::accuracy::replay::Replay;
 const PROBE_LEVEL: f64 = 1.0;
 
 pub(super) struct Observer<'a> {
-    detector: AskingDetector,
+    detector: ProbingDetector,
     link: &'a Link<'a>,
     replay: &'a Replay,
 }
@@ -31,7 +31,7 @@ impl<'a> Observer<'a> {
         let interval = Duration::from_nanos(replay.link.interval_ns as u64).max(Duration::from_micros(1));
         let first_answer = Duration::from_nanos(link.interval_ns / 2).max(Duration::from_micros(1));
         #[allow(clippy::expect_used, reason = "a trace's interval, at most hours long, is within the range")]
-        let detector = AskingDetector::new(Config::new(interval), first_answer).expect("valid intervals");
+        let detector = ProbingDetector::new(Config::new(interval), first_answer).expect("valid intervals");
         Self { detector, link, replay }
     }
 
@@ -77,7 +77,7 @@ impl<'a> Observer<'a> {
 
 /// Probes a peer that is silent until the next heartbeat, and may crash before then.
 fn silence(
-    detector: &mut AskingDetector,
+    detector: &mut ProbingDetector,
     link: &Link<'_>,
     (until_ns, dead_ns): (u64, u64),
     run: &mut LiveRun,

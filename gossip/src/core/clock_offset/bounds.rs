@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 ///
 /// ```
 /// use std::time::Duration;
-/// use gossip::{Bounds, Order};
+/// use gossip::clock::{Bounds, Order};
 ///
 /// let at = |earliest, latest| Bounds { earliest: Duration::from_micros(earliest), latest: Duration::from_micros(latest) };
 /// assert_eq!(at(100, 200).order(at(300, 400)), Order::Before);

@@ -5,7 +5,7 @@ use std::time::Duration;
 use super::bounds::Bounds;
 use super::local::wall_raw_offset;
 use super::median::Middle;
-use crate::core::peer_clock::offset::{Ahead, STEP_MIN_US, max_drift, micros};
+use crate::core::peer_clock::offset::{ClockOffset, STEP_MIN_US, max_drift, micros};
 use crate::core::types::time::{Moment, Now};
 
 /// The cluster time as one node knows it: the median of the voters' wall clocks.
@@ -42,12 +42,12 @@ impl Clock {
     }
 
     /// How far this host's wall clock is ahead of the cluster time.
-    pub fn ahead(&self, now: Now) -> Option<Ahead> {
+    pub fn ahead(&self, now: Now) -> Option<ClockOffset> {
         Some(wall_raw_offset(now)?.minus(self.raw_offset(now)?))
     }
 
     /// How far the cluster time is ahead of the `raw` clock.
-    pub(super) fn raw_offset(&self, now: Now) -> Option<Ahead> {
+    pub(super) fn raw_offset(&self, now: Now) -> Option<ClockOffset> {
         let (boot, raw) = (now.boot.saturating_sub(self.at.boot), now.raw.saturating_sub(self.at.raw));
         // While the host is suspended, `boot` advances and `raw` does not.
         let slept = micros(boot) - micros(raw) > micros(raw) / 8 + STEP_MIN_US;

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::core::peer_clock::offset::{Ahead, READ_TIME_MAX_US, STEP_MIN_US, max_drift, micros};
+use crate::core::peer_clock::offset::{ClockOffset, READ_TIME_MAX_US, STEP_MIN_US, max_drift, micros};
 use crate::core::types::time::{Moment, Now};
 
 /// The state of this host's clocks, from their latest readings.
@@ -89,9 +89,9 @@ impl LocalClocks {
 }
 
 /// How far the wall clock was ahead of the `raw` clock in this reading.
-pub(super) fn wall_raw_offset(now: Now) -> Option<Ahead> {
+pub(super) fn wall_raw_offset(now: Now) -> Option<ClockOffset> {
     let ahead = micros(now.wall?) - micros(now.raw);
-    Some(Ahead { at_least: ahead - 1, at_most: ahead + 1 + READ_TIME_MAX_US })
+    Some(ClockOffset { at_least: ahead - 1, at_most: ahead + 1 + READ_TIME_MAX_US })
 }
 
 #[cfg(test)]

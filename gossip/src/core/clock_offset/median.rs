@@ -1,6 +1,6 @@
 //! Bounds on the median of the voters' clocks, of which some are bounded, some unknown, and one may be this node's own.
 
-use crate::core::peer_clock::offset::Ahead;
+use crate::core::peer_clock::offset::ClockOffset;
 use crate::core::view::VOTERS_MAX;
 
 /// The bounds of an unknown clock: negative and positive infinity.
@@ -21,7 +21,7 @@ impl Middle {
     pub(super) const UNKNOWN: Self = Self { least: (NEG_INFINITY, NEG_INFINITY), most: (INFINITY, INFINITY) };
 
     /// The median of the other voters' clocks, and of this node's own if it `votes`. For an even count, it is the lower median.
-    pub(super) fn of(others: impl Iterator<Item = Option<Ahead>>, votes: bool) -> Self {
+    pub(super) fn of(others: impl Iterator<Item = Option<ClockOffset>>, votes: bool) -> Self {
         let (mut least, mut most, mut count) = ([NEG_INFINITY; VOTERS_MAX], [INFINITY; VOTERS_MAX], 0);
         for (at, ahead) in others.take(VOTERS_MAX).enumerate() {
             if let Some(ahead) = ahead {
@@ -36,13 +36,13 @@ impl Middle {
     }
 
     /// Bounds that a neighbour has relayed.
-    pub(super) fn relayed(ahead: Ahead) -> Self {
+    pub(super) fn relayed(ahead: ClockOffset) -> Self {
         Self { least: (ahead.at_least, ahead.at_least), most: (ahead.at_most, ahead.at_most) }
     }
 
     /// The bounds, given this node's `own` clock and a drift of the others of up to `by`. `None` unless a majority is known.
-    pub(super) fn with(self, own: Option<Ahead>, by: i64) -> Option<Ahead> {
-        let own = own.unwrap_or(Ahead { at_least: NEG_INFINITY, at_most: INFINITY });
+    pub(super) fn with(self, own: Option<ClockOffset>, by: i64) -> Option<ClockOffset> {
+        let own = own.unwrap_or(ClockOffset { at_least: NEG_INFINITY, at_most: INFINITY });
         // An infinite bound stays infinite.
         let moved = |value: i64, by: i64| match value {
             NEG_INFINITY | INFINITY => value,
@@ -51,7 +51,7 @@ impl Middle {
         let (least, most) = (self.least, self.most);
         let at_least = own.at_least.clamp(moved(least.0, -by), moved(least.1, -by));
         let at_most = own.at_most.clamp(moved(most.0, by), moved(most.1, by));
-        (at_least != NEG_INFINITY && at_most != INFINITY).then_some(Ahead { at_least, at_most })
+        (at_least != NEG_INFINITY && at_most != INFINITY).then_some(ClockOffset { at_least, at_most })
     }
 }
 
@@ -79,15 +79,20 @@ mod tests {
     }
 
     /// What one observer knows of each clock: bounds that contain the true value, or nothing.
-    fn observed(rng: &mut Rng, clocks: &[i64], own: Option<usize>, heard: f64) -> (Middle, Option<Ahead>) {
-        let mut bounds = |clock: i64| Ahead {
+    fn observed(
+        rng: &mut Rng,
+        clocks: &[i64],
+        own: Option<usize>,
+        heard: f64,
+    ) -> (Middle, Option<ClockOffset>) {
+        let mut bounds = |clock: i64| ClockOffset {
             at_least: clock - (rng.unit() * 50.0) as i64,
             at_most: clock + (rng.unit() * 50.0) as i64,
         };
-        let bounds: Vec<Ahead> = clocks.iter().map(|&clock| bounds(clock)).collect();
+        let bounds: Vec<ClockOffset> = clocks.iter().map(|&clock| bounds(clock)).collect();
         let others = (0..clocks.len()).filter(|&at| Some(at) != own);
         let others = others.map(|at| (rng.unit() < heard).then_some(bounds[at])).collect::<Vec<_>>();
-        let known = own.map(|own| Ahead { at_least: clocks[own], at_most: clocks[own] });
+        let known = own.map(|own| ClockOffset { at_least: clocks[own], at_most: clocks[own] });
         (Middle::of(others.into_iter(), own.is_some()), known)
     }
 
@@ -120,7 +125,7 @@ mod tests {
     /// Without a majority, the bounds could be those of a single wrong clock.
     #[test]
     fn there_is_a_median_exactly_if_a_majority_is_known() {
-        let known = |clock| Some(Ahead { at_least: clock, at_most: clock });
+        let known = |clock| Some(ClockOffset { at_least: clock, at_most: clock });
         for voters in 1..=VOTERS_MAX {
             for heard in 0..=voters {
                 let clocks = (0..voters).map(|at| if at < heard { known(7) } else { None });
@@ -138,7 +143,7 @@ mod tests {
     #[test]
     fn one_wrong_clock_moves_the_median_no_further_than_the_next() {
         let at = |clocks: [i64; 5]| {
-            let clocks = clocks.map(|clock| Some(Ahead { at_least: clock, at_most: clock }));
+            let clocks = clocks.map(|clock| Some(ClockOffset { at_least: clock, at_most: clock }));
             Middle::of(clocks.into_iter(), false).with(None, 0).expect("all are known").at_least
         };
         let year = 365 * 86_400 * 1_000_000;

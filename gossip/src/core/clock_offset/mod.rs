@@ -24,7 +24,7 @@ use crate::core::events::event::Event;
 use crate::core::membership::Membership;
 use crate::core::peer_clock::alarm::{AlarmChange, Debounce, OffsetAlarm};
 use crate::core::peer_clock::offset;
-pub use crate::core::peer_clock::offset::Ahead;
+pub use crate::core::peer_clock::offset::ClockOffset;
 use crate::core::peer_clock::send_time::SendTime;
 use crate::core::types::identity::NodeId;
 use crate::core::types::time::{Moment, Now};
@@ -42,9 +42,9 @@ pub struct MemberClock {
     /// The neighbour.
     pub id: NodeId,
     /// How far its clock is ahead of this host's.
-    pub ahead: Ahead,
+    pub ahead: ClockOffset,
     /// How far its clock is ahead of the cluster time, if that is known.
-    pub off: Option<Ahead>,
+    pub off: Option<ClockOffset>,
     /// The maximum age of the neighbour's last sample. A later change to its clock is not reflected here.
     pub age: Duration,
 }
@@ -65,7 +65,7 @@ pub(crate) struct Clocks {
 /// How far the cluster time is ahead of this node's `raw` clock, according to a neighbour.
 #[derive(Debug, Clone, Copy)]
 struct RelayedTime {
-    ahead: Ahead,
+    ahead: ClockOffset,
     at: i64,
     /// When the voters' clocks were sampled for this value.
     as_of: i64,
@@ -170,7 +170,7 @@ impl Clocks {
         let as_of = sent_at.earliest - offset::micros(age);
         let known = self.relayed.filter(|relayed| relayed.as_of >= as_of);
         if known.is_none() && sent_at.latest - as_of <= offset::micros(RELAY_TTL * cx.config.interval) {
-            let ahead = Ahead {
+            let ahead = ClockOffset {
                 at_least: time.earliest - sent_at.latest,
                 at_most: time.earliest + i64::from(time.width) - sent_at.earliest,
             };
@@ -306,12 +306,12 @@ fn voters<'a>(
 }
 
 /// How far a peer's wall clock is ahead of this node's `raw` clock, if the peer has sent a recent sample.
-fn wall_offset(cx: &Context, peer: &Peer) -> Option<Ahead> {
+fn wall_offset(cx: &Context, peer: &Peer) -> Option<ClockOffset> {
     let (wall, age) = peer.clock.wall(offset::micros(cx.now.raw), cx.config.clock_drift_max)?;
     (age <= SAMPLE_TTL * peer.detector.interval()).then_some(wall)
 }
 
-fn alarm_event((change, ahead): (AlarmChange, Ahead), id: NodeId) -> Event {
+fn alarm_event((change, ahead): (AlarmChange, ClockOffset), id: NodeId) -> Event {
     match change {
         AlarmChange::Off => Event::ClockOff { id, ahead },
         AlarmChange::Good => Event::ClockGood { id },

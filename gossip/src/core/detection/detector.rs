@@ -2,14 +2,14 @@
 
 use std::time::Duration;
 
-use phi_detector::{AskingDetector, Config, Learnt, LearntAnswers};
+use phi_detector::{Config, Learnt, LearntAnswers, ProbingDetector};
 
-use super::local_health::between_looks;
+use super::local_health::read_delay_max;
 
 /// The suspicion level of one incarnation of a neighbour.
 #[derive(Debug, Clone)]
 pub(crate) struct Detector {
-    phi: AskingDetector,
+    phi: ProbingDetector,
     interval: Duration,
     heartbeats: u32,
     /// The total time of skipped heartbeats. The detector's clock lags by this much, so it learns lateness at any heartbeat rate.
@@ -42,13 +42,13 @@ impl Detector {
         #[expect(clippy::expect_used, reason = "invariant: intervals are checked")]
         let start = |config, first_answer| match prior {
             Some(Prior(heartbeats, answers)) => {
-                AskingDetector::with_prior(config, first_answer, heartbeats, answers)
+                ProbingDetector::with_prior(config, first_answer, heartbeats, answers)
                     .expect("a valid interval")
             }
-            None => AskingDetector::new(config, first_answer).expect("a valid interval"),
+            None => ProbingDetector::new(config, first_answer).expect("a valid interval"),
         };
         // A node replies once it gets a CPU. With a quarter instead of a third, new detectors err twice as often under loss.
-        let phi = start(Config::new(interval), between_looks(interval) / 3);
+        let phi = start(Config::new(interval), read_delay_max(interval) / 3);
         Self { phi, interval, heartbeats: 0, skipped: Duration::ZERO, skip: Duration::ZERO }
     }
 

@@ -5,7 +5,7 @@
 use std::time::Duration;
 
 /// The longest time for which a driver may leave datagrams other than heartbeats unread. Replies to other nodes may be that late.
-pub fn between_looks(interval: Duration) -> Duration {
+pub fn read_delay_max(interval: Duration) -> Duration {
     (interval / 2).min(Duration::from_millis(50))
 }
 
@@ -26,7 +26,7 @@ impl LocalHealth {
     /// How long after `due` this process was woken, if that exceeds normal scheduling delay and so could affect an opinion.
     pub(crate) fn lateness(&self, due: Duration, now: Duration, interval: Duration) -> Option<Duration> {
         let late = now.saturating_sub(due.max(self.accounted));
-        (late > between_looks(interval)).then_some(late)
+        (late > read_delay_max(interval)).then_some(late)
     }
 
     /// Records a pause. A long one suspends judging for an interval, but not twice in a row, or a slow process would never judge.

@@ -34,7 +34,7 @@ use self::detector::{Detector, Prior};
 pub(crate) use self::heartbeat_receipt::{is_same_addr, written_after};
 use self::heartbeat_schedule::{Schedule, Turn};
 use self::local_health::LocalHealth;
-pub use self::local_health::between_looks;
+pub use self::local_health::read_delay_max;
 use self::loss_rate::LossRate;
 pub(crate) use self::name_conflict_probe::Liveness;
 use self::name_conflict_probe::NameProbes;

@@ -6,7 +6,7 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use super::Detection;
-use super::local_health::between_looks;
+use super::local_health::read_delay_max;
 use super::peer::Peer;
 use super::probe_budget::ProbeKind;
 use super::probe_state::Probe;
@@ -26,7 +26,7 @@ const SUSPICION_WEIGHT: f64 = 0.5;
 
 /// How soon a live neighbour normally replies. It may wait for a CPU, and an older release reads datagrams only periodically.
 pub(super) fn reply_timeout(peer: &Peer, interval: Duration) -> Duration {
-    between_looks(interval).max(with_margin(peer.rtt.unwrap_or_default(), interval))
+    read_delay_max(interval).max(with_margin(peer.rtt.unwrap_or_default(), interval))
 }
 
 /// Three times a round trip, but at most one interval more than it: most of a long round trip is distance, which does not vary.
@@ -37,7 +37,7 @@ fn with_margin(round_trip: Duration, interval: Duration) -> Duration {
 /// The earliest time at which to probe a peer.
 pub(super) fn first_probe_at(peer: &Peer, interval: Duration) -> Duration {
     match peer.opinion {
-        Opinion::Trust => peer.silent_for(interval + between_looks(interval) / 4),
+        Opinion::Trust => peer.silent_for(interval + read_delay_max(interval) / 4),
         // Lateness resets the peer's recovery. With the tighter limit, a peer on a busy host would hardly ever regain trust.
         _ => missed_at(peer, interval),
     }
@@ -45,18 +45,18 @@ pub(super) fn first_probe_at(peer: &Peer, interval: Duration) -> Duration {
 
 /// The time at which scheduling delay no longer explains a peer's late heartbeat.
 pub(super) fn missed_at(peer: &Peer, interval: Duration) -> Duration {
-    peer.silent_for(interval + between_looks(interval))
+    peer.silent_for(interval + read_delay_max(interval))
 }
 
 /// No peer is suspected after a shorter silence: its heartbeat is [missed](missed_at), and so are the replies to some probes.
 pub(super) fn shortest_silence(interval: Duration) -> Duration {
-    interval + (1 + ROUNDS_MIN) * between_looks(interval)
+    interval + (1 + ROUNDS_MIN) * read_delay_max(interval)
 }
 
 /// How soon a relay normally replies. Both the relay and the target may leave the datagram unread for a while.
 pub(super) fn relay_timeout(peer: &Peer, interval: Duration) -> Duration {
     let rtt = peer.rtt.unwrap_or_default();
-    2 * between_looks(interval) + 2 * rtt + rtt.min(interval)
+    2 * read_delay_max(interval) + 2 * rtt + rtt.min(interval)
 }
 
 impl Detection {
@@ -120,7 +120,7 @@ impl Detection {
         }
         let is_late = |p: &&Peer| cx.now.boot >= missed_at(p, cx.config.interval);
         candidates.sort_by_key(|p| (!preferred(p), is_late(p)));
-        let wanted = candidates.into_iter().take(cx.config.probe_relays);
+        let wanted = candidates.into_iter().take(cx.config.indirect_probes);
         (wanted.map(|p| (p.addr, p.instance, p.reads)).collect(), count)
     }
 
@@ -145,7 +145,7 @@ impl Detection {
             let judged = peer.neighbour && peer.heard.is_some() && !peer.is_pausing(now);
             if judged && peer.opinion == Opinion::Trust && now >= self.local_health.quiet_until {
                 // The other observer has missed a heartbeat, probed and broadcast. The peer was silent that long, even if it skips here.
-                let delay = cx.config.interval + (ROUNDS_MIN + 2) * between_looks(cx.config.interval);
+                let delay = cx.config.interval + (ROUNDS_MIN + 2) * read_delay_max(cx.config.interval);
                 let missed = now.saturating_sub(delay);
                 peer.skip_cut += peer.detector.shorten_skip(missed.saturating_sub(peer.last_contact()));
                 peer.detector.on_probe_after_suspicion(now, SUSPICION_WEIGHT * cx.config.threshold);
@@ -167,7 +167,7 @@ impl Detection {
             self.lateness.note(cx.now.boot, late, cx.config.interval);
             if peer.opinion == Opinion::Suspect {
                 // A process that was only paused sends heartbeats in a moment. If none comes, the link is at fault.
-                peer.check_at = peer.check_at.min(cx.now.boot + between_looks(cx.config.interval));
+                peer.check_at = peer.check_at.min(cx.now.boot + read_delay_max(cx.config.interval));
                 self.arm(cx);
             }
             self.withdraw_reason(cx, at);

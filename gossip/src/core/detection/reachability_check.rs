@@ -103,7 +103,7 @@ impl Detection {
         }
         // The observers' checks are the first opinion, and ask every peer in the course of their rounds.
         let is_observer = self.neighbour(key).is_some();
-        let count = cx.config.probe_relays.min(if is_observer { usize::MAX } else { 1 });
+        let count = cx.config.indirect_probes.min(if is_observer { usize::MAX } else { 1 });
         let promising = match target.cause {
             Cause::Rumoured(source) if source != target.instance => self.address(source),
             _ => self.checks.relays.iter().find(|(member, _)| *member == key).map(|(_, relay)| *relay),

@@ -6,7 +6,7 @@
 
 use std::time::Duration;
 
-use super::local_health::between_looks;
+use super::local_health::read_delay_max;
 use super::peer::Peer;
 use super::probe_state::Probe;
 use super::probing::{ROUNDS_MIN, first_probe_at, missed_at, reply_timeout, shortest_silence};
@@ -25,7 +25,7 @@ const MIN_HALF_INTERVALS: u32 = 5;
 const REPLY_VALID_INTERVALS: u32 = 10;
 /// The time between two checks of a doubted neighbour.
 const RECHECK_INTERVALS: u32 = 4;
-/// The lateness allowed, in [`between_looks`], if two neighbours are late: twice the usual, as a slow network is the likelier cause.
+/// The lateness allowed, in [`read_delay_max`], if two neighbours are late: twice the usual, as a slow network is the likelier cause.
 const SHARED_LATENESS_LOOKS: u32 = 6;
 
 impl Detection {
@@ -148,7 +148,7 @@ impl Detection {
         if now < due {
             return due.min(again);
         }
-        let Some(opinion) = self.judge(cx, at) else { return now + between_looks(interval) / 2 };
+        let Some(opinion) = self.judge(cx, at) else { return now + read_delay_max(interval) / 2 };
         self.form_opinion(cx, at, opinion);
         now + RECHECK_INTERVALS * interval
     }
@@ -170,7 +170,7 @@ impl Detection {
             return Some(Opinion::Unsure);
         }
         let (instance, silent_since) = (peer.instance, peer.silent_for(interval));
-        let allowance = interval + SHARED_LATENESS_LOOKS * between_looks(interval);
+        let allowance = interval + SHARED_LATENESS_LOOKS * read_delay_max(interval);
         let allowed_until = peer.silent_for(allowance.min(cx.config.silence_max));
         if self.seems_cut_off(silent_since) {
             let expected = self.trusted().any(|p| now < missed_at(p, interval));

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::Detection;
-use super::local_health::between_looks;
+use super::local_health::read_delay_max;
 use crate::core::context::Context;
 use crate::core::context::timers::Timer;
 use crate::core::types::identity::Key;
@@ -57,7 +57,7 @@ impl Detection {
         if replaced || !self.budget.may_broadcast() {
             return;
         }
-        self.suspicions.not_before = cx.now.boot + between_looks(cx.config.interval) / 4;
+        self.suspicions.not_before = cx.now.boot + read_delay_max(cx.config.interval) / 4;
         let new_to = |key: Key| waiting.iter().filter(move |queued| !queued.known_to.contains(&key));
         for peer in self.trusted() {
             let items: Vec<Item> = new_to(peer.key).map(|new| Item::Opinions(new.opinions.clone())).collect();

@@ -3,7 +3,7 @@ use crate::config::Config;
 use crate::core::context::tests::{addr, context, identity, record};
 use crate::core::types::identity::Version;
 use crate::core::types::opinion::{Doubt, Level};
-use crate::core::types::standing::Standing;
+use crate::core::types::quorum_status::QuorumStatus;
 use crate::wire::{self, Count, Head, Heartbeat, HeartbeatInterval, Micros};
 
 const INTERVAL: Duration = Duration::from_millis(100);
@@ -31,7 +31,7 @@ impl Observer {
             interval: HeartbeatInterval::clamped(INTERVAL),
             ack: None,
             ack_lag: 0,
-            standing: Standing::Unvoted,
+            standing: QuorumStatus::Unvoted,
             epoch: None,
             returning: false,
             voucher: None,

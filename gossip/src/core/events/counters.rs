@@ -1,7 +1,7 @@
 //! A node's counters, for metrics and tests.
 
 use super::event::Event;
-use crate::core::types::standing::{LeaseState, Standing};
+use crate::core::types::quorum_status::{LeaseState, QuorumStatus};
 use crate::wire::Reject;
 
 /// Monotonic counters since the node started, summed over all its incarnations.
@@ -74,7 +74,7 @@ impl Counters {
     pub(crate) fn note(&mut self, event: &Event) {
         match event {
             Event::Lease { state: LeaseState::Expired | LeaseState::Lost, .. } => self.leases_lost += 1,
-            Event::Standing { standing: Standing::Evicted, .. } => self.evictions += 1,
+            Event::Standing { standing: QuorumStatus::Evicted, .. } => self.evictions += 1,
             _ => {}
         }
     }

@@ -5,15 +5,15 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use super::votes::Votes;
+use super::voter_health::VoterHealth;
 use crate::core::types::identity::{BootId, Incarnation, NodeId, StorageId};
 use crate::core::types::metadata::MetadataChange;
 use crate::core::types::opinion::{Opinion, SuspicionReason};
-use crate::core::types::standing::{Denial, LeaseState, Standing};
+use crate::core::types::quorum_status::{Denial, LeaseState, QuorumStatus};
 use crate::core::types::store::StoreError;
-use crate::core::types::time::Ahead;
-use crate::core::view::{Epoch, GenesisId, LeaseName, View};
-use crate::error::ConfigError;
+use crate::core::types::time::ClockOffset;
+use crate::core::view::{ClusterId, Epoch, LeaseName, View};
+use crate::input_error::ConfigError;
 use crate::wire::Minor;
 pub use crate::wire::membership::Refusal;
 
@@ -50,7 +50,7 @@ pub enum Event {
         /// The changes, sorted by key.
         changes: Arc<[MetadataChange]>,
     },
-    /// A broadcast has arrived ([`tell_all`](crate::core::Node::tell_all)). An incarnation gets each at most once.
+    /// A broadcast has arrived ([`broadcast`](crate::core::Node::broadcast)). An incarnation gets each at most once.
     #[doc(alias = "Broadcast")]
     Told {
         /// The sender.
@@ -197,7 +197,7 @@ pub enum Event {
     #[doc(alias = "QuorumStatus")]
     Standing {
         /// The new status.
-        standing: Standing,
+        standing: QuorumStatus,
         /// The epoch of this node's stored view.
         epoch: Epoch,
     },
@@ -222,7 +222,7 @@ pub enum Event {
     #[doc(alias = "VoterHealth")]
     Votes {
         /// The condition of each voter, and how many more may fail.
-        votes: Arc<Votes>,
+        votes: Arc<VoterHealth>,
     },
     /// This node has discarded its cluster state, as [`abandon_history`](crate::ConfigBuilder::abandon_history) asks.
     #[doc(alias = "ClusterDiscarded")]
@@ -238,7 +238,7 @@ pub enum Event {
         /// The source address of one such datagram.
         from: SocketAddr,
         /// The key with which it was encrypted.
-        entry: crate::seal::Entry,
+        entry: crate::crypto::Entry,
     },
     /// This node has requested a reconfiguration, but some proposed voters are absent or have no data directory. The
     /// change starts when all are available. The request times out after a minute ([`Denial::Lapsed`]).
@@ -253,12 +253,12 @@ pub enum Event {
     /// likely it has lost its data directory, and was started with the options that once created that other cluster.
     ///
     /// The node has ended its leases, and neither votes nor vouches until a restart. Stop it, delete its data
-    /// directory, and start it without [`founders`](crate::ConfigBuilder::founders) and with a seed of that cluster.
+    /// directory, and start it without [`voters`](crate::ConfigBuilder::voters) and with a seed of that cluster.
     DuplicateCluster {
         /// The id of the other cluster.
-        genesis: GenesisId,
+        genesis: ClusterId,
     },
-    /// A member's release is older than the cluster version ([`View::level`]), so it cannot follow the views: upgrade
+    /// A member's release is older than the cluster version ([`View::cluster_version`]), so it cannot follow the views: upgrade
     /// it. It remains a member, is observed and gets verdicts, but gets neither a vote nor a new lease.
     ///
     /// Its neighbours report this once per incarnation. If the member is this node, it learns no further decisions.
@@ -271,7 +271,7 @@ pub enum Event {
     /// The bootstrap is incomplete, so nothing is decided and no lease is granted: this node has waited ten seconds or
     /// more for some initial voters. The event repeats when the set of missing voters changes.
     ///
-    /// All [`founders`](crate::ConfigBuilder::founders) must once run at the same time, each with a data directory, and
+    /// All [`voters`](crate::ConfigBuilder::voters) must once run at the same time, each with a data directory, and
     /// reach each other. Any other node emits this event only if it requests a lease, and then names all initial voters
     /// that it knows of. If it names none, check the initial voters' events, or configure some nodes as initial voters.
     #[doc(alias = "InitialVotersMissing")]
@@ -283,7 +283,7 @@ pub enum Event {
     /// lists differ in their names, lease length or storage ids.
     ///
     /// No node votes until all initial voters have stored the same list, so give them all the same
-    /// [`founders`](crate::ConfigBuilder::founders) and [`lease`](crate::ConfigBuilder::lease). A stored list overrides
+    /// [`voters`](crate::ConfigBuilder::voters) and [`lease`](crate::ConfigBuilder::lease). A stored list overrides
     /// later configuration, and is complete only when every storage id on it has agreed. If this event recurs, abort
     /// the bootstrap on every initial voter (`Builder::abandon_founding`).
     #[doc(alias = "InitialVotersDiffer")]
@@ -326,7 +326,7 @@ pub enum Event {
         /// The node whose clock is wrong.
         id: NodeId,
         /// Its clock offset from cluster time.
-        ahead: Ahead,
+        ahead: ClockOffset,
     },
     /// A wall clock that was [off](Self::ClockOff) is certainly within four fifths of the limit again.
     ClockGood {

@@ -2,4 +2,4 @@
 
 pub(crate) mod counters;
 pub(crate) mod event;
-pub(crate) mod votes;
+pub(crate) mod voter_health;

@@ -15,10 +15,10 @@ use std::time::Duration;
 use super::context::Context;
 use crate::core::events::event::{Event, Refusal};
 use crate::core::types::identity::{BootId, Identity, Incarnation, InstanceId, Version};
+use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::record::{Record, Status};
-use crate::core::types::standing::Standing;
-use crate::core::view::{Epoch, GenesisId, View};
-use crate::error::CommandError;
+use crate::core::view::{ClusterId, Epoch, View};
+use crate::input_error::CommandError;
 use crate::wire::{Head, Item};
 
 /// Why a node has stopped permanently.
@@ -40,28 +40,28 @@ pub enum End {
     /// The record in the node's [store](crate::store) belongs to another cluster id: it was deleted and created anew.
     StoreReplaced {
         /// The cluster id in the record.
-        cluster_id: GenesisId,
+        cluster_id: ClusterId,
     },
     /// The node has joined a cluster that does not use the node's [store](crate::store).
     WrongStore {
         /// The id of that cluster.
-        cluster_id: GenesisId,
+        cluster_id: ClusterId,
     },
 }
 
 /// The end of an incarnation after which the node may rejoin. The driver starts a new incarnation or gives up.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Over {
+pub struct Rejoin {
     /// The highest incarnation of this node that other nodes have reported. The next one must be higher.
     pub highest: Incarnation,
     /// Why the incarnation ended.
-    pub why: Why,
+    pub why: RejoinReason,
 }
 
 /// Why an incarnation ended without the node asking for it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Why {
+pub enum RejoinReason {
     /// The incarnation was a member, and the voters have evicted it.
     Evicted {
         /// The epoch of the eviction. `None` if other nodes reported it and the stored view does not contain it.
@@ -101,7 +101,7 @@ struct LeaveNotice {
 pub(crate) struct Lifecycle {
     phase: Phase,
     /// The refusal that names the highest incarnation, kept in case events are lost.
-    refusal: Option<Over>,
+    refusal: Option<Rejoin>,
     rewound: bool,
     /// Processes that claimed a name in use.
     conflicts: Reported<BootId>,
@@ -227,23 +227,23 @@ impl Lifecycle {
     }
 
     /// Whether and why the node must rejoin. `None` once it is leaving or has stopped, when refusals are expected.
-    pub(crate) fn over(&self, own: &Identity, view: Option<&View>, standing: Standing) -> Option<Over> {
+    pub(crate) fn over(&self, own: &Identity, view: Option<&View>, standing: QuorumStatus) -> Option<Rejoin> {
         if self.check_running().is_err() {
             return None;
         }
         let gone = view.and_then(|view| view.gone.get(&own.id));
         // The epoch of this incarnation's eviction, if the stored view contains it.
         let epoch = gone.filter(|gone| own.incarnation <= gone.incarnation).map(|gone| gone.epoch);
-        let evicted = Why::Evicted { epoch };
-        if standing == Standing::Evicted {
+        let evicted = RejoinReason::Evicted { epoch };
+        if standing == QuorumStatus::Evicted {
             // The tombstone may name a much later incarnation, of which this node's storage knows nothing.
             let known = [gone.map(|gone| gone.incarnation), self.refusal.map(|over| over.highest)];
             let highest = known.into_iter().flatten().fold(own.incarnation, Incarnation::max);
-            return Some(Over { highest, why: evicted });
+            return Some(Rejoin { highest, why: evicted });
         }
         self.refusal.map(|over| match over.why {
             // The view with the eviction may have arrived since the refusal.
-            Why::Evicted { .. } => Over { why: evicted, ..over },
+            RejoinReason::Evicted { .. } => Rejoin { why: evicted, ..over },
             _ => over,
         })
     }
@@ -262,19 +262,19 @@ impl Lifecycle {
     pub(crate) fn note_refusal(&mut self, own: Incarnation, was_ready: bool, reason: Refusal) {
         let Some(highest) = reason.highest().filter(|&highest| highest >= own) else { return };
         let why = match reason {
-            Refusal::Rewound { .. } => Why::Rewound,
-            Refusal::BelowFloor { .. } => Why::BelowFloor,
+            Refusal::Rewound { .. } => RejoinReason::Rewound,
+            Refusal::BelowFloor { .. } => RejoinReason::BelowFloor,
             // An incarnation that was admitted did not start too low, so it must have been evicted since.
-            _ if was_ready && highest == own => Why::Evicted { epoch: None },
-            _ => Why::TooLow,
+            _ if was_ready && highest == own => RejoinReason::Evicted { epoch: None },
+            _ => RejoinReason::TooLow,
         };
         self.record_refusal(highest, why);
     }
 
-    pub(crate) fn record_refusal(&mut self, highest: Incarnation, why: Why) {
-        self.rewound |= why == Why::Rewound;
+    pub(crate) fn record_refusal(&mut self, highest: Incarnation, why: RejoinReason) {
+        self.rewound |= why == RejoinReason::Rewound;
         if self.refusal.is_none_or(|known| known.highest < highest) {
-            self.refusal = Some(Over { highest, why });
+            self.refusal = Some(Rejoin { highest, why });
         }
     }
 

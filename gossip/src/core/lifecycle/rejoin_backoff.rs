@@ -5,22 +5,22 @@
 
 use std::time::Duration;
 
-use super::Why;
+use super::RejoinReason;
 
-/// The delay before a node rejoins, also named [`RejoinBackoff`]. Use one value for all incarnations of a process.
+/// The delay before a node rejoins. Use one value for all incarnations of a process.
 ///
 /// ```
 /// use std::time::Duration;
-/// use gossip::core::{RejoinBackoff, Why};
+/// use gossip::core::{RejoinBackoff, RejoinReason};
 ///
-/// let (mut backoff, dead) = (RejoinBackoff::default(), Why::Evicted { epoch: None });
+/// let (mut backoff, dead) = (RejoinBackoff::default(), RejoinReason::Evicted { epoch: None });
 /// let waits: Vec<u64> = (0..4).map(|_| backoff.wait(dead).as_secs()).collect();
 /// assert_eq!(waits, [0, 5, 10, 20]);
 /// backoff.note(Duration::ZERO, true);
 /// assert_eq!(backoff.wait(dead).as_secs(), 0, "that incarnation was healthy");
 /// ```
 #[derive(Debug, Clone, Default)]
-pub struct Comebacks {
+pub struct RejoinBackoff {
     /// The number of incarnations that ended without ever being healthy, since the last reset.
     failures: u32,
     /// Since when the current incarnation has been healthy.
@@ -30,9 +30,7 @@ pub struct Comebacks {
     seen: Option<(Duration, Duration)>,
 }
 
-pub use Comebacks as RejoinBackoff;
-
-impl Comebacks {
+impl RejoinBackoff {
     const DELAY_MIN: Duration = Duration::from_secs(5);
     const DELAY_MAX: Duration = Duration::from_secs(300);
     /// An incarnation that merely started too low is refused within this time.
@@ -54,14 +52,14 @@ impl Comebacks {
     }
 
     /// Ends the current incarnation, and returns the delay before the next one.
-    pub fn wait(&mut self, why: Why) -> Duration {
+    pub fn wait(&mut self, why: RejoinReason) -> Duration {
         let was_healthy = std::mem::take(&mut self.was_healthy);
         self.healthy = None;
         let lasted = self.seen.take().map_or(Duration::ZERO, |(first, last)| last.saturating_sub(first));
         // A node that also receives little may learn of its eviction only from a refusal of its incarnation.
         let declared_dead = match why {
-            Why::Evicted { .. } => true,
-            Why::TooLow => lasted > Self::REFUSAL_TIME_MAX,
+            RejoinReason::Evicted { .. } => true,
+            RejoinReason::TooLow => lasted > Self::REFUSAL_TIME_MAX,
             _ => false,
         };
         if was_healthy || !declared_dead {
@@ -79,11 +77,11 @@ impl Comebacks {
 mod tests {
     use super::*;
 
-    const DEAD: Why = Why::Evicted { epoch: None };
+    const DEAD: RejoinReason = RejoinReason::Evicted { epoch: None };
 
     #[test]
     fn the_delay_doubles_up_to_five_minutes_and_resets_after_ten_healthy_ones() {
-        let mut backoff = Comebacks::default();
+        let mut backoff = RejoinBackoff::default();
         let waits: Vec<u64> = (0..10).map(|_| backoff.wait(DEAD).as_secs()).collect();
         assert_eq!(waits, [0, 5, 10, 20, 40, 80, 160, 300, 300, 300]);
         // A briefly healthy incarnation rejoins at once, but does not reset the backoff.
@@ -100,20 +98,22 @@ mod tests {
 
     #[test]
     fn a_node_evicted_before_its_first_view_backs_off_too() {
-        let mut backoff = Comebacks::default();
+        let mut backoff = RejoinBackoff::default();
         let mut run = |number: u64| {
             for second in 0..3 {
                 backoff.note(Duration::from_secs(10 * number + second), false);
             }
-            backoff.wait(Why::TooLow).as_secs()
+            backoff.wait(RejoinReason::TooLow).as_secs()
         };
         assert_eq!([run(1), run(2), run(3)], [0, 5, 10]);
     }
 
     #[test]
     fn a_node_refused_at_startup_does_not_back_off() {
-        let mut backoff = Comebacks::default();
-        for why in [Why::TooLow, Why::BelowFloor, Why::Rewound, Why::TooLow] {
+        let mut backoff = RejoinBackoff::default();
+        for why in
+            [RejoinReason::TooLow, RejoinReason::BelowFloor, RejoinReason::Rewound, RejoinReason::TooLow]
+        {
             assert_eq!(backoff.wait(why), Duration::ZERO);
         }
     }

@@ -70,12 +70,12 @@ fn a_refusal_of_an_earlier_incarnation_is_ignored() {
     let refused = |ready, reason| {
         let mut lifecycle = Lifecycle::default();
         lifecycle.note_refusal(own, ready, reason);
-        lifecycle.over(&Identity { incarnation: own, ..identity(1) }, None, Standing::Unvoted)
+        lifecycle.over(&Identity { incarnation: own, ..identity(1) }, None, QuorumStatus::Unvoted)
     };
     let at = |number| Refusal::Incarnation { highest: incarnation(number) };
     assert_eq!(refused(true, at(2)), None);
     assert_eq!(refused(true, Refusal::Full), None);
-    let evicted = Why::Evicted { epoch: None };
-    assert_eq!(refused(true, at(3)), Some(Over { highest: own, why: evicted }));
-    assert_eq!(refused(false, at(3)), Some(Over { highest: own, why: Why::TooLow }));
+    let evicted = RejoinReason::Evicted { epoch: None };
+    assert_eq!(refused(true, at(3)), Some(Rejoin { highest: own, why: evicted }));
+    assert_eq!(refused(false, at(3)), Some(Rejoin { highest: own, why: RejoinReason::TooLow }));
 }

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use super::members::Members;
 use crate::core::types::identity::{InstanceId, Key};
-use crate::error::TellError;
+use crate::input_error::BroadcastError;
 use crate::wire::{Encoder, Hint, Item, More};
 
 /// The minimum number of copies that a node sends of each message.
@@ -52,13 +52,13 @@ impl Broadcasts {
         instance: InstanceId,
         topic: &str,
         body: &[u8],
-    ) -> Result<(), TellError> {
+    ) -> Result<(), BroadcastError> {
         while self.sent_at.front().is_some_and(|&then| now >= then + RATE_WINDOW) {
             self.sent_at.pop_front();
         }
         let message = Hint::new(instance, self.count, topic, body)?;
         if self.sent_at.len() >= RATE_MAX {
-            return Err(TellError::Rate { max: RATE_MAX });
+            return Err(BroadcastError::Rate { max: RATE_MAX });
         }
         self.sent_at.push_back(now);
         self.count = self.count.wrapping_add(1);
@@ -167,8 +167,8 @@ mod tests {
         for ms in 0..RATE_MAX as u64 {
             assert_eq!(begin(ms), Ok(()));
         }
-        assert_eq!(begin(999), Err(TellError::Rate { max: RATE_MAX }));
-        assert_eq!((begin(1_000), begin(1_000)), (Ok(()), Err(TellError::Rate { max: RATE_MAX })));
+        assert_eq!(begin(999), Err(BroadcastError::Rate { max: RATE_MAX }));
+        assert_eq!((begin(1_000), begin(1_000)), (Ok(()), Err(BroadcastError::Rate { max: RATE_MAX })));
     }
 
     #[test]

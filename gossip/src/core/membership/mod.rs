@@ -38,7 +38,7 @@ use super::context::Context;
 use crate::core::types::identity::{Identity, Key, StorageId};
 use crate::core::types::opinion::Opinions;
 use crate::core::types::record::Record;
-use crate::core::view::{GenesisId, Subject, View};
+use crate::core::view::{ClusterId, Subject, View};
 use crate::wire::Encoder;
 
 #[derive(Debug, Clone)]
@@ -55,7 +55,7 @@ pub(crate) struct Membership {
     pub(crate) superseded: Vec<Subject>,
     pub(crate) voter_addrs: VoterAddrs,
     /// This node's cluster id, which it may have adopted from the first member that it met.
-    pub(crate) cluster_id: Option<GenesisId>,
+    pub(crate) cluster_id: Option<ClusterId>,
     /// Until when a new node joins only the cluster of its seeds. Zero once it has met one of them.
     pub(crate) seeds_awaited_until: Duration,
 }

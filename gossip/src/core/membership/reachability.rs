@@ -47,7 +47,7 @@ impl Membership {
 
     /// Whether only a verdict may remove a crashed member: the cluster has voters, or is waiting for its initial ones.
     pub(crate) fn has_voters(&self, cx: &Context) -> bool {
-        self.cluster_id.is_some() || !cx.config.founders.is_empty()
+        self.cluster_id.is_some() || !cx.config.voters.is_empty()
     }
 
     /// The member that has been unreachable longest, if `forget_after` has passed or its slot is `wanted`.

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::Node;
 use crate::codec::Minor;
-use crate::core::events::votes::VoterCondition;
+use crate::core::events::voter_health::VoterCondition;
 use crate::core::membership::slot::Slot;
 use crate::core::quorum::{Names, View};
 use crate::core::status::voter_choice::{Candidate, choose};
@@ -114,7 +114,7 @@ impl Node {
 
     /// Updates the list of unhealthy voters. Returns the number of healthy voters before this one.
     fn note_unhealthy(&mut self) -> u32 {
-        let voters = self.votes().map(|votes| votes.voters).unwrap_or_default();
+        let voters = self.voter_health().map(|votes| votes.voters).unwrap_or_default();
         let (healthy, unhealthy): (Vec<_>, Vec<_>) =
             voters.into_iter().partition(|(_, condition)| *condition == VoterCondition::Well);
         let earlier = std::mem::take(&mut self.auto_voters.unhealthy);
@@ -211,6 +211,6 @@ impl Node {
 /// Whether the member is able and willing to vote.
 fn may_vote(record: &Record, view: &View) -> bool {
     record.identity.storage != StorageId::default()
-        && Minor::announced(record.identity.boot) >= view.level()
+        && Minor::announced(record.identity.boot) >= view.cluster_version()
         && record.metadata.value(Metadata::VOTER).is_none()
 }

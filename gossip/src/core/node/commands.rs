@@ -12,7 +12,7 @@ use crate::core::status::cluster_version;
 use crate::core::types::identity::NodeId;
 use crate::core::types::record::{Pause, Record, Status};
 use crate::core::types::time::Now;
-use crate::error::{CommandError, SetError, TellError};
+use crate::input_error::{BroadcastError, CommandError, SetError};
 use crate::wire::{Head, Item, Minor};
 
 /// Commands.
@@ -53,16 +53,11 @@ impl Node {
     ///
     /// # Errors
     ///
-    /// [`TellError`] if the message exceeds a limit, or the node is leaving or has stopped. Nothing is sent then.
-    pub fn broadcast(&mut self, now: Now, topic: &str, body: &[u8]) -> Result<(), TellError> {
+    /// [`BroadcastError`] if the message exceeds a limit, or the node is leaving or has stopped. Nothing is sent then.
+    pub fn broadcast(&mut self, now: Now, topic: &str, body: &[u8]) -> Result<(), BroadcastError> {
         self.advance(now);
         self.check_running()?;
         self.broadcasts.originate(self.cx.now.boot, self.cx.instance, topic, body)
-    }
-
-    /// The older name of [`broadcast`](Self::broadcast), with the same errors.
-    pub fn tell_all(&mut self, now: Now, topic: &str, body: &[u8]) -> Result<(), TellError> {
-        self.broadcast(now, topic, body)
     }
 
     /// Changes the address that this node advertises.
@@ -86,17 +81,17 @@ impl Node {
     }
 
     /// Whether the driver should resolve the seeds' names again, because a node is missing. True once per round of join requests.
-    pub fn takes_seeds(&mut self) -> bool {
+    pub fn poll_seed_refresh(&mut self) -> bool {
         std::mem::take(&mut self.seeds.outdated)
     }
 
     /// Tells a new node that this process's previous incarnation learnt its address from other nodes, so it must follow changes.
-    pub fn follow_place(&mut self) {
+    pub fn set_address_learnt(&mut self) {
         self.own_address.learnt = true;
     }
 
     /// Whether this node has learnt its address from other nodes.
-    pub fn follows_place(&self) -> bool {
+    pub fn is_address_learnt(&self) -> bool {
         self.own_address.learnt
     }
 
@@ -273,19 +268,19 @@ impl Node {
         Ok(())
     }
 
-    /// Requests the highest [cluster version](crate::View::level) that all voters support, without waiting for non-voters or for
+    /// Requests the highest [cluster version](crate::voters::View::cluster_version) that all voters support, without waiting for non-voters or for
     /// [`raise_after`](crate::ConfigBuilder::raise_after). This rules out a downgrade to releases that do not support it. A
     /// [view](crate::Event::View) reports the change.
     ///
     /// # Errors
     ///
-    /// [`CommandError::Behind`] if a voter is absent or supports no higher version (see [`level`](Self::level)). [`CommandError`] if
+    /// [`CommandError::Behind`] if a voter is absent or supports no higher version (see [`cluster_version`](Self::cluster_version)). [`CommandError`] if
     /// the node has stopped.
-    pub fn raise_level(&mut self, now: Now) -> Result<(), CommandError> {
+    pub fn raise_cluster_version(&mut self, now: Now) -> Result<(), CommandError> {
         self.advance(now);
         self.check_running()?;
         let Some(view) = self.quorum.view().cloned() else { return Err(CommandError::Behind) };
-        if view.level() >= Minor::LEVEL {
+        if view.cluster_version() >= Minor::LEVEL {
             return Ok(());
         }
         let version = cluster_version::supported_by_voters(&view, &self.membership);

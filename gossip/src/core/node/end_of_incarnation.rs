@@ -2,7 +2,7 @@
 
 use super::Node;
 use crate::core::events::event::{Event, Refusal};
-use crate::core::lifecycle::Why;
+use crate::core::lifecycle::RejoinReason;
 use crate::core::membership::storage_rollback;
 use crate::core::quorum::View;
 
@@ -34,8 +34,8 @@ impl Node {
             return;
         }
         let (reason, why) = match storage_rollback::rolled_back_from(owner, &self.cx.identity) {
-            Some(highest) => (Refusal::Rewound { highest }, Why::Rewound),
-            None => (Refusal::Incarnation { highest }, Why::TooLow),
+            Some(highest) => (Refusal::Rewound { highest }, RejoinReason::Rewound),
+            None => (Refusal::Incarnation { highest }, RejoinReason::TooLow),
         };
         self.step_down(reason);
         self.lifecycle.record_refusal(highest, why);

@@ -13,7 +13,7 @@ use crate::core::quorum::Recipient;
 use crate::core::types::identity::{Identity, InstanceId};
 use crate::core::types::opinion::Opinion;
 use crate::core::types::record::{Record, Status};
-use crate::core::view::{Epoch, GenesisId};
+use crate::core::view::{ClusterId, Epoch};
 use crate::wire::{self, Caller, DATAGRAM_MAX, Frame, Head, History, Item, Minor, Reject, Tag};
 
 /// A datagram of another cluster is answered only if it is longer than this, and so longer than the 25-byte answer.
@@ -117,7 +117,7 @@ impl Node {
     ) -> bool {
         let Some(theirs) = cluster.and_then(|item| item.genesis) else { return false };
         let genesis = if self.cx.config.abandoned == Some(theirs) {
-            self.membership.cluster_id.unwrap_or(GenesisId(0))
+            self.membership.cluster_id.unwrap_or(ClusterId(0))
         } else {
             *self.membership.cluster_id.get_or_insert(theirs)
         };
@@ -132,7 +132,7 @@ impl Node {
     }
 
     /// Reports a node of another cluster, once per incarnation.
-    fn report_foreign(&mut self, by: SocketAddr, instance: InstanceId, genesis: GenesisId) {
+    fn report_foreign(&mut self, by: SocketAddr, instance: InstanceId, genesis: ClusterId) {
         if self.lifecycle.foreign_nodes.is_new(instance) {
             self.cx.events.push(Event::Refused { by, reason: Refusal::OtherCluster { genesis } });
         }
@@ -144,7 +144,7 @@ impl Node {
         let foreign_seeds = match reason {
             Reject::Cluster => Event::SeedOfOtherCluster { addr: from },
             #[cfg(feature = "seal")]
-            Reject::Flags if let Some(entry) = crate::seal::Sealer::entry_of(bytes) => {
+            Reject::Flags if let Some(entry) = crate::crypto::Sealer::entry_of(bytes) => {
                 Event::KeyUnknown { from, entry }
             }
             _ => return,

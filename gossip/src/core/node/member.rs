@@ -31,7 +31,8 @@ impl Member {
     /// Unlike [`Verdict::Alive`], this needs no majority of voters. The member may have just crashed, so be ready to retry with another.
     ///
     /// ```
-    /// use gossip::{Member, Node, Stopped};
+    /// use gossip::error::Stopped;
+    /// use gossip::{Member, Node};
     ///
     /// /// The members that resize images.
     /// async fn resizers(node: &Node) -> Result<Vec<Member>, Stopped> {

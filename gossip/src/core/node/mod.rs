@@ -51,7 +51,7 @@ use crate::core::membership::Membership;
 use crate::core::membership::broadcast::Broadcasts;
 use crate::core::status::cluster_version::VersionUpgrade;
 use crate::core::status::verdicts::Verdicts;
-use crate::core::status::voter_health::{HealthSources, VoterHealth};
+use crate::core::status::voter_monitor::{HealthSources, VoterMonitor};
 use crate::core::types::identity::{Identity, Version};
 use crate::core::types::metadata::Metadata;
 use crate::core::types::record::{Record, Status};
@@ -95,7 +95,9 @@ pub struct Setup {
 /// ```
 /// use std::time::Duration;
 /// use gossip::core::{Node, Setup};
-/// use gossip::{BootId, Config, Event, Identity, Incarnation, Metadata, NodeId, Now, StorageId};
+/// use gossip::core::Now;
+/// use gossip::member::{BootId, StorageId};
+/// use gossip::{Config, Event, Identity, Incarnation, Metadata, NodeId};
 ///
 /// let node = |name: &str, addr: &str, seeds: &[&str], now| -> Result<Node, Box<dyn std::error::Error>> {
 ///     Ok(Node::new(now, Setup {
@@ -118,7 +120,7 @@ pub struct Setup {
 /// let mut b = node("bb", "10.0.0.2:7000", &["10.0.0.1:7000"], now)?;
 ///
 /// // A network of two, without delay.
-/// let mut buf = [0; gossip::DATAGRAM_MAX];
+/// let mut buf = [0; gossip::core::DATAGRAM_MAX];
 /// while a.members().count() < 2 {
 ///     let due = a.poll_timeout().into_iter().chain(b.poll_timeout()).min().ok_or("stopped")?;
 ///     let now = Now::from(due);
@@ -145,7 +147,7 @@ pub struct Node {
     seeds: Seeds,
     quorum: Quorum,
     verdicts: Verdicts,
-    health: VoterHealth,
+    health: VoterMonitor,
     auto_voters: AutoVoters,
     voter_leave: VoterLeave,
     store: StoreState,
@@ -199,7 +201,7 @@ impl Node {
             seeds: Seeds::new(seeds),
             quorum: Quorum::new(now, start),
             verdicts: Verdicts::default(),
-            health: VoterHealth::default(),
+            health: VoterMonitor::default(),
             auto_voters: AutoVoters::default(),
             voter_leave: VoterLeave::default(),
             store: StoreState::default(),
@@ -352,7 +354,7 @@ impl Node {
         if let Some(view) = self.quorum.view().cloned() {
             let dirty = std::mem::take(&mut self.membership.members.dirty);
             let sources = (&self.membership, &self.detection);
-            self.verdicts.update(&mut self.cx, sources, dirty, &view, self.quorum.standing());
+            self.verdicts.update(&mut self.cx, sources, dirty, &view, self.quorum.quorum_status());
             self.verdicts.update_own_health(&self.cx, &self.membership, &view);
             self.update_voter_health(&view);
             self.update_cluster_version(&view);
@@ -389,7 +391,7 @@ impl Node {
     /// Reports outdated neighbours, and proposes the next cluster version when it is due.
     fn update_cluster_version(&mut self, view: &View) {
         self.upgrade.report_outdated(&mut self.cx, view, &self.membership, &self.detection);
-        let standing = self.quorum.standing();
+        let standing = self.quorum.quorum_status();
         if self.is_voter()
             && let Some(version) = self.upgrade.due(&self.cx, view, &self.membership, standing)
         {
@@ -403,7 +405,12 @@ impl Node {
         let Self { cx, membership, detection, quorum, verdicts, health, .. } = self;
         let sources = HealthSources { membership, detection, quorum, in_touch: verdicts.in_touch };
         health.update(cx, view, &sources);
-        health.report_missing_voters(cx, (membership, detection), quorum.requested_voters(), view.level());
+        health.report_missing_voters(
+            cx,
+            (membership, detection),
+            quorum.requested_voters(),
+            view.cluster_version(),
+        );
         if cx.config.readmit_voters
             && quorum.requested_voters().is_none()
             && view.electorate.next.is_none()

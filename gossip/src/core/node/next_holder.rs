@@ -9,7 +9,7 @@ impl Node {
     pub(super) fn inform_next_holders(&mut self, view: &View, before: Option<&View>) {
         let Some(before) = before.filter(|before| before.leases != view.leases) else { return };
         let Some(decision) = self.quorum.newest_decision() else { return };
-        let level = view.level().max(decision.level());
+        let level = view.cluster_version().max(decision.cluster_version());
         let guests = self.detection.peers.iter().filter(|peer| !peer.neighbour && peer.reads >= level);
         let concerned = guests.filter(|peer| {
             let record = self.membership.members.record(peer.key);

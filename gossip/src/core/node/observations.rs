@@ -7,7 +7,7 @@ use crate::core::detection::Detection;
 use crate::core::detection::peer::Peer;
 use crate::core::detection::sweep::Finding;
 use crate::core::membership::Membership;
-use crate::core::quorum::{Sighting, Subject, Witness};
+use crate::core::quorum::{Observation, Observations, Subject};
 use crate::core::types::identity::{Identity, Key, NodeId, StorageId};
 use crate::core::types::opinion::Opinion;
 use crate::core::types::record::Status;
@@ -31,7 +31,7 @@ impl LocalObservations<'_> {
     }
 
     /// What the probe sweep has observed of a member that is no neighbour. Only its observers know when an announced pause ends.
-    fn swept(&self, subject: &Subject) -> Option<Sighting> {
+    fn swept(&self, subject: &Subject) -> Option<Observation> {
         let (key, now) = (subject.id.key(), self.cx.now.boot);
         let (opinion, heard) = match self.detection.finding(key, now, self.cx.config.interval)? {
             Finding::Failed(silence) => (Opinion::Suspect, now.saturating_sub(silence)),
@@ -40,7 +40,7 @@ impl LocalObservations<'_> {
         };
         let record = &self.membership.members.of(key)?.record;
         let applies = record.identity.incarnation == subject.incarnation && record.status == Status::Running;
-        applies.then_some(Sighting { opinion, heard, outlived: false, deaf: false, isolated: false })
+        applies.then_some(Observation { opinion, heard, outlived: false, deaf: false, isolated: false })
     }
 
     /// The neighbour with this name, if it can be judged: it has been heard, or has announced a pause.
@@ -65,13 +65,13 @@ impl LocalObservations<'_> {
     }
 }
 
-impl Witness for LocalObservations<'_> {
-    fn sight(&self, subject: &Subject) -> Option<Sighting> {
+impl Observations for LocalObservations<'_> {
+    fn sight(&self, subject: &Subject) -> Option<Observation> {
         let Some(peer) = self.observed(&subject.id) else { return self.swept(subject) };
         if peer.incarnation < subject.incarnation {
             return None;
         }
-        Some(Sighting {
+        Some(Observation {
             opinion: peer.opinion_for_voters(self.cx.now.boot),
             heard: peer.silent_since(self.cx.now.boot),
             outlived: peer.incarnation > subject.incarnation,

@@ -8,15 +8,15 @@ use super::Node;
 use super::member::{Link, Member};
 use crate::config::Config;
 use crate::core::clock_offset::{Clock, MemberClock};
-use crate::core::detection::between_looks;
+use crate::core::detection::read_delay_max;
 use crate::core::events::counters::Counters;
 use crate::core::events::event::Verdict;
-use crate::core::events::votes::Votes;
-use crate::core::lifecycle::{End, Over};
+use crate::core::events::voter_health::VoterHealth;
+use crate::core::lifecycle::{End, Rejoin};
 use crate::core::membership::slot::Slot;
-use crate::core::quorum::{Quorum, Standing};
-use crate::core::status::cluster_version::ViewLevel;
-use crate::core::status::voter_health::HealthSources;
+use crate::core::quorum::{Quorum, QuorumStatus};
+use crate::core::status::cluster_version::ClusterVersion;
+use crate::core::status::voter_monitor::HealthSources;
 use crate::core::types::identity::{Identity, Key, NodeId};
 use crate::core::types::opinion::{Opinion, Suspicion};
 use crate::core::types::record::Record;
@@ -173,17 +173,17 @@ impl Node {
     /// Whether only heartbeats have passed for a while, and this node's vouchers are far from expiry.
     pub(crate) fn is_idle(&self, now: Duration) -> bool {
         let interval = self.cx.config.interval;
-        let is_busy = now < self.last_exchange + 10 * between_looks(interval);
+        let is_busy = now < self.last_exchange + 10 * read_delay_max(interval);
         let needs_vouchers = self.quorum.warns_of_expiry_by(now + 3 * interval);
         !is_busy && !needs_vouchers
     }
 
     /// Whether a driver that cannot recognise heartbeats, but learns arrival times, may leave all datagrams unread for
-    /// [`between_looks`]. True if [heartbeats can wait](Self::heartbeats_can_wait) because no reply is due, and so many arrive that polling is cheaper than
+    /// [`read_delay_max`]. True if [heartbeats can wait](Self::heartbeats_can_wait) because no reply is due, and so many arrive that polling is cheaper than
     /// waking up for each.
     pub fn can_wait(&self, now: Duration) -> bool {
         let interval = self.cx.config.interval;
-        let looks = interval.as_secs_f64() / between_looks(interval).as_secs_f64();
+        let looks = interval.as_secs_f64() / read_delay_max(interval).as_secs_f64();
         let downloads = self.state.replicator.as_ref().is_some_and(|state| state.is_downloading());
         !downloads && self.is_idle(now) && self.detection.peers.len() as f64 >= 1.5 * looks
     }
@@ -208,7 +208,7 @@ impl Node {
     }
 
     /// Makes a new node continue the counters of this process's previous incarnation.
-    pub fn count_on(&mut self, earlier: Counters) {
+    pub fn inherit_counters(&mut self, earlier: Counters) {
         self.cx.counters = earlier;
     }
 
@@ -252,22 +252,22 @@ impl Node {
 
     /// Whether other nodes hear this one: it is in quorum or, if it needs no vouchers, the voters have not doubted it for some time.
     pub fn is_well(&self) -> bool {
-        match self.quorum.standing() {
-            Standing::InQuorum => true,
-            Standing::Unvoted => self.verdicts.was_well,
+        match self.quorum.quorum_status() {
+            QuorumStatus::InQuorum => true,
+            QuorumStatus::Unvoted => self.verdicts.was_well,
             _ => false,
         }
     }
 
     /// Why this incarnation has ended and the node must rejoin, if so. `None` while leaving or stopped, when refusals are expected.
-    pub fn over(&self) -> Option<Over> {
+    pub fn must_rejoin(&self) -> Option<Rejoin> {
         let view = self.quorum.view().map(|view| &**view);
-        self.lifecycle.over(&self.cx.identity, view, self.quorum.standing())
+        self.lifecycle.over(&self.cx.identity, view, self.quorum.quorum_status())
     }
 
     /// Whether this node's storage was rolled back: other nodes have seen a later state of it. If so, however this incarnation ends,
     /// no later process may use the storage under its old storage id.
-    pub fn is_rewound(&self) -> bool {
+    pub fn is_rolled_back(&self) -> bool {
         self.lifecycle.is_rolled_back()
     }
 
@@ -277,15 +277,15 @@ impl Node {
     }
 
     /// The health of the voters as this node sees it. `None` before bootstrap.
-    pub fn votes(&self) -> Option<Votes> {
+    pub fn voter_health(&self) -> Option<VoterHealth> {
         let Self { cx, membership, detection, quorum, verdicts, .. } = self;
         let sources = HealthSources { membership, detection, quorum, in_touch: verdicts.in_touch };
         Some(sources.votes(cx, quorum.view()?))
     }
 
     /// The cluster version and the nodes that prevent raising it. `None` before bootstrap. Takes time linear in the number of members.
-    pub fn level(&self) -> Option<ViewLevel> {
-        Some(ViewLevel::of(self.quorum.view()?, &self.membership))
+    pub fn cluster_version(&self) -> Option<ClusterVersion> {
+        Some(ClusterVersion::of(self.quorum.view()?, &self.membership))
     }
 
     /// Read access to this node's quorum state.

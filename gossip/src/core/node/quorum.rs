@@ -6,7 +6,7 @@ use std::time::Duration;
 use super::Node;
 use crate::core::context::timers::Timer;
 use crate::core::events::event::{Event, Refusal};
-use crate::core::quorum::{Durable, Envelope, Message, Names, Output, Recipient, Standing, Voters};
+use crate::core::quorum::{Durable, Envelope, Message, Names, Output, QuorumStatus, Recipient, Voters};
 use crate::core::types::identity::{Identity, InstanceId, Key, NodeId, StorageId};
 use crate::core::types::time::Now;
 use crate::wire::{Frame, Head, Heartbeat, Item, Minor, More, Tag};
@@ -58,7 +58,7 @@ impl Node {
             return;
         }
         // A node that does not support the cluster version does not vote, and is sent nothing that it would take for corruption.
-        let level = self.quorum.view().map_or(Minor::FIRST, |view| view.level());
+        let level = self.quorum.view().map_or(Minor::FIRST, |view| view.cluster_version());
         let unsupported = match &envelope.message {
             Message::Enlisted { .. } => frame.reads < level,
             Message::Fetch { .. } | Message::Register { .. } => !frame.reads.can_be_sent(level),
@@ -128,7 +128,7 @@ impl Node {
     }
 
     pub(super) fn send_quorum(&mut self, to: Recipient, message: Message) {
-        let (level, envelope) = (message.level(), self.quorum.envelope(message));
+        let (level, envelope) = (message.cluster_version(), self.quorum.envelope(message));
         let own = self.cx.identity.storage;
         let (addr, tag) = match to {
             Recipient::Voter(storage) if storage == own => return self.deliver_quorum(to, &envelope),
@@ -191,7 +191,7 @@ impl Node {
     pub(super) fn on_peer_status(&mut self, at: usize, from: SocketAddr, beat: &Heartbeat) {
         let peer = self.detection.peers.at(at);
         peer.isolated = match beat.standing {
-            Standing::Isolated => peer.isolated.or(Some(self.cx.now.boot)),
+            QuorumStatus::Isolated => peer.isolated.or(Some(self.cx.now.boot)),
             _ => None,
         };
         peer.epoch = beat.epoch;

@@ -23,7 +23,7 @@ use crate::core::types::identity::{InstanceId, Key, NodeId};
 use crate::core::types::opinion::{Doubt, Opinion};
 use crate::core::types::record::{Record, Status};
 use crate::core::types::time::Now;
-use crate::error::CommandError;
+use crate::input_error::CommandError;
 use crate::wire::{Head, Item, Minor, More, Reach, Reachability, Tag};
 
 /// A neighbour that is not trusted is checked after this much silence.

@@ -12,7 +12,7 @@ use crate::wire::{Frame, Tag};
 impl Node {
     /// Handles an ICMP "port unreachable" for a datagram that this node `sent` (on the `boot` clock) to `to`.
     ///
-    /// The node probes the member at that address, and [suspects it](crate::SuspicionReason::Refused) if the probes are refused too.
+    /// The node probes the member at that address, and [suspects it](crate::member::SuspicionReason::Refused) if the probes are refused too.
     /// Calling this is optional: without it, the node detects the crash by silence. It never affects a lease.
     ///
     /// ICMP is not authenticated, so first check that the message quotes a datagram that this node has really sent. Pass in the

@@ -125,7 +125,7 @@ impl Node {
             std::mem::take(&mut previous.state);
         let mut replicator =
             replicator.and_then(|replicator| replicator.rejoin(self.cx.now.boot, &self.cx.identity));
-        if let Some(replicator) = replicator.as_mut().filter(|_| previous.is_rewound()) {
+        if let Some(replicator) = replicator.as_mut().filter(|_| previous.is_rolled_back()) {
             replicator.skip_lost_versions();
         }
         if (&previous.cx.identity.id, previous.cx.identity.boot)

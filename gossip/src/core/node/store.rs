@@ -11,7 +11,7 @@ use crate::core::types::metadata::Metadata;
 use crate::core::types::store::{StoreReply, StoreRequest, StoreStatus};
 use crate::core::types::time::Now;
 use crate::core::view::Epoch;
-use crate::error::CommandError;
+use crate::input_error::CommandError;
 
 /// For how many intervals a node must know of no majority before it turns to the store, and for how many after its start.
 const NO_MAJORITY_INTERVALS: u32 = 10;

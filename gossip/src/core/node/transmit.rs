@@ -60,7 +60,7 @@ impl Node {
             interval,
             ack: peer.ack(self.cx.now.into()),
             ack_lag: ack_lag.and_then(|lag| u16::try_from(lag).ok()).unwrap_or(u16::MAX),
-            standing: self.quorum.standing(),
+            standing: self.quorum.quorum_status(),
             epoch: self.quorum.view().map(|view| view.epoch),
             returning: !peer.neighbour,
             voucher,

@@ -54,7 +54,9 @@ impl Node {
         // A voter that lacks a view holds up the next decision.
         let voters = if by_tree && self.is_voter() { self.voter_keys() } else { Vec::new() };
         let holds = !voters.is_empty()
-            && before.is_some_and(|before| before.level() == view.level() && before.leases == view.leases)
+            && before.is_some_and(|before| {
+                before.cluster_version() == view.cluster_version() && before.leases == view.leases
+            })
             && self.view_tree.held.len() + 1 < BURST_VIEWS_MAX
             && self.expects_bursts();
         if !holds {
@@ -69,7 +71,8 @@ impl Node {
         };
         // A node that does not support the cluster version gets the decision that raises it, if it can read that, and no later one.
         let can_read = |peer: &&Peer| {
-            peer.reads.can_be_sent(view.level()) && before.is_none_or(|before| peer.reads >= before.level())
+            peer.reads.can_be_sent(view.cluster_version())
+                && before.is_none_or(|before| peer.reads >= before.cluster_version())
         };
         let peers = self.detection.peers.iter().filter(is_wanted).filter(can_read);
         let lacking = peers.filter(|peer| peer.epoch.max(peer.offered) < Some(view.epoch));
@@ -90,7 +93,7 @@ impl Node {
             return;
         }
         let (held, voters) = (std::mem::take(&mut self.view_tree.held), self.voter_keys());
-        let level = self.quorum.view().map_or(Minor::FIRST, |view| view.level());
+        let level = self.quorum.view().map_or(Minor::FIRST, |view| view.cluster_version());
         let is_child = |peer: &&Peer| {
             self.cx.now.boot < peer.child_until && peer.reads >= level && !voters.contains(&peer.key)
         };

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::Node;
 use crate::core::events::event::Event;
-use crate::core::quorum::{Cause, Gone, View};
+use crate::core::quorum::{Cause, Tombstone, View};
 use crate::core::types::identity::{Identity, Key, NodeId};
 
 /// The number of intervals between two join requests to an absent voter. A sole initial voter listens for twice as long (I5).
@@ -17,7 +17,7 @@ impl Node {
         self.membership.cluster_id = Some(view.genesis);
         self.verdicts.report_decided(&mut self.cx, view, before);
         self.check_lease_owners(view);
-        let over = |(id, gone): (&NodeId, &Gone)| {
+        let over = |(id, gone): (&NodeId, &Tombstone)| {
             let identity = &self.membership.members.listed(id.key())?.record.identity;
             let ended = identity.id == *id && identity.incarnation <= gone.incarnation;
             (ended && *id != self.cx.identity.id).then_some((id.key(), gone.cause == Cause::Left))
@@ -134,7 +134,7 @@ impl Node {
     /// The current and next voters or, before bootstrap, the initial voters.
     pub(super) fn voter_keys(&self) -> Vec<Key> {
         let Some(view) = self.quorum.view() else {
-            return self.cx.config.founders.iter().map(NodeId::key).collect();
+            return self.cx.config.voters.iter().map(NodeId::key).collect();
         };
         let next = view.electorate.next.iter().flat_map(|next| next.iter());
         view.electorate.voters.iter().chain(next).map(|(_, name)| name.key()).collect()
@@ -144,7 +144,7 @@ impl Node {
     /// bootstrap, and a node that holds or requests a lease observes the voters.
     pub(super) fn needed(&self) -> Vec<Key> {
         let needs = match self.quorum.view() {
-            None => self.cx.config.founders.contains(&self.cx.identity.id),
+            None => self.cx.config.voters.contains(&self.cx.identity.id),
             Some(_) => self.is_voter() || self.quorum.wants_vouchers(),
         };
         let keys = if needs { self.voter_keys() } else { Vec::new() };

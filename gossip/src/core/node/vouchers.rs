@@ -1,7 +1,7 @@
 //! Giving and receiving vouchers in heartbeats.
 
 use super::Node;
-use crate::core::quorum::{GenesisId, Moment};
+use crate::core::quorum::{ClusterId, Moment};
 use crate::core::types::identity::{InstanceId, Key};
 use crate::hash;
 use crate::wire::Voucher;
@@ -43,6 +43,6 @@ impl Node {
 }
 
 /// The hash that binds a voucher to a cluster id and to the instance ids of the voter and the receiver.
-fn voucher_binding(genesis: GenesisId, voter: InstanceId, receiver: InstanceId) -> Key {
+fn voucher_binding(genesis: ClusterId, voter: InstanceId, receiver: InstanceId) -> Key {
     Key(hash::words(&[genesis.0, voter.0, receiver.0]))
 }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::offset::Ahead;
+use super::offset::ClockOffset;
 
 /// Reports a condition once it has held in several consecutive surveys.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -47,7 +47,7 @@ pub(crate) enum AlarmChange {
 
 impl OffsetAlarm {
     /// Checks a clock's offset from the cluster time. To avoid flapping, a wrong clock recovers only within four fifths of the limit.
-    pub(crate) fn check(&mut self, ahead: Ahead, limit: Duration) -> Option<AlarmChange> {
+    pub(crate) fn check(&mut self, ahead: ClockOffset, limit: Duration) -> Option<AlarmChange> {
         if ahead.is_beyond(limit) {
             return self.off.observe().then_some(AlarmChange::Off);
         }
@@ -72,7 +72,7 @@ mod tests {
     #[test]
     fn a_clock_is_off_after_three_surveys_and_good_well_within_the_limit() {
         let limit = Duration::from_micros(100);
-        let near = |micros: i64| Ahead { at_least: micros - 5, at_most: micros + 5 };
+        let near = |micros: i64| ClockOffset { at_least: micros - 5, at_most: micros + 5 };
         let mut alarm = OffsetAlarm::default();
         let changes: Vec<_> = [0, 120, 120, 104, 120, 120, 120, -120, 90, 79, 70, -120, 70]
             .into_iter()

@@ -7,7 +7,7 @@ pub(crate) mod send_time;
 use std::time::Duration;
 
 use self::alarm::OffsetAlarm;
-use self::offset::{Ahead, max_drift, micros};
+use self::offset::{ClockOffset, max_drift, micros};
 use self::send_time::SendTime;
 
 /// The measurements of the clocks of one incarnation of a neighbour. They are dropped with the neighbour.
@@ -27,12 +27,12 @@ pub(crate) struct PeerClock {
 /// An offset between two clocks, and the time of the measurement on this node's `raw` clock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Sample {
-    pub(crate) ahead: Ahead,
+    pub(crate) ahead: ClockOffset,
     pub(crate) at: i64,
 }
 
 impl Sample {
-    pub(crate) fn offset_at(self, now: i64, drift: f64) -> Ahead {
+    pub(crate) fn offset_at(self, now: i64, drift: f64) -> ClockOffset {
         self.ahead.widened(max_drift(drift, now - self.at))
     }
 }
@@ -63,7 +63,7 @@ impl PeerClock {
         }
         self.sent = Some(sent);
         // The clock is sent in whole microseconds, rounded down.
-        let ahead = Ahead { at_least: sent - sent_at.latest, at_most: sent + 1 - sent_at.earliest };
+        let ahead = ClockOffset { at_least: sent - sent_at.latest, at_most: sent + 1 - sent_at.earliest };
         let new = Sample { ahead, at: sent_at.earliest };
         if self.boot_offset(sent_at.latest, drift).is_some_and(|known| known.intersect(ahead).is_none()) {
             // One of the two clocks was stopped, or exceeded the drift limit.
@@ -88,7 +88,7 @@ impl PeerClock {
         };
         let ahead = micros(wall) - sent;
         // Both are truncated to microseconds, and are not read at the same instant.
-        let ahead = Ahead { at_least: ahead - 1, at_most: ahead + 1 + offset::READ_TIME_MAX_US };
+        let ahead = ClockOffset { at_least: ahead - 1, at_most: ahead + 1 + offset::READ_TIME_MAX_US };
         self.wall = Some(Sample { ahead, at: sent_at.earliest });
         let before = before?;
         let by = ahead.at_least - before.ahead.at_least;
@@ -97,13 +97,13 @@ impl PeerClock {
     }
 
     /// How far the neighbour's `boot` clock is ahead of this node's `raw` clock, which shows `now`.
-    fn boot_offset(&self, now: i64, drift: f64) -> Option<Ahead> {
+    fn boot_offset(&self, now: i64, drift: f64) -> Option<ClockOffset> {
         let known = self.boot_offset.iter().flatten().map(|sample| sample.offset_at(now, drift));
         known.reduce(|a, b| a.intersect(b).unwrap_or(b))
     }
 
     /// How far the neighbour's wall clock is ahead of this node's `raw` clock, and the maximum age of that sample.
-    pub(crate) fn wall(&self, now: i64, drift: f64) -> Option<(Ahead, Duration)> {
+    pub(crate) fn wall(&self, now: i64, drift: f64) -> Option<(ClockOffset, Duration)> {
         let wall = self.wall?;
         let age = u64::try_from(now - wall.at).unwrap_or(0);
         Some((self.boot_offset(now, drift)?.plus(wall.ahead), Duration::from_micros(age)))

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::time::Duration;
 
-pub use crate::core::types::time::Ahead;
+pub use crate::core::types::time::ClockOffset;
 
 /// The longest that reading all clocks may take, in microseconds. A slower reading is discarded.
 pub(crate) const READ_TIME_MAX_US: i64 = 20;
@@ -11,7 +11,7 @@ pub(crate) const READ_TIME_MAX_US: i64 = 20;
 /// A wall clock that has jumped by more than this many microseconds counts as stepped.
 pub(crate) const STEP_MIN_US: i64 = 1_000;
 
-impl Ahead {
+impl ClockOffset {
     /// The uncertainty: the distance between the bounds.
     pub fn width(self) -> Duration {
         Duration::from_micros(u64::try_from(self.at_most.saturating_sub(self.at_least)).unwrap_or(0))
@@ -59,7 +59,7 @@ impl Ahead {
 }
 
 /// In seconds, as `0.998 s to 1.002 s ahead`.
-impl fmt::Display for Ahead {
+impl fmt::Display for ClockOffset {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let seconds = |micros: i64| micros as f64 / 1e6;
         match (self.at_least, self.at_most) {
@@ -104,11 +104,11 @@ mod tests {
 
     #[test]
     fn arithmetic_and_comparisons_are_conservative() {
-        let (a, b) = (Ahead { at_least: 10, at_most: 30 }, Ahead { at_least: -5, at_most: 5 });
-        assert_eq!(a.plus(b), Ahead { at_least: 5, at_most: 35 });
-        assert_eq!(a.minus(b), Ahead { at_least: 5, at_most: 35 });
+        let (a, b) = (ClockOffset { at_least: 10, at_most: 30 }, ClockOffset { at_least: -5, at_most: 5 });
+        assert_eq!(a.plus(b), ClockOffset { at_least: 5, at_most: 35 });
+        assert_eq!(a.minus(b), ClockOffset { at_least: 5, at_most: 35 });
         assert_eq!(a.intersect(b), None);
-        assert_eq!(a.intersect(b.widened(10)), Some(Ahead { at_least: 10, at_most: 15 }));
+        assert_eq!(a.intersect(b.widened(10)), Some(ClockOffset { at_least: 10, at_most: 15 }));
         let limit = Duration::from_micros(9);
         assert!(a.is_beyond(limit) && !a.is_within(limit));
         assert!(b.is_within(limit) && !b.is_beyond(limit));
@@ -119,7 +119,7 @@ mod tests {
 
     #[test]
     fn an_offset_is_displayed_in_seconds() {
-        let say = |at_least, at_most| Ahead { at_least, at_most }.to_string();
+        let say = |at_least, at_most| ClockOffset { at_least, at_most }.to_string();
         assert_eq!(say(998_000, 1_002_000), "0.9980 to 1.0020 s ahead");
         assert_eq!(say(-1_002_000, -998_000), "0.9980 to 1.0020 s behind");
         assert_eq!(say(-100, 200), "0.0001 s behind to 0.0002 s ahead");

@@ -6,14 +6,14 @@ use std::time::Duration;
 use super::hard_state::StorageState;
 use super::leases::holder::Wanted;
 use super::machine::Quorum;
-use super::message::{Envelope, Message, Recipient, Wish};
+use super::message::{Envelope, Message, Recipient, RequestKind};
 use super::register::Register;
 use crate::codec::Minor;
 use crate::core::types::identity::{Identity, Incarnation, NodeId, StorageId};
-use crate::core::types::standing::Standing;
+use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::time::{Moment, Now};
-use crate::core::view::{Epoch, GenesisId, LeaseName, Names, View, VouchFor};
-use crate::error::ConfigError;
+use crate::core::view::{ClusterId, Epoch, LeaseLength, LeaseName, Names, View};
+use crate::input_error::ConfigError;
 
 /// Views, storage and bootstrap.
 impl<R: Register> Quorum<R> {
@@ -40,7 +40,7 @@ impl<R: Register> Quorum<R> {
 
     /// Puts a message into an envelope with this node's cluster id and storage id.
     pub fn envelope(&self, message: Message) -> Envelope {
-        let genesis = self.view().map_or(GenesisId(0), |view| view.genesis);
+        let genesis = self.view().map_or(ClusterId(0), |view| view.genesis);
         Envelope { genesis, from: self.cx.identity.storage, message }
     }
 
@@ -111,8 +111,8 @@ impl<R: Register> Quorum<R> {
 /// Vouchers and quorum status.
 impl<R: Register> Quorum<R> {
     /// This node's quorum status, as of the last call that took a time.
-    pub fn standing(&self) -> Standing {
-        self.vouchers.standing()
+    pub fn quorum_status(&self) -> QuorumStatus {
+        self.vouchers.quorum_status()
     }
 
     /// Until when this node stays in quorum if it receives no more vouchers. In the past if it is not in quorum.
@@ -122,14 +122,14 @@ impl<R: Register> Quorum<R> {
 
     /// Vouches for the sender of a heartbeat that was received at `receipt`. Returns the epoch of the voter
     /// configuration and the length to put into the voucher, or `None` if this node does not vouch for the sender.
-    pub fn vouch(&mut self, whom: &Identity, receipt: Moment) -> Option<(Epoch, VouchFor)> {
+    pub fn vouch(&mut self, whom: &Identity, receipt: Moment) -> Option<(Epoch, LeaseLength)> {
         self.is_confirmed(receipt).then(|| self.vouchers.give(&self.cx, whom, receipt))?
     }
 
     /// Counts a voucher that acknowledges a heartbeat which this incarnation sent at `sent`.
     ///
     /// The caller has checked that the voucher is bound to this cluster, this incarnation and that voter.
-    pub fn handle_voucher(&mut self, voter: StorageId, electorate: Epoch, length: VouchFor, sent: Moment) {
+    pub fn handle_voucher(&mut self, voter: StorageId, electorate: Epoch, length: LeaseLength, sent: Moment) {
         self.vouchers.receive(&self.cx, voter, electorate, length, sent);
         self.update_standing();
     }
@@ -205,7 +205,7 @@ impl<R: Register> Quorum<R> {
     #[doc(alias = "spared_by_floor")]
     pub fn ignores_floor_refusal(&mut self, floor: Incarnation) -> bool {
         let unseen = self.view().is_some_and(|view| view.floor < Some(floor));
-        let waits = unseen && self.vouchers.lifecycle().may_await_floor(self.standing());
+        let waits = unseen && self.vouchers.lifecycle().may_await_floor(self.quorum_status());
         self.outlives_floor(floor) || (waits && self.catchup.awaits_floor(&self.cx))
     }
 }
@@ -217,29 +217,29 @@ impl<R: Register> Quorum<R> {
     /// If the lease is being released, the node requests it again afterwards. Returns false if the node already holds
     /// or requests the lease, or if it has too many leases.
     pub fn acquire(&mut self, lease: &LeaseName) -> bool {
-        self.leases.acquire(&mut self.cx, self.vouchers.standing(), lease)
+        self.leases.acquire(&mut self.cx, self.vouchers.quorum_status(), lease)
     }
 
     /// Releases a lease, or stops requesting it. Returns false if there was nothing to release.
     ///
     /// The handle is invalid before any message is sent.
     pub fn release(&mut self, lease: &LeaseName) -> bool {
-        self.leases.release(&mut self.cx, self.vouchers.standing(), lease)
+        self.leases.release(&mut self.cx, self.vouchers.quorum_status(), lease)
     }
 
     /// Releases all leases and, if `on_record`, asks the voters to record that this node has left.
     ///
     /// All handles are invalid before any message is sent.
     pub fn leave(&mut self, on_record: bool) {
-        self.leases.cancel_all(&mut self.cx, self.vouchers.standing());
+        self.leases.cancel_all(&mut self.cx, self.vouchers.quorum_status());
         if on_record {
-            self.submit(Wish::Leave);
+            self.submit(RequestKind::Leave);
         }
     }
 
     /// Asks for these nodes to become the voters.
     pub fn change_voters(&mut self, voters: Names) {
-        self.submit(Wish::Change { voters, since: Epoch::GENESIS });
+        self.submit(RequestKind::Change { voters, since: Epoch::GENESIS });
     }
 
     /// On a voter: starts or continues a change to these voters without a request, or gives it up (K7).
@@ -263,32 +263,32 @@ impl<R: Register> Quorum<R> {
     #[doc(alias = "set_vouch")]
     pub fn set_lease_length(&mut self, length: Duration) -> Result<(), ConfigError> {
         self.cx.settings.check_vouch(length)?;
-        self.leases.set_length(&mut self.cx, self.vouchers.standing(), VouchFor::clamped(length));
+        self.leases.set_length(&mut self.cx, self.vouchers.quorum_status(), LeaseLength::clamped(length));
         Ok(())
     }
 
-    /// Asks for this cluster version ([`View::level`]). A voter proposes it only if it hears all voters, and all
+    /// Asks for this cluster version ([`View::cluster_version`]). A voter proposes it only if it hears all voters, and all
     /// support it.
     #[doc(alias = "raise_level")]
     pub fn raise_cluster_version(&mut self, level: Minor) {
         if let Some(length) = self.view().map(|view| view.vouch_for.at(level)) {
-            self.submit(Wish::SetVouch { length });
+            self.submit(RequestKind::SetVouch { length });
         }
     }
 
     /// Asks the voters to abort a joint configuration before it times out. No node asks for this on its own initiative.
     #[doc(alias = "unseal")]
     pub fn abort_reconfig(&mut self) {
-        self.submit(Wish::Unseal { since: Epoch::GENESIS });
+        self.submit(RequestKind::Unseal { since: Epoch::GENESIS });
     }
 
-    fn submit(&mut self, kind: Wish) {
-        self.leases.submit(&mut self.cx, self.vouchers.standing(), kind);
+    fn submit(&mut self, kind: RequestKind) {
+        self.leases.submit(&mut self.cx, self.vouchers.quorum_status(), kind);
     }
 
     /// The fencing token of a lease whose handle is valid now. It stays valid until [`lease_until`](Self::lease_until).
     pub fn holds(&self, lease: &LeaseName) -> Option<Epoch> {
-        self.leases.token(lease).filter(|_| self.standing() == Standing::InQuorum)
+        self.leases.token(lease).filter(|_| self.quorum_status() == QuorumStatus::InQuorum)
     }
 
     /// All leases that this node holds, requests or is releasing.

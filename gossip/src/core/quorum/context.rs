@@ -4,9 +4,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::exits::Exits;
-use super::hard_state::Journal;
+use super::hard_state::HardState;
 use super::message::{Message, Recipient};
-use super::observations::Witness;
+use super::observations::Observations;
 use super::output::{Output, Outputs};
 use super::settings::Settings;
 use crate::core::context::rng::Rng;
@@ -22,7 +22,7 @@ pub(super) struct Context {
     pub(super) now: Now,
     /// When this incarnation started.
     pub(super) started: Duration,
-    pub(super) hard_state: Journal,
+    pub(super) hard_state: HardState,
     /// The hashes of the stored view and of the newest one.
     pub(super) hash: u64,
     pub(super) newest_hash: u64,
@@ -96,7 +96,7 @@ impl Context {
     }
 
     /// This voter's rank: the number of voters before it that it trusts and that are not suspended (D4).
-    pub(super) fn rank(&self, view: &View, seen: &dyn Witness) -> u32 {
+    pub(super) fn rank(&self, view: &View, seen: &dyn Observations) -> u32 {
         let before = view.electorate.voters.iter().take_while(|(id, _)| **id < self.identity.storage);
         before.filter(|(id, name)| !view.suspended.contains(name) && seen.trusts(id, name)).count() as u32
     }
@@ -108,7 +108,7 @@ impl Context {
         self.round_trip.saturating_mul(3).clamp(timeout, 8 * timeout) * rank
     }
 
-    pub(super) fn update_round_trip(&mut self, seen: &dyn Witness) {
+    pub(super) fn update_round_trip(&mut self, seen: &dyn Observations) {
         let voters = self.voting().into_iter().flat_map(|view| view.electorate.voters.iter());
         let round_trips = voters.filter_map(|(storage, name)| seen.round_trip(storage, name));
         self.round_trip = round_trips.max().unwrap_or_default();

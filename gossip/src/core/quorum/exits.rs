@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 use std::time::Duration;
 
-use super::observations::Witness;
+use super::observations::Observations;
 use crate::core::types::exit_notice::ExitNotice;
 use crate::core::types::identity::Identity;
 use crate::core::view::{Delta, Subject, View};
@@ -42,7 +42,7 @@ impl Exits {
     }
 
     /// Whether the process of this subject has ended. Not if this node hears another that an eviction would end too.
-    pub(super) fn covers(&self, subject: &Subject, seen: &dyn Witness) -> bool {
+    pub(super) fn covers(&self, subject: &Subject, seen: &dyn Observations) -> bool {
         self.notices.get(subject).is_some_and(|(notice, _)| {
             let other = |heard: Identity| heard.incarnation <= subject.incarnation && heard != notice.process;
             !seen.identity(&subject.id).is_some_and(other)

@@ -8,7 +8,7 @@ use super::machine::Quorum;
 use super::vouchers::received::{Exported, Vouched};
 use crate::core::paxos::Round;
 use crate::core::types::identity::Identity;
-use crate::core::types::standing::Standing;
+use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::view::{Epoch, LeaseName, View};
 
 /// What the next process needs of the quorum's volatile state. It loses the rest, as after any restart.
@@ -51,9 +51,9 @@ impl Quorum {
         self.register.round = handover.round;
         self.vouchers.take_over(Vouched::import(handover.vouchers), &view);
         self.update_standing();
-        if self.standing() == Standing::InQuorum {
+        if self.quorum_status() == QuorumStatus::InQuorum {
             self.leases.take_over(handover.leases);
         }
-        self.leases.on_stored(&mut self.cx, &view, self.vouchers.standing());
+        self.leases.on_stored(&mut self.cx, &view, self.vouchers.quorum_status());
     }
 }

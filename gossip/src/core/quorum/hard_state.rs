@@ -10,19 +10,19 @@ use serde::{Deserialize, Serialize};
 
 use crate::core::paxos::{Ballots, RegisterMessage};
 use crate::core::types::identity::Incarnation;
-use crate::core::view::{Epoch, Founders, View, VouchFor};
+use crate::core::view::{Epoch, InitialVoters, LeaseLength, View};
 
 /// Everything that a node must remember across restarts, besides its identity.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default, Serialize, Deserialize)]
 pub struct Durable {
     /// The initial voters that this storage id has agreed to. A storage id agrees to at most one list, ever.
-    pub founders: Option<Founders>,
+    pub founders: Option<InitialVoters>,
     /// The newest view. There is none before all founders have agreed.
     pub view: Option<Arc<View>>,
     /// What this voter has promised and accepted about the next view.
     pub ballots: Ballots,
     /// The longest lease length in any view that this node has ever stored (V3).
-    pub vouch_for_max: Option<VouchFor>,
+    pub vouch_for_max: Option<LeaseLength>,
 }
 
 impl Durable {
@@ -44,14 +44,14 @@ pub enum StorageState {
     None,
     /// Everything that was to be written has been written, or is being written.
     Good,
-    /// A write has failed, or the storage was rolled back ([`Refusal::Rewound`](crate::Refusal::Rewound)). This state
+    /// A write has failed, or the storage was rolled back ([`Refusal::Rewound`](crate::member::Refusal::Rewound)). This state
     /// lasts for the rest of the incarnation.
     Failed,
 }
 
-/// The hard state, both as persisted and as it will be. It is not a log. Also named [`HardState`](super::HardState).
+/// The hard state, both as persisted and as it will be. It is not a log.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Journal {
+pub struct HardState {
     wanted: Durable,
     written: Durable,
     /// The number of changes to `wanted` so far. The next two fields name the change being written and the last one
@@ -65,7 +65,7 @@ pub struct Journal {
     broken: bool,
 }
 
-impl Journal {
+impl HardState {
     /// Starts from the state that was read from storage. `disk` is false for a node without storage.
     pub fn new(found: Durable, disk: bool) -> Self {
         Self {

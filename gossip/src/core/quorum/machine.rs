@@ -7,15 +7,17 @@ use super::bootstrap::Bootstrap;
 use super::catchup::Catchup;
 use super::context::Context;
 use super::deferred::DeferredMessages;
-use super::eviction::{opinion::Evidence, state::Eviction};
+use super::eviction::opinion::Evidence;
+use super::eviction::state::Eviction;
 use super::exits::Exits;
-use super::hard_state::{Durable, Journal};
-use super::leases::{holder::Leases, queue::Request, queue::RequestQueue};
+use super::hard_state::{Durable, HardState};
+use super::leases::holder::Leases;
+use super::leases::queue::{Request, RequestQueue};
 use super::message::{Envelope, Message, Recipient};
-use super::observations::Witness;
+use super::observations::Observations;
 use super::output::{Output, Outputs};
 use super::reconfig::Reconfig;
-use super::register::{Desk, Register};
+use super::register::{Register, RegisterContext};
 use super::settings::Settings;
 use super::store::StoreEngine;
 use super::vouchers::Vouchers;
@@ -26,7 +28,7 @@ use crate::core::paxos::{Paxos, RegisterMessage};
 use crate::core::types::exit_notice::ExitNotice;
 use crate::core::types::identity::{Identity, StorageId};
 use crate::core::types::time::Now;
-use crate::core::view::{Delta, Epoch, GenesisId, View};
+use crate::core::view::{ClusterId, Delta, Epoch, View};
 
 /// During a mass failure, messages trigger at most this many evaluations of the rules in one interval.
 const EVALUATIONS_MAX: u32 = 32;
@@ -76,8 +78,8 @@ impl<R: Register> Quorum<R> {
             started: now.boot,
             hash,
             newest_hash: hash,
-            outdated: found.view.as_ref().is_some_and(|view| view.level() > Minor::LEVEL),
-            hard_state: Journal::new(found, identity.storage != StorageId::default()),
+            outdated: found.view.as_ref().is_some_and(|view| view.cluster_version() > Minor::LEVEL),
+            hard_state: HardState::new(found, identity.storage != StorageId::default()),
             outputs: Outputs::default(),
             rng: Rng::new(rng_seed),
             exits: Exits::default(),
@@ -110,7 +112,13 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Handles a message. An invalid message is ignored, and may be counted as refused.
-    pub fn handle_message(&mut self, now: Now, seen: &dyn Witness, sender: Recipient, envelope: &Envelope) {
+    pub fn handle_message(
+        &mut self,
+        now: Now,
+        seen: &dyn Observations,
+        sender: Recipient,
+        envelope: &Envelope,
+    ) {
         self.advance(now);
         if !self.accepts(envelope) {
             self.cx.refused += 1;
@@ -130,7 +138,7 @@ impl<R: Register> Quorum<R> {
     /// Handles timers, and reads the node's current opinions.
     ///
     /// Call this at [`poll_timeout`](Self::poll_timeout), once in every interval, and whenever an opinion has changed.
-    pub fn handle_timeout(&mut self, now: Now, seen: &dyn Witness) {
+    pub fn handle_timeout(&mut self, now: Now, seen: &dyn Observations) {
         self.advance(now);
         self.vouchers.forget_expired(now.into());
         self.cx.update_round_trip(seen);
@@ -154,7 +162,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Handles a report that a process has ended (X1). Update `seen` first, so that it no longer trusts that process.
-    pub fn handle_exit(&mut self, now: Now, seen: &dyn Witness, notice: &ExitNotice) {
+    pub fn handle_exit(&mut self, now: Now, seen: &dyn Observations, notice: &ExitNotice) {
         self.advance(now);
         let Some(view) = self.cx.view().filter(|_| notice.process != self.cx.identity).cloned() else {
             return;
@@ -170,7 +178,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Handles the outcome of the write that [`poll_write`](Self::poll_write) began. `good` is false if it failed.
-    pub fn handle_written(&mut self, now: Now, seen: &dyn Witness, good: bool) {
+    pub fn handle_written(&mut self, now: Now, seen: &dyn Observations, good: bool) {
         self.advance(now);
         let before = self.cx.view().cloned();
         if !good {
@@ -226,12 +234,12 @@ impl<R: Register> Quorum<R> {
             (Founding { .. } | Misfounded { .. } | Enlist | Fetch { .. }, _) => true,
             (Inquire { .. } | Snapshot { .. } | Decided { .. }, None) => true,
             // An observer that has just joined may have no view yet. The number of the poll identifies its reply.
-            (Testimony { .. }, Some(_)) if envelope.genesis == GenesisId(0) => true,
+            (Testimony { .. }, Some(_)) if envelope.genesis == ClusterId(0) => true,
             (_, view) => view.is_some_and(|view| envelope.genesis == view.genesis),
         }
     }
 
-    fn dispatch(&mut self, seen: &dyn Witness, sender: Recipient, envelope: &Envelope) {
+    fn dispatch(&mut self, seen: &dyn Observations, sender: Recipient, envelope: &Envelope) {
         let (cx, from) = (&mut self.cx, envelope.from);
         let evidence = Evidence { seen, vouchers: &self.vouchers };
         match envelope.message {
@@ -304,12 +312,12 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Applies the rules to the state that the latest input has left.
-    pub(super) fn evaluate(&mut self, seen: &dyn Witness) {
+    pub(super) fn evaluate(&mut self, seen: &dyn Observations) {
         (self.evaluated, self.evaluation_due) = (self.cx.now.boot, None);
         self.eviction.certify(&mut self.cx, Evidence { seen, vouchers: &self.vouchers });
         self.reconfig.announce_progress(&mut self.cx);
         self.leases.choose_first_voter(&self.cx, seen);
-        self.leases.send_requests(&mut self.cx, self.vouchers.standing());
+        self.leases.send_requests(&mut self.cx, self.vouchers.quorum_status());
         self.propose(seen);
         self.update_standing();
     }
@@ -322,7 +330,7 @@ impl<R: Register> Quorum<R> {
 /// Consensus.
 impl<R: Register> Quorum<R> {
     /// Proposes the first delta that is ready, if there is one. Verdicts have priority (D2).
-    fn propose(&mut self, seen: &dyn Witness) {
+    fn propose(&mut self, seen: &dyn Observations) {
         // A voter that cannot propose now need not wake up when a reservation ends.
         self.requests.clear_timer();
         self.eviction.clear_timer();
@@ -387,9 +395,9 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Calls the register if this node may vote on the next view, and adopts the delta that it decides, if any.
-    fn run_register(&mut self, work: impl FnOnce(&mut R, &mut Desk<'_>) -> Option<Delta>) {
+    fn run_register(&mut self, work: impl FnOnce(&mut R, &mut RegisterContext<'_>) -> Option<Delta>) {
         let Some(view) = self.cx.deciding().filter(|_| self.store.is_none()).cloned() else { return };
-        let mut cx = Desk {
+        let mut cx = RegisterContext {
             now: self.cx.now.boot,
             view: &view,
             hash: self.cx.hash,
@@ -464,6 +472,6 @@ impl<R: Register> Quorum<R> {
             self.reconfig.start(&view, now);
         }
         self.update_standing();
-        self.leases.on_stored(&mut self.cx, &view, self.vouchers.standing());
+        self.leases.on_stored(&mut self.cx, &view, self.vouchers.quorum_status());
     }
 }

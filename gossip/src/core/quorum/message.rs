@@ -8,14 +8,14 @@ use crate::codec::{Bytes, Minor, Tag};
 use crate::core::paxos::RegisterMessage;
 use crate::core::types::identity::{Identity, NodeId, StorageId};
 use crate::core::types::opinion::Opinion;
-use crate::core::types::standing::Denial;
-use crate::core::view::{Delta, Epoch, Founders, GenesisId, LeaseName, Names, Subject, VouchFor};
+use crate::core::types::quorum_status::Denial;
+use crate::core::view::{ClusterId, Delta, Epoch, InitialVoters, LeaseLength, LeaseName, Names, Subject};
 
 /// A quorum message with the sender's cluster id and storage id.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Envelope {
     /// The sender's cluster id. Zero if the sender has none yet.
-    pub genesis: GenesisId,
+    pub genesis: ClusterId,
     /// The sender's storage id. All zero if the sender has no storage.
     pub from: StorageId,
     /// The message itself.
@@ -28,7 +28,7 @@ pub enum Message {
     /// Bootstrap, between initial voters: the sender has persisted this list.
     Founding {
         /// The list.
-        founders: Founders,
+        founders: InitialVoters,
         /// Whether the sender has received the same list from all nodes on it.
         complete: bool,
     },
@@ -138,7 +138,7 @@ pub enum Message {
         /// The number of its request.
         number: u64,
         /// What it asks for.
-        wish: Wish,
+        wish: RequestKind,
     },
     /// The reply to a request that can never be granted as it is.
     Denied {
@@ -151,21 +151,21 @@ pub enum Message {
 
 impl Message {
     /// The cluster version that this message needs. Release 0.1.0 rejects any but the first as malformed.
-    pub(crate) fn level(&self) -> Minor {
+    pub(crate) fn cluster_version(&self) -> Minor {
         use RegisterMessage::{Accept, Promise};
         match self {
             Self::Register { message: Accept { delta, .. }, .. }
             | Self::Register { message: Promise { accepted: Some((_, delta)), .. }, .. }
-            | Self::Decided { delta, .. } => delta.level(),
+            | Self::Decided { delta, .. } => delta.cluster_version(),
             Self::Request { wish, .. } => wish.raises_to().unwrap_or_default(),
             _ => Minor::FIRST,
         }
     }
 }
 
-/// The kind of a request to the voters. Also named [`RequestKind`](super::RequestKind).
+/// The kind of a request to the voters.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub enum Wish {
+pub enum RequestKind {
     /// To be granted a lease.
     Acquire {
         /// The lease.
@@ -190,7 +190,7 @@ pub enum Wish {
     /// To change the lease length or, if `length` carries a higher cluster version than the view, to raise the version.
     SetVouch {
         /// The new length.
-        length: VouchFor,
+        length: LeaseLength,
     },
     /// To abort a joint configuration.
     Unseal {
@@ -199,7 +199,7 @@ pub enum Wish {
     },
 }
 
-impl Wish {
+impl RequestKind {
     /// The same request, bound to the voter configuration that began at `since`.
     #[must_use]
     pub(super) fn bound_to(self, since: Epoch) -> Self {
@@ -213,7 +213,7 @@ impl Wish {
     /// The cluster version that this request asks for, if it is an upgrade request.
     pub(super) fn raises_to(&self) -> Option<Minor> {
         match self {
-            Self::SetVouch { length } => Some(length.level()).filter(|level| *level > Minor::FIRST),
+            Self::SetVouch { length } => Some(length.cluster_version()).filter(|level| *level > Minor::FIRST),
             _ => None,
         }
     }

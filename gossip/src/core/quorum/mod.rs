@@ -24,11 +24,10 @@ mod bootstrap;
 mod catchup;
 mod context;
 mod deferred;
-mod earlier_names;
 mod eviction;
 mod exits;
 mod handover;
-mod hard_state;
+pub(crate) mod hard_state;
 mod inspect;
 mod leases;
 mod machine;
@@ -42,27 +41,40 @@ mod store;
 mod vouchers;
 mod with_store;
 
-pub use crate::core::types::standing::{Denial, LeaseState, Standing, Standing as QuorumStatus};
+pub(super) use handover::QuorumHandover;
+pub use hard_state::Durable;
+pub use leases::holder::Wanted;
+pub use machine::Quorum;
+pub(crate) use settings::LeaseConstraints;
+pub(crate) use store::{Mismatch, Situation, StoreEngine, read_period, record};
+
 pub use crate::core::types::time::Moment;
-pub use crate::core::view::{
-    Cause, Delta, Electorate, Epoch, Founders, GONE_MAX, GenesisId, Gone, Grant, Inapplicable, LEASES_MAX,
-    LeaseName, Names, SUSPENDED_MAX, Subject, Subjects, Suspension, Table, VOTERS_MAX, View, Voters,
-    VouchFor, majority,
-};
-pub use crate::core::view::{
-    Electorate as VoterConfig, GenesisId as ClusterId, Gone as Tombstone, VouchFor as LeaseLength,
+
+// What a simulator or a model checker needs to drive a `Quorum` alone. The types that applications use are documented in the
+// modules `lease` and `voters`.
+#[doc(hidden)]
+pub use {
+    crate::core::types::quorum_status::{Denial, LeaseState, QuorumStatus},
+    crate::core::view::{
+        Cause, ClusterId, Delta, Epoch, GONE_MAX, Grant, Inapplicable, InitialVoters, LEASES_MAX,
+        LeaseLength, LeaseName, Names, SUSPENDED_MAX, Subject, Subjects, Suspension, Table, Tombstone,
+        VOTERS_MAX, View, VoterConfig, Voters, majority,
+    },
+    hard_state::{HardState, StorageState},
+    inspect::Load,
+    machine::Start,
+    message::{Envelope, Message, Recipient, RequestKind},
+    observations::{Observation, Observations},
+    output::{Output, Outputs},
+    register::{Register, RegisterContext},
+    settings::{Settings, lease_of},
+    vouchers::{given::Vouching, received::Vouched},
 };
 
-pub(super) use handover::QuorumHandover;
-pub use hard_state::{Durable, Journal, Journal as HardState, StorageState};
-pub use inspect::Load;
-pub use leases::holder::Wanted;
-pub use machine::{Quorum, Start};
-pub use message::{Envelope, Message, Recipient, Wish, Wish as RequestKind};
-pub use observations::{Sighting, Sighting as Observation, Witness, Witness as Observations};
-pub use output::{Output, Outputs};
-pub use register::{Desk, Desk as RegisterContext, Register};
-pub(crate) use settings::LeaseConstraints;
-pub use settings::{Settings, lease_of};
-pub(crate) use store::{Mismatch, Situation, StoreEngine, read_period, record};
-pub use vouchers::{given::Vouching, received::Vouched};
+// The names in earlier releases.
+#[doc(hidden)]
+pub use self::{
+    ClusterId as GenesisId, HardState as Journal, InitialVoters as Founders, LeaseLength as VouchFor,
+    Observation as Sighting, Observations as Witness, QuorumStatus as Standing, RegisterContext as Desk,
+    RequestKind as Wish, Tombstone as Gone, VoterConfig as Electorate,
+};

@@ -6,9 +6,9 @@ use crate::core::types::identity::{Identity, Key, NodeId, StorageId};
 use crate::core::types::opinion::Opinion;
 use crate::core::view::Subject;
 
-/// A node's own observation of a subject. Also named [`Observation`](super::Observation).
+/// A node's own observation of a subject.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Sighting {
+pub struct Observation {
     /// The node's opinion, from heartbeats alone. It is not *suspect* while heartbeats arrive.
     pub opinion: Opinion,
     /// When the subject was last heard, moved forward by any time that does not count as silence.
@@ -21,17 +21,17 @@ pub struct Sighting {
     pub isolated: bool,
 }
 
-impl Sighting {
+impl Observation {
     /// Whether silence is the only evidence against the subject.
     pub(super) fn is_only_silent(&self) -> bool {
         !self.outlived && self.opinion != Opinion::Trust
     }
 }
 
-/// A node's local observations at the time of the call. Also named [`Observations`](super::Observations).
-pub trait Witness {
+/// A node's local observations at the time of the call.
+pub trait Observations {
     /// What this node observes of a subject. `None` if it does not observe the subject.
-    fn sight(&self, subject: &Subject) -> Option<Sighting>;
+    fn sight(&self, subject: &Subject) -> Option<Observation>;
 
     /// The subjects that this node or many others suspect. A voter queries the other voters about them.
     fn suspects(&self) -> Vec<Subject>;

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::fmt::Debug;
 use std::time::Duration;
 
-use super::hard_state::Journal;
+use super::hard_state::HardState;
 use super::message::{Message, Recipient};
 use super::output::{Output, Outputs};
 use crate::core::context::rng::Rng;
@@ -21,19 +21,19 @@ pub trait Register: Debug {
     fn rebase(&mut self, now: Duration);
 
     /// Tries to make `delta` follow the stored view. Returns the delta that does follow it, if that is known at once.
-    fn propose(&mut self, cx: &mut Desk<'_>, delta: Delta) -> Option<Delta>;
+    fn propose(&mut self, cx: &mut RegisterContext<'_>, delta: Delta) -> Option<Delta>;
 
     /// Handles a message about the stored view from another voter's engine or from this one. Returns the delta that
     /// follows the view, if it is now known.
     fn handle_message(
         &mut self,
-        cx: &mut Desk<'_>,
+        cx: &mut RegisterContext<'_>,
         from: StorageId,
         message: &RegisterMessage,
     ) -> Option<Delta>;
 
     /// Handles timers. Returns the delta that follows the stored view, if it is now known.
-    fn handle_timeout(&mut self, cx: &mut Desk<'_>) -> Option<Delta>;
+    fn handle_timeout(&mut self, cx: &mut RegisterContext<'_>) -> Option<Delta>;
 
     /// When the engine wants [`handle_timeout`](Self::handle_timeout) to be called.
     fn poll_timeout(&self) -> Option<Duration>;
@@ -42,9 +42,9 @@ pub trait Register: Debug {
     fn is_busy(&self, now: Duration) -> bool;
 }
 
-/// The context of one call to a [`Register`]. Also named [`RegisterContext`](super::RegisterContext).
+/// The context of one call to a [`Register`].
 #[derive(Debug)]
-pub struct Desk<'a> {
+pub struct RegisterContext<'a> {
     /// The time, on the clock that timers use.
     pub now: Duration,
     /// The view that this voter has stored. The next one is to follow it.
@@ -56,14 +56,14 @@ pub struct Desk<'a> {
     /// The current incarnation of this voter.
     pub incarnation: Incarnation,
     /// The hard state. A change is persisted before any message that depends on it is sent.
-    pub journal: &'a mut Journal,
+    pub journal: &'a mut HardState,
     /// The queue for messages to others.
     pub outputs: &'a mut Outputs,
     /// Randomness for the back-off.
     pub rng: &'a mut Rng,
 }
 
-impl Desk<'_> {
+impl RegisterContext<'_> {
     /// Runs one step of the embedded engine. Its messages are held back until its ballots are persisted.
     fn with_context<T>(&mut self, act: impl FnOnce(&mut PaxosContext<'_>) -> T) -> T {
         let mut cx = PaxosContext {
@@ -93,21 +93,21 @@ impl Register for Paxos {
         self.reset(now);
     }
 
-    fn propose(&mut self, cx: &mut Desk<'_>, delta: Delta) -> Option<Delta> {
+    fn propose(&mut self, cx: &mut RegisterContext<'_>, delta: Delta) -> Option<Delta> {
         cx.with_context(|cx| self.try_propose(cx, delta));
         None
     }
 
     fn handle_message(
         &mut self,
-        cx: &mut Desk<'_>,
+        cx: &mut RegisterContext<'_>,
         from: StorageId,
         message: &RegisterMessage,
     ) -> Option<Delta> {
         cx.with_context(|cx| self.on_message(cx, from, message))
     }
 
-    fn handle_timeout(&mut self, cx: &mut Desk<'_>) -> Option<Delta> {
+    fn handle_timeout(&mut self, cx: &mut RegisterContext<'_>) -> Option<Delta> {
         cx.with_context(|cx| self.on_timeout(cx));
         None
     }

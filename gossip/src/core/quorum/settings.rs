@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use crate::core::types::identity::NodeId;
-use crate::core::view::VouchFor;
-use crate::error::ConfigError;
+use crate::core::view::LeaseLength;
+use crate::input_error::ConfigError;
 use crate::range::duration;
 
 /// The quorum settings of a node. All durations are measured on its own clocks.
@@ -13,7 +13,7 @@ pub struct Settings {
     /// The configured names of the initial voters. Empty for a node that only joins an existing cluster.
     pub founders: Vec<NodeId>,
     /// The lease length, L_v, of a cluster that this node bootstraps.
-    pub vouch_for: VouchFor,
+    pub vouch_for: LeaseLength,
     /// The largest relative error of a clock's rate, ρ.
     pub rho: f64,
     /// How much of each voucher its holder leaves unused.
@@ -57,7 +57,7 @@ impl Settings {
 
 /// How long the holder of a voucher may rely on it, L_n: its length, minus the drift of two clocks that each err by a
 /// rate of `rho`, minus a margin.
-pub fn lease_of(voucher: VouchFor, rho: f64, margin: Duration) -> Duration {
+pub fn lease_of(voucher: LeaseLength, rho: f64, margin: Duration) -> Duration {
     let length = voucher.get().as_secs_f64() * (1.0 - rho) / (1.0 + rho);
     Duration::try_from_secs_f64(length).unwrap_or_default().saturating_sub(margin)
 }
@@ -77,9 +77,9 @@ impl LeaseConstraints {
         if !lease.subsec_nanos().is_multiple_of(1_000_000) {
             return Err(ConfigError::Millis { field: "lease", value: lease });
         }
-        duration("lease", lease, (5 * interval).max(VouchFor::MIN), VouchFor::MAX)?;
+        duration("lease", lease, (5 * interval).max(LeaseLength::MIN), LeaseLength::MAX)?;
         duration("lease_margin", margin, Duration::ZERO, lease / 4)?;
-        let usable = lease_of(VouchFor::clamped(lease), drift, margin);
+        let usable = lease_of(LeaseLength::clamped(lease), drift, margin);
         duration("what drift and margin leave of lease", usable, 3 * interval, lease)?;
         let hour = Duration::from_secs(3600);
         duration("deaf_after", deaf_after, (5 * interval).max(lease), hour).map(|_| ())

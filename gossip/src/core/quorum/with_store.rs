@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use super::hard_state::Journal;
+use super::hard_state::HardState;
 use super::machine::Quorum;
-use super::observations::Witness;
+use super::observations::Observations;
 use super::register::Register;
 use super::store::StoreEngine;
 use crate::core::types::store::{StoreReply, StoreStatus};
@@ -13,7 +13,7 @@ use crate::core::types::time::{Moment, Now};
 impl<R: Register> Quorum<R> {
     /// Decides views in a store from now on. The hard state then lives in memory, and ends with the process, as its vote does.
     pub(crate) fn use_store(&mut self, mut engine: Box<StoreEngine>) {
-        self.cx.hard_state = Journal::new(self.cx.hard_state.stored().clone(), false);
+        self.cx.hard_state = HardState::new(self.cx.hard_state.stored().clone(), false);
         self.cx.has_store = true;
         engine.read_again();
         engine.run(&mut self.cx, false);
@@ -33,7 +33,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Handles the outcome of a request to the store, and adopts the view of a record that fits.
-    pub(crate) fn handle_store(&mut self, now: Now, seen: &dyn Witness, reply: StoreReply) {
+    pub(crate) fn handle_store(&mut self, now: Now, seen: &dyn Observations, reply: StoreReply) {
         self.advance(now);
         if let Some(record) = self.store.as_mut().and_then(|store| store.on_reply(&mut self.cx, reply)) {
             let deltas = self.cx.view().and_then(|view| record.deltas_after(view));
@@ -52,7 +52,7 @@ impl<R: Register> Quorum<R> {
 
     /// Lets the engine make the request that is due. Returns false if this node cannot propose now because of its store: a request
     /// is in progress, or the node hears no majority of the voters (K1).
-    pub(super) fn run_store(&mut self, seen: &dyn Witness) -> bool {
+    pub(super) fn run_store(&mut self, seen: &dyn Observations) -> bool {
         let (Some(store), cx) = (&mut self.store, &mut self.cx) else { return true };
         let decides = cx.voting().is_some_and(|view| {
             let voters = &view.electorate.voters;

@@ -11,7 +11,7 @@ use crate::core::events::event::Event;
 use crate::core::membership::Membership;
 use crate::core::membership::slot::Slot;
 use crate::core::types::identity::{Identity, InstanceId, NodeId};
-use crate::core::types::standing::Standing;
+use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::view::View;
 use crate::wire::Minor;
 
@@ -21,8 +21,8 @@ const CHECKS_PER_WAIT: u32 = 64;
 /// The cluster version, and the nodes that prevent raising it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct ViewLevel {
-    /// The cluster version of this node's stored view ([`View::level`]).
+pub struct ClusterVersion {
+    /// The cluster version of this node's stored view ([`View::cluster_version`]).
     pub decided: Minor,
     /// The version to which this release raises the cluster. `None` if the cluster already has it.
     pub next: Option<Minor>,
@@ -30,9 +30,9 @@ pub struct ViewLevel {
     pub behind: Vec<NodeId>,
 }
 
-impl ViewLevel {
+impl ClusterVersion {
     pub(crate) fn of(view: &View, membership: &Membership) -> Self {
-        let decided = view.level();
+        let decided = view.cluster_version();
         let next = Some(Minor::LEVEL).filter(|next| *next > decided);
         let wanted = next.unwrap_or(decided);
         let listed = membership.members.iter().map(|(_, slot)| &slot.record.identity);
@@ -69,7 +69,7 @@ fn supported<'a>(
 ) -> Option<Minor> {
     let reads = by.map(|slot| slot.map_or(Minor::FIRST, |slot| Minor::announced(slot.record.identity.boot)));
     let version = reads.fold(Minor::LEVEL, Minor::min);
-    (version > view.level() && absent_voters(view, membership).next().is_none()).then_some(version)
+    (version > view.cluster_version() && absent_voters(view, membership).next().is_none()).then_some(version)
 }
 
 /// The progress towards the next cluster version.
@@ -90,15 +90,15 @@ impl VersionUpgrade {
         cx: &Context,
         view: &View,
         membership: &Membership,
-        standing: Standing,
+        standing: QuorumStatus,
     ) -> Option<Minor> {
-        if standing != Standing::InQuorum {
+        if standing != QuorumStatus::InQuorum {
             // Without a majority, this node's knowledge of the others' releases may be stale.
             self.supported_since = None;
             return None;
         }
         let (now, after) = (cx.now.boot, cx.config.raise_after);
-        if view.level() >= Minor::LEVEL || after == Duration::MAX || now < self.check_at {
+        if view.cluster_version() >= Minor::LEVEL || after == Duration::MAX || now < self.check_at {
             return None;
         }
         self.check_at = now + after / CHECKS_PER_WAIT;
@@ -117,7 +117,7 @@ impl VersionUpgrade {
         membership: &Membership,
         detection: &Detection,
     ) {
-        let level = view.level();
+        let level = view.cluster_version();
         if level == Minor::FIRST {
             return;
         }

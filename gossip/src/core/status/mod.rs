@@ -3,4 +3,4 @@
 pub(crate) mod cluster_version;
 pub(crate) mod verdicts;
 pub(crate) mod voter_choice;
-pub(crate) mod voter_health;
+pub(crate) mod voter_monitor;

@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
-use crate::error::IdError;
 use crate::hash;
+use crate::input_error::IdError;
 
 /// A node's name: 1 to 64 bytes of UTF-8 without control characters, unique in the cluster and stable across restarts.
 ///
@@ -16,7 +16,7 @@ use crate::hash;
 /// let id = NodeId::new("eu-west-7")?;
 /// assert_eq!(id.as_str(), "eu-west-7");
 /// assert!(NodeId::new("").is_err());
-/// # Ok::<(), gossip::IdError>(())
+/// # Ok::<(), gossip::error::IdError>(())
 /// ```
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeId(Arc<str>);
@@ -205,7 +205,7 @@ impl Identity {
             word.copy_from_slice(&b[at..at + 8]);
             u64::from_le_bytes(word)
         };
-        Life(hash::words(&[
+        InstanceId(hash::words(&[
             self.id.key().0,
             self.incarnation.get(),
             half(&self.storage.0, 0),
@@ -214,25 +214,18 @@ impl Identity {
             half(&self.boot.0, 8),
         ]))
     }
-
-    /// The earlier name of [`instance_id`](Self::instance_id).
-    pub fn life(&self) -> Life {
-        self.instance_id()
-    }
 }
 
 /// The hash of a node's name. It identifies a member in messages, orders the members and places them on the rings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Key(pub u64);
 
-/// An instance id: the hash of a node's name, storage id, incarnation and boot id. Also named [`InstanceId`].
+/// An instance id: the hash of a node's name, storage id, incarnation and boot id.
 ///
 /// A heartbeat names its sender by these 8 bytes instead of about 60. The boot id makes them random, so two ids collide
 /// with probability 2⁻⁶⁴. A node that receives an unknown id asks the sender for its full identity.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Life(pub u64);
-
-pub use Life as InstanceId;
+pub struct InstanceId(pub u64);
 
 /// Encodes random numbers with a fixed width, because varints would be longer.
 macro_rules! fixed_width {
@@ -249,4 +242,4 @@ macro_rules! fixed_width {
         }
     )*};
 }
-fixed_width!(Key, Life);
+fixed_width!(Key, InstanceId);

@@ -5,7 +5,7 @@ use std::fmt;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
-use crate::error::MetadataError;
+use crate::input_error::MetadataError;
 
 /// Key/value pairs, sorted by key, small enough that a record always fits in one datagram.
 ///
@@ -16,7 +16,7 @@ use crate::error::MetadataError;
 /// metadata.set("role", "db")?;
 /// assert_eq!(metadata.value("role"), Some("db"));
 /// assert!(metadata.set("", "x").is_err());
-/// # Ok::<(), gossip::MetadataError>(())
+/// # Ok::<(), gossip::error::MetadataError>(())
 /// ```
 #[derive(Clone, PartialEq, Eq, Default)]
 pub struct Metadata {
@@ -79,7 +79,7 @@ impl Metadata {
     /// before.set("role", "web")?;
     /// after.set("role", "db")?;
     /// assert_eq!(before.changes_to(&after)[0].to_string(), r#"role="db" (was "web")"#);
-    /// # Ok::<(), gossip::MetadataError>(())
+    /// # Ok::<(), gossip::error::MetadataError>(())
     /// ```
     pub fn changes_to(&self, after: &Self) -> Vec<MetadataChange> {
         let keys: BTreeSet<&str> = self.iter().chain(after.iter()).map(|(key, _)| key).collect();

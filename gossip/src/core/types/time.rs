@@ -67,8 +67,7 @@ impl From<Now> for Moment {
 
 /// A clock offset: guaranteed bounds, in microseconds, on how far one clock is ahead of another (behind, if negative).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[doc(alias = "ClockOffset")]
-pub struct Ahead {
+pub struct ClockOffset {
     /// The lower bound.
     pub at_least: i64,
     /// The upper bound.

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Deserializer, Serialize, de};
 
 use super::epoch::Epoch;
-use super::lease_length::VouchFor;
+use super::lease_length::LeaseLength;
 use super::table::Table;
 use super::voters::Voters;
 use crate::codec::{Minor, pack};
@@ -101,14 +101,14 @@ pub enum Delta {
     /// Sets the lease length for new vouchers. If the value carries a higher cluster version than the view's, it raises the
     /// cluster version instead, and the length is unchanged.
     #[doc(alias = "SetLeaseLength")]
-    SetVouch(VouchFor),
+    SetVouch(LeaseLength),
 }
 
 impl Delta {
-    /// The cluster version that a node must support to store this delta ([`View::level`](super::View::level)).
-    pub(crate) fn level(&self) -> Minor {
+    /// The cluster version that a node must support to store this delta ([`View::cluster_version`](super::View::cluster_version)).
+    pub(crate) fn cluster_version(&self) -> Minor {
         match self {
-            Self::SetVouch(length) => length.level(),
+            Self::SetVouch(length) => length.cluster_version(),
             _ => Minor::FIRST,
         }
     }

@@ -4,7 +4,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::error::IdError;
+use crate::input_error::IdError;
 
 /// The number of a view. The first view has epoch 0, and each delta adds one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize)]
@@ -68,17 +68,16 @@ impl fmt::Display for Epoch {
 
 /// The cluster id: the hash of the initial voters. It distinguishes clusters that have the same name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[doc(alias = "ClusterId")]
-pub struct GenesisId(pub u64);
+pub struct ClusterId(pub u64);
 
-impl fmt::Display for GenesisId {
+impl fmt::Display for ClusterId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{:016x}", self.0)
     }
 }
 
 /// Parses the 16 hexadecimal digits that `Display` writes.
-impl std::str::FromStr for GenesisId {
+impl std::str::FromStr for ClusterId {
     type Err = IdError;
 
     fn from_str(text: &str) -> Result<Self, IdError> {
@@ -88,13 +87,13 @@ impl std::str::FromStr for GenesisId {
     }
 }
 
-impl Serialize for GenesisId {
+impl Serialize for ClusterId {
     fn serialize<S: serde::Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         self.0.to_le_bytes().serialize(to)
     }
 }
 
-impl<'de> Deserialize<'de> for GenesisId {
+impl<'de> Deserialize<'de> for ClusterId {
     fn deserialize<D: serde::Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         <[u8; 8]>::deserialize(from).map(|b| Self(u64::from_le_bytes(b)))
     }

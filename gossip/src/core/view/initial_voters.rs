@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::epoch::GenesisId;
-use super::lease_length::VouchFor;
+use super::epoch::ClusterId;
+use super::lease_length::LeaseLength;
 use super::state::View;
 use super::voters::Voters;
 use crate::core::types::identity::{NodeId, StorageId};
@@ -13,18 +13,18 @@ use crate::hash;
 ///
 /// Names alone are not enough: after one node's storage was wiped, a majority of the names could bootstrap a second cluster.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[doc(alias = "InitialVoters", alias = "bootstrap")]
-pub struct Founders {
+#[doc(alias = "bootstrap")]
+pub struct InitialVoters {
     /// The voters.
     pub voters: Voters,
     /// The lease length.
-    pub vouch_for: VouchFor,
+    pub vouch_for: LeaseLength,
 }
 
-impl Founders {
+impl InitialVoters {
     /// The cluster id, which is the hash of this list.
-    pub fn id(&self) -> GenesisId {
-        GenesisId(hash::bytes(&crate::codec::pack(self)))
+    pub fn id(&self) -> ClusterId {
+        ClusterId(hash::bytes(&crate::codec::pack(self)))
     }
 
     /// The first view of the cluster.

@@ -10,19 +10,18 @@ use crate::codec::Minor;
 
 /// The lease length, L_v, for which a voucher lasts: 50 ms to 10 min, in milliseconds.
 ///
-/// It also carries the cluster version ([`View::level`](super::View::level)). Views and deltas cannot gain a field for that,
+/// It also carries the cluster version ([`View::cluster_version`](super::View::cluster_version)). Views and deltas cannot gain a field for that,
 /// because programs construct and match them exhaustively. Comparisons ignore the version.
 ///
 /// Both are encoded in one number: the length in the lower 24 bits, and the version in the upper 8. At version 0 the number is
 /// just the length, and a node that predates cluster versions rejects any other version as out of range.
 #[derive(Debug, Clone, Copy)]
-#[doc(alias = "LeaseLength")]
-pub struct VouchFor {
+pub struct LeaseLength {
     ms: u32,
     level: Minor,
 }
 
-impl VouchFor {
+impl LeaseLength {
     /// The shortest length.
     pub const MIN: Duration = Duration::from_millis(50);
     /// The longest length.
@@ -42,7 +41,7 @@ impl VouchFor {
     }
 
     /// The cluster version.
-    pub(crate) fn level(self) -> Minor {
+    pub(crate) fn cluster_version(self) -> Minor {
         self.level
     }
 
@@ -53,33 +52,33 @@ impl VouchFor {
     }
 }
 
-impl PartialEq for VouchFor {
+impl PartialEq for LeaseLength {
     fn eq(&self, other: &Self) -> bool {
         self.ms == other.ms
     }
 }
 
-impl Eq for VouchFor {}
+impl Eq for LeaseLength {}
 
-impl PartialOrd for VouchFor {
+impl PartialOrd for LeaseLength {
     fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
         Some(self.cmp(other))
     }
 }
 
-impl Ord for VouchFor {
+impl Ord for LeaseLength {
     fn cmp(&self, other: &Self) -> Ordering {
         self.ms.cmp(&other.ms)
     }
 }
 
-impl Hash for VouchFor {
+impl Hash for LeaseLength {
     fn hash<H: Hasher>(&self, into: &mut H) {
         self.ms.hash(into);
     }
 }
 
-impl TryFrom<u32> for VouchFor {
+impl TryFrom<u32> for LeaseLength {
     type Error = &'static str;
 
     fn try_from(ms: u32) -> Result<Self, Self::Error> {
@@ -93,19 +92,19 @@ impl TryFrom<u32> for VouchFor {
 }
 
 /// The length in milliseconds.
-impl From<VouchFor> for u32 {
-    fn from(length: VouchFor) -> u32 {
+impl From<LeaseLength> for u32 {
+    fn from(length: LeaseLength) -> u32 {
         length.ms
     }
 }
 
-impl Serialize for VouchFor {
+impl Serialize for LeaseLength {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         (self.ms | u32::from(self.level.get()) << Self::LENGTH_BITS).serialize(to)
     }
 }
 
-impl<'de> Deserialize<'de> for VouchFor {
+impl<'de> Deserialize<'de> for LeaseLength {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         let encoded = u32::deserialize(from)?;
         let length = Self::try_from(encoded & ((1 << Self::LENGTH_BITS) - 1)).map_err(de::Error::custom)?;
@@ -121,16 +120,16 @@ mod tests {
 
     #[test]
     fn version_0_encodes_as_a_plain_length_and_higher_versions_are_distinguishable() {
-        let second = VouchFor::clamped(Duration::from_secs(1));
+        let second = LeaseLength::clamped(Duration::from_secs(1));
         assert_eq!(pack(&second), pack(&1000_u32));
         let raised = second.at(Minor::LEVEL);
         assert_eq!(pack(&raised), pack(&(1000 | 2_u32 << 24)));
-        assert!(VouchFor::try_from(1000 | 1 << 24).is_err(), "a node without cluster versions rejects it");
+        assert!(LeaseLength::try_from(1000 | 1 << 24).is_err(), "a node without cluster versions rejects it");
 
-        let read: VouchFor = unpack(&pack(&raised)).expect("it is read");
-        assert_eq!((read, read.level(), u32::from(read)), (second, Minor::LEVEL, 1000));
+        let read: LeaseLength = unpack(&pack(&raised)).expect("it is read");
+        assert_eq!((read, read.cluster_version(), u32::from(read)), (second, Minor::LEVEL, 1000));
         for wrong in [0_u32, 49, 600_001, 1 << 24, 1000 | 16 << 24] {
-            assert!(unpack::<VouchFor>(&pack(&wrong)).is_err(), "{wrong:#x}");
+            assert!(unpack::<LeaseLength>(&pack(&wrong)).is_err(), "{wrong:#x}");
         }
     }
 }

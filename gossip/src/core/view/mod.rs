@@ -1,6 +1,6 @@
 //! Views and deltas: the state that the voters replicate, as plain data.
 //!
-//! A cluster starts from its initial voters ([`Founders`]). [`View::after`] applies a decided [`Delta`] and gives the same next
+//! A cluster starts from its initial voters ([`InitialVoters`]). [`View::after`] applies a decided [`Delta`] and gives the same next
 //! [`View`] on every node, or the reason why the delta is invalid. This module does not deal with time, messages, opinions, or
 //! the evidence that a proposer needs.
 
@@ -13,9 +13,11 @@ mod table;
 mod voters;
 
 pub use delta::{Delta, LeaseName, Subject, Subjects};
-pub use epoch::{Epoch, GenesisId};
-pub use initial_voters::Founders;
-pub use lease_length::VouchFor;
-pub use state::{Cause, GONE_MAX, Gone, Grant, Inapplicable, LEASES_MAX, SUSPENDED_MAX, Suspension, View};
+pub use epoch::{ClusterId, Epoch};
+pub use initial_voters::InitialVoters;
+pub use lease_length::LeaseLength;
+pub use state::{
+    Cause, GONE_MAX, Grant, Inapplicable, LEASES_MAX, SUSPENDED_MAX, Suspension, Tombstone, View,
+};
 pub use table::Table;
-pub use voters::{Electorate, Names, VOTERS_MAX, Voters, majority};
+pub use voters::{Names, VOTERS_MAX, VoterConfig, Voters, majority};

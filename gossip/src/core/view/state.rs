@@ -5,10 +5,10 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::delta::{Delta, LeaseName, Subject, Subjects};
-use super::epoch::{Epoch, GenesisId};
-use super::lease_length::VouchFor;
+use super::epoch::{ClusterId, Epoch};
+use super::lease_length::LeaseLength;
 use super::table::Table;
-use super::voters::{Electorate, Voters};
+use super::voters::{VoterConfig, Voters};
 use crate::codec::Minor;
 use crate::core::types::identity::{Identity, Incarnation, NodeId};
 use crate::hash;
@@ -31,8 +31,7 @@ pub enum Cause {
 
 /// A tombstone: all incarnations of a node up to and including this one have ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[doc(alias = "Tombstone")]
-pub struct Gone {
+pub struct Tombstone {
     /// The highest incarnation that has ended.
     pub incarnation: Incarnation,
     /// How that incarnation ended.
@@ -68,14 +67,14 @@ pub struct View {
     pub epoch: Epoch,
     /// The cluster id.
     #[doc(alias = "cluster_id")]
-    pub genesis: GenesisId,
+    pub genesis: ClusterId,
     /// The voter configuration, which decides the next view.
-    pub electorate: Electorate,
-    /// The lease length for new vouchers. It also carries the cluster version ([`level`](Self::level)).
-    pub vouch_for: VouchFor,
+    pub electorate: VoterConfig,
+    /// The lease length for new vouchers. It also carries the cluster version ([`cluster_version`](Self::cluster_version)).
+    pub vouch_for: LeaseLength,
     /// The tombstones of nodes that were evicted or have left.
     #[doc(alias = "tombstones")]
-    pub gone: Table<NodeId, Gone, GONE_MAX>,
+    pub gone: Table<NodeId, Tombstone, GONE_MAX>,
     /// The low-water mark: at least the highest incarnation dropped from `gone`. An unknown node must join above it.
     pub floor: Option<Incarnation>,
     /// The suspended nodes, for which voters do not vouch.
@@ -106,11 +105,11 @@ pub enum Inapplicable {
 
 impl View {
     /// Creates the first view of a cluster.
-    pub fn genesis(id: GenesisId, voters: Voters, vouch_for: VouchFor) -> Self {
+    pub fn genesis(id: ClusterId, voters: Voters, vouch_for: LeaseLength) -> Self {
         Self {
             epoch: Epoch::GENESIS,
             genesis: id,
-            electorate: Electorate { since: Epoch::GENESIS, voters, next: None },
+            electorate: VoterConfig { since: Epoch::GENESIS, voters, next: None },
             vouch_for,
             gone: Table::default(),
             floor: None,
@@ -128,9 +127,8 @@ impl View {
     /// only a lower one cannot follow this view. It never decreases.
     ///
     /// At version 0, views are encoded as in release 0.1.0. Anything that a later release adds to them needs a higher version.
-    #[doc(alias = "cluster_version")]
-    pub fn level(&self) -> Minor {
-        self.vouch_for.level()
+    pub fn cluster_version(&self) -> Minor {
+        self.vouch_for.cluster_version()
     }
 
     /// Whether a tombstone covers this incarnation of a node. A tombstone also covers all earlier incarnations.
@@ -172,7 +170,7 @@ impl View {
         let mut next = Self { epoch: self.epoch.next(), ..self.clone() };
         match delta {
             Delta::Suspend(subjects) | Delta::Evict(subjects)
-                if subjects.len() > Subjects::max_at(self.level()) =>
+                if subjects.len() > Subjects::max_at(self.cluster_version()) =>
             {
                 return Err(Inapplicable::Full);
             }
@@ -254,7 +252,7 @@ impl View {
         if self.gone.is_full() && !self.gone.contains(id) {
             self.drop_old_tombstone();
         }
-        let gone = Gone { incarnation, cause, epoch: self.epoch };
+        let gone = Tombstone { incarnation, cause, epoch: self.epoch };
         let fits = self.gone.insert(id.clone(), gone);
         debug_assert!(fits, "a tombstone was dropped to make room");
     }
@@ -320,9 +318,9 @@ impl View {
     }
 
     /// Sets the lease length or raises the cluster version. It never does both, so an upgrade cannot undo a change of the length.
-    fn set_length_or_version(&mut self, wanted: VouchFor) -> Result<(), Inapplicable> {
-        let level = self.level();
-        self.vouch_for = match wanted.level() {
+    fn set_length_or_version(&mut self, wanted: LeaseLength) -> Result<(), Inapplicable> {
+        let level = self.cluster_version();
+        self.vouch_for = match wanted.cluster_version() {
             higher if higher > level && self.electorate.next.is_some() => return Err(Inapplicable::Sealed),
             higher if higher > level => self.vouch_for.at(higher),
             Minor::FIRST if wanted != self.vouch_for => wanted.at(level),

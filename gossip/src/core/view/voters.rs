@@ -16,8 +16,7 @@ pub type Names = Table<NodeId, (), VOTERS_MAX>;
 
 /// The voter configuration: the current voters and, during a reconfiguration, the next ones.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[doc(alias = "VoterConfig")]
-pub struct Electorate {
+pub struct VoterConfig {
     /// The epoch at which a joint configuration was last entered, aborted or completed. Vouchers are bound to it.
     pub since: Epoch,
     /// The voters, who decide the next view.
@@ -26,7 +25,7 @@ pub struct Electorate {
     pub next: Option<Voters>,
 }
 
-impl Electorate {
+impl VoterConfig {
     /// Whether the node with this storage id is a current voter.
     pub fn votes(&self, storage: &StorageId) -> bool {
         self.voters.contains(storage)

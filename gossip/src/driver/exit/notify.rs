@@ -9,12 +9,13 @@ use std::thread;
 use std::time::Duration;
 
 use super::format::{Contents, EXTENSION, Place};
+use crate::codec::limits::DATAGRAM_MAX;
+use crate::core::crypto::Sealer;
 use crate::driver::error::KeyFileError;
 use crate::driver::key_file::KeyFile;
-use crate::error::shown_as_messages;
-use crate::seal::Sealer;
+use crate::input_error::shown_as_messages;
 use crate::wire::{Encoder, ExitNotice, Head, Item, Minor, More, Tag};
-use crate::{Config, DATAGRAM_MAX, Identity};
+use crate::{Config, Identity};
 
 /// An exit file is much shorter.
 const LEN_MAX: u64 = 64 << 10;

@@ -9,8 +9,9 @@ use std::time::{Duration, SystemTime};
 use super::format::{Contents, Place, file_name};
 use super::notify::{NotifyError, Outcome, files, notify};
 use super::writer::{ENDED_MAX, ExitFiles, ExitSetup};
+use crate::core::types::identity::{BootId, StorageId};
 use crate::wire::ExitNotice;
-use crate::{BootId, Identity, Incarnation, NodeId, StorageId};
+use crate::{Identity, Incarnation, NodeId};
 
 fn identity(boot: u8) -> Identity {
     let id = NodeId::new("n1").expect("a name");

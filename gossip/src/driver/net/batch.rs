@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use crate::DATAGRAM_MAX;
+use crate::codec::limits::DATAGRAM_MAX;
 
 /// One byte more than a datagram may have, so that a longer one is recognised.
 pub(crate) type Buffer = [u8; DATAGRAM_MAX + 1];

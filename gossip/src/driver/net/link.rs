@@ -13,7 +13,7 @@ use super::heartbeat_filter::Queue;
 use super::sent_log::SentLog;
 use super::throttle::{Sender, Throttle};
 use super::udp::Udp;
-use crate::Counters;
+use crate::core::events::counters::Counters;
 
 /// The minimum time between warnings about unsent datagrams.
 const LOG_INTERVAL: Duration = Duration::from_secs(60);

@@ -215,7 +215,8 @@ mod tests {
             // What does not fit is lost without an error.
             assert_eq!(sender.send_to(datagram, to).expect("sent"), datagram.len());
         }
-        let received = std::iter::from_fn(|| socket.recv(&mut [0; crate::DATAGRAM_MAX]).ok()).count();
+        let received =
+            std::iter::from_fn(|| socket.recv(&mut [0; crate::codec::limits::DATAGRAM_MAX]).ok()).count();
         (received, capacity)
     }
 
@@ -223,7 +224,7 @@ mod tests {
     #[test]
     fn a_buffer_holds_as_many_datagrams_as_its_size_says() {
         for buffer in [BUFFER_MIN, 50_000, 1 << 20] {
-            for datagram in [&[0; 1][..], &[0; 40], &[0; crate::DATAGRAM_MAX]] {
+            for datagram in [&[0; 1][..], &[0; 40], &[0; crate::codec::limits::DATAGRAM_MAX]] {
                 let (received, capacity) = fill(buffer, datagram);
                 let expected = capacity.min..=capacity.max;
                 assert!(

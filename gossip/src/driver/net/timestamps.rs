@@ -150,7 +150,7 @@ mod tests {
     use socket2::{Domain, Socket, Type};
 
     use super::*;
-    use crate::DATAGRAM_MAX;
+    use crate::codec::limits::DATAGRAM_MAX;
 
     fn wall() -> Duration {
         SystemTime::now().duration_since(UNIX_EPOCH).expect("after 1970")

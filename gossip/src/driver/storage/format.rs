@@ -11,7 +11,7 @@
 //!
 //! | format | written |
 //! | --- | --- |
-//! | 2 | at cluster version 0 ([`View::level`](crate::View::level)), by every release, so a downgrade is possible |
+//! | 2 | at cluster version 0 ([`View::cluster_version`](crate::voters::View::cluster_version)), by every release, so a downgrade is possible |
 //! | 3 | once the file holds a higher version. Releases that do not support it report the format and stop |
 //!
 //! **Every release reads all earlier formats.** To store new data, add a format with its own types for the next cluster version.
@@ -22,12 +22,13 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::State;
+use crate::NodeId;
 use crate::core::quorum::Durable;
 use crate::core::register::{Ballot, Ballots};
-use crate::core::view::{Delta, Founders, View, VouchFor};
+use crate::core::types::identity::StorageId;
+use crate::core::view::{Delta, InitialVoters, LeaseLength, View};
 use crate::driver::error::StorageError;
 use crate::wire::{self, Minor};
-use crate::{NodeId, StorageId};
 
 const MAGIC: &[u8; 8] = b"gossip\r\n";
 pub(super) const HEAD_LEN: usize = 8 + 2 + 4;
@@ -41,11 +42,11 @@ const RAISED: u16 = 3;
 /// types in it: they are also sent and hashed, and all releases must agree on their encoding.
 #[derive(Serialize, Deserialize)]
 struct StoredState {
-    founders: Option<Founders>,
+    founders: Option<InitialVoters>,
     view: Option<Arc<View>>,
     promised: Option<Ballot>,
     accepted: Option<(Ballot, Delta)>,
-    vouch_for_max: Option<VouchFor>,
+    vouch_for_max: Option<LeaseLength>,
 }
 
 impl From<&Durable> for StoredState {
@@ -66,8 +67,8 @@ impl From<StoredState> for Durable {
 impl StoredState {
     /// The oldest format that can hold this state.
     fn format(&self) -> u16 {
-        let view = self.view.as_ref().map_or(Minor::FIRST, |view| view.level());
-        let accepted = self.accepted.as_ref().map_or(Minor::FIRST, |(_, delta)| delta.level());
+        let view = self.view.as_ref().map_or(Minor::FIRST, |view| view.cluster_version());
+        let accepted = self.accepted.as_ref().map_or(Minor::FIRST, |(_, delta)| delta.cluster_version());
         if view.max(accepted) == Minor::FIRST { FIRST } else { RAISED }
     }
 }
@@ -131,7 +132,7 @@ fn parse_body(body: &[u8]) -> Option<State> {
         durable: body.durable()?,
     };
     // A later release may use the same encoding with different rules.
-    let level = state.durable.view.as_ref().map_or(Minor::FIRST, |view| view.level());
+    let level = state.durable.view.as_ref().map_or(Minor::FIRST, |view| view.cluster_version());
     (body.0.is_empty() && level <= Minor::LEVEL).then_some(state)
 }
 

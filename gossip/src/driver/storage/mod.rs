@@ -12,8 +12,10 @@ use std::path::{Path, PathBuf};
 
 use self::format::{parse, serialize};
 use crate::core::quorum::Durable;
+use crate::core::types::identity::StorageId;
+use crate::core::view::ClusterId;
 use crate::driver::error::StorageError;
-use crate::{GenesisId, Incarnation, NodeId, StorageId};
+use crate::{Incarnation, NodeId};
 
 /// The largest file that is read, in bytes. Real states are far smaller.
 const FILE_LEN_MAX: u64 = 256 * 1024;
@@ -107,7 +109,7 @@ impl Storage {
     /// bootstrap the same cluster id again and reuse its tokens. The view stays for the node to read, until the next write.
     pub(crate) fn abandon_history(
         &mut self,
-        cluster_id: GenesisId,
+        cluster_id: ClusterId,
         fresh: StorageId,
     ) -> Result<(), StorageError> {
         let Durable { view, vouch_for_max, .. } = self.state.durable.clone();

@@ -3,7 +3,7 @@
 use super::format::{CHECKSUM_LEN, HEAD_LEN};
 use super::*;
 use crate::Identity;
-use crate::core::quorum::{Delta, Founders, GenesisId, View, Voters, VouchFor};
+use crate::core::quorum::{ClusterId, Delta, InitialVoters, LeaseLength, View, Voters};
 use crate::core::register::{Ballot, Ballots, Round};
 use crate::wire::{self, Minor};
 
@@ -26,19 +26,19 @@ fn promised() -> Durable {
         }
         voters
     };
-    let vouch_for = VouchFor::clamped(std::time::Duration::from_secs(1));
-    let genesis = View::genesis(GenesisId(0x5eed), voters(), vouch_for);
+    let vouch_for = LeaseLength::clamped(std::time::Duration::from_secs(1));
+    let genesis = View::genesis(ClusterId(0x5eed), voters(), vouch_for);
     let owner = Identity {
         id: id("n1"),
         storage: StorageId([1; 16]),
         incarnation: Incarnation::FIRST,
-        boot: crate::BootId([8; 16]),
+        boot: crate::core::types::identity::BootId([8; 16]),
     };
     let view = genesis.after(&Delta::Acquire { lease: id("db"), owner, request: 1 }).expect("free");
     let ballot =
         Ballot { round: Round::default(), proposer: StorageId([2; 16]), incarnation: Incarnation::FIRST };
     Durable {
-        founders: Some(Founders { voters: voters(), vouch_for }),
+        founders: Some(InitialVoters { voters: voters(), vouch_for }),
         view: Some(view),
         ballots: Ballots { promised: Some(ballot), accepted: Some((ballot, Delta::Unseal)) },
         vouch_for_max: Some(vouch_for),
@@ -130,7 +130,7 @@ fn the_format_says_that_there_is_a_higher_level() {
     assert_eq!(store(&raised), 3);
     drop(storage);
     let read = open(dir.path()).expect("opens").durable().view.clone().expect("a view");
-    assert_eq!((read.level(), read.hash()), (Minor::LEVEL, raised.view.expect("a view").hash()));
+    assert_eq!((read.cluster_version(), read.hash()), (Minor::LEVEL, raised.view.expect("a view").hash()));
 }
 
 #[test]
@@ -338,7 +338,7 @@ fn abandoning_a_cluster_changes_the_storage_id() {
     storage.store(promised()).expect("writes");
     let cluster_id = promised().view.expect("a view").genesis;
     let other = StorageId([9; 16]);
-    storage.abandon_history(GenesisId(cluster_id.0 ^ 1), other).expect("nothing to do");
+    storage.abandon_history(ClusterId(cluster_id.0 ^ 1), other).expect("nothing to do");
     assert_eq!((storage.id(), storage.durable()), (FRESH, &promised()));
     storage.abandon_history(cluster_id, other).expect("writes");
     let kept =

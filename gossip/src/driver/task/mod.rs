@@ -29,7 +29,10 @@ use super::no_voters::NoVotersWarning;
 use super::seeds::Seeds;
 use super::store_thread::StoreThread;
 use super::wrong_clock::WrongClock;
-use crate::core::{Comebacks, Node as Core};
+use crate::codec::limits::DATAGRAM_MAX;
+use crate::core::crypto::Counts;
+use crate::core::view::ClusterId;
+use crate::core::{Node as Core, RejoinBackoff};
 use crate::driver::blocked_runtime::BlockDetector;
 use crate::driver::encryption::Encryption;
 use crate::driver::net::batch::Batch;
@@ -38,9 +41,8 @@ use crate::driver::shared_status::SharedStatus;
 use crate::driver::storage_writer::StorageWriter;
 use crate::driver::timer::Alarm;
 use crate::driver::wakeups::Wakeups;
-use crate::seal::Counts;
 use crate::store::StoreReply;
-use crate::{Config, DATAGRAM_MAX, Event, GenesisId, Incarnation};
+use crate::{Config, Event, Incarnation};
 
 /// How often seed names are resolved even if nothing seems wrong, because a host may have been replaced.
 const LOOKUP_INTERVAL: Duration = Duration::from_secs(60);
@@ -73,7 +75,7 @@ pub(crate) struct Status {
     /// Whether the core has been ready.
     pub(crate) ready: bool,
     /// The cluster id, once known.
-    pub(crate) genesis: Option<GenesisId>,
+    pub(crate) genesis: Option<ClusterId>,
     /// The current incarnation; `None` before the first.
     pub(crate) incarnation: Option<Incarnation>,
     /// Why the task ended. By the time this is set, the socket is closed and the storage is unlocked.
@@ -97,7 +99,7 @@ struct Task {
     store: Option<StoreThread>,
     on_eviction: OnEviction,
     wrong_clock: WrongClock,
-    backoff: Comebacks,
+    backoff: RejoinBackoff,
     /// When the next incarnation starts, if this one has ended.
     rejoin_at: Option<Duration>,
     leases: Leases,
@@ -139,9 +141,9 @@ impl Task {
         if let Some(seed_changes) = seed_changes {
             seed_changes.abort();
         }
-        if core.is_rewound() {
+        if core.is_rolled_back() {
             // Whatever stopped the node, its next start must not reuse the id of the rolled-back storage (I3).
-            let highest = core.over().map_or(core.identity().incarnation, |over| over.highest);
+            let highest = core.must_rejoin().map_or(core.identity().incarnation, |over| over.highest);
             if let Err(failed) = writer.next_incarnation(highest, true).await {
                 tracing::error!(?failed, "gossip.storage_still_rewound");
             }
@@ -163,7 +165,7 @@ impl Task {
                 return StopReason::Shutdown;
             }
             self.backoff.note(self.clocks.boot(), self.core.is_well());
-            if let Some(over) = self.core.over()
+            if let Some(over) = self.core.must_rejoin()
                 && self.may_rejoin(over.why)
                 && let Err(reason) = self.start_incarnation(over.highest).await
             {
@@ -198,7 +200,7 @@ impl Task {
         if self.core.poll_timeout().is_some_and(|at| at <= now.boot) {
             self.core.handle_timeout(now);
         }
-        if self.seeds.can_change() && (now.boot >= self.lookup_due || self.core.takes_seeds()) {
+        if self.seeds.can_change() && (now.boot >= self.lookup_due || self.core.poll_seed_refresh()) {
             self.look_up();
         }
     }

@@ -1,11 +1,13 @@
 //! Acts on the core's output: writes, datagrams, events and status.
 
 use super::{OnEviction, Task};
-use crate::core::{End, Over, Why};
+use crate::Event;
+use crate::core::events::event::Refusal;
+use crate::core::types::quorum_status::LeaseState;
+use crate::core::{End, Rejoin, RejoinReason};
 use crate::driver::encryption::Encryption;
 use crate::driver::error::StopReason;
 use crate::output::log_problem;
-use crate::{Event, LeaseState, Refusal};
 
 impl Task {
     /// Sends the core's datagrams, and publishes its events and status. Returns the reason to stop, if any.
@@ -69,8 +71,8 @@ impl Task {
             Some(End::WrongStore { cluster_id }) => return Some(StopReason::WrongStore { cluster_id }),
             None => {}
         }
-        match (self.on_eviction, self.core.over()?) {
-            (OnEviction::Stop, Over { why: Why::Evicted { epoch }, .. }) => {
+        match (self.on_eviction, self.core.must_rejoin()?) {
+            (OnEviction::Stop, Rejoin { why: RejoinReason::Evicted { epoch }, .. }) => {
                 Some(StopReason::Evicted { epoch })
             }
             _ => None,
@@ -92,7 +94,7 @@ impl Task {
             }
             Event::Lagged { .. } => self.leases.repeat_requests(&mut self.core),
             Event::SeedsSilent { .. } if self.seeds.can_change() => self.look_up(),
-            Event::Refused { by, reason: Refusal::Rewound { highest } } if self.core.is_rewound() => {
+            Event::Refused { by, reason: Refusal::Rewound { highest } } if self.core.is_rolled_back() => {
                 tracing::error!(%by, %highest, "gossip.storage_rewound");
             }
             ref other => log_problem(other),

@@ -4,7 +4,7 @@ use std::io;
 use std::time::Duration;
 
 use super::Task;
-use crate::Now;
+use crate::core::types::time::Now;
 use crate::driver::net::batch::Batch;
 use crate::driver::net::error_queue::is_icmp_error;
 use crate::driver::net::heartbeat_filter::Queue;

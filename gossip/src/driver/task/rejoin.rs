@@ -4,14 +4,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::Task;
-use crate::core::{Node as Core, Setup, Why};
+use crate::core::types::identity::StorageId;
+use crate::core::{Node as Core, RejoinReason, Setup};
 use crate::driver::error::StopReason;
 use crate::driver::storage_writer::Failed;
-use crate::{Identity, Incarnation, StorageId};
+use crate::{Identity, Incarnation};
 
 impl Task {
     /// Whether the rejoin backoff has elapsed.
-    pub(super) fn may_rejoin(&mut self, why: Why) -> bool {
+    pub(super) fn may_rejoin(&mut self, why: RejoinReason) -> bool {
         let now = self.clocks.boot();
         let at = *self.rejoin_at.get_or_insert_with(|| {
             let wait = self.backoff.wait(why);
@@ -27,7 +28,7 @@ impl Task {
     /// Starts a new incarnation above `seen`. The previous one was evicted or had too low a number, for example because the
     /// storage was rolled back, or because there is none and the wall clock went back.
     pub(super) async fn start_incarnation(&mut self, seen: Incarnation) -> Result<(), StopReason> {
-        let rolled_back = self.core.is_rewound();
+        let rolled_back = self.core.is_rolled_back();
         let next = tokio::select! {
             next = self.writer.next_incarnation(seen, rolled_back) => next.map_err(|failed| match failed {
                 Failed::Lost => StopReason::Lost,
@@ -62,19 +63,19 @@ impl Task {
         };
         // The previous incarnation holds no leases any more, so its handles must be invalid before the next one starts.
         self.leases.invalidate_all();
-        let (counters, follows) = (self.core.counters(), self.core.follows_place());
+        let (counters, follows) = (self.core.counters(), self.core.is_address_learnt());
         let core = match self.store {
             Some(_) => Core::with_store(self.clocks.now(), setup, Some(&self.core)),
             None => Core::new(self.clocks.now(), setup),
         };
         let mut previous = std::mem::replace(&mut self.core, core);
         self.core.inherit_state(&mut previous);
-        self.core.count_on(counters);
+        self.core.inherit_counters(counters);
         if let Some(encryption) = &mut self.encryption {
             encryption.begin(self.core.identity());
         }
         if follows {
-            self.core.follow_place();
+            self.core.set_address_learnt();
         }
         self.leases.handle_rejoin(&mut self.core);
         self.feeds.handle_rejoin(&self.core, self.clocks.boot());

@@ -8,7 +8,9 @@ use tokio::task::JoinHandle;
 use tracing::Instrument;
 
 use super::{Handles, LOOKUP_INTERVAL, OnEviction, Status, Task};
-use crate::core::{Comebacks, Node as Core, Setup};
+use crate::codec::limits::DATAGRAM_MAX;
+use crate::core::crypto::Keys;
+use crate::core::{Node as Core, RejoinBackoff, Setup};
 use crate::driver::blocked_runtime::BlockDetector;
 use crate::driver::encryption::Encryption;
 use crate::driver::error::StartError;
@@ -29,8 +31,7 @@ use crate::driver::store_thread::StoreThread;
 use crate::driver::timer::Alarm;
 use crate::driver::wakeups::Wakeups;
 use crate::driver::wrong_clock::{OnWrongClock, WrongClock};
-use crate::seal::Keys;
-use crate::{Config, DATAGRAM_MAX, Event, Identity, Metadata};
+use crate::{Config, Event, Identity, Metadata};
 
 /// The most datagrams received per iteration, whatever the buffer size. This bounds how long a flood delays timers.
 const RECEIVE_MAX: usize = 1 << 16;
@@ -143,7 +144,7 @@ pub(crate) fn start(
         store: launch.store,
         on_eviction: launch.on_eviction,
         wrong_clock: WrongClock::new(launch.on_wrong_clock),
-        backoff: Comebacks::default(),
+        backoff: RejoinBackoff::default(),
         rejoin_at: None,
         feeds: Feeds::default(),
         shared_status,

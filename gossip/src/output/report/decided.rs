@@ -3,7 +3,8 @@
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 use crate::core::quorum::{Cause, Voters};
-use crate::{Epoch, GenesisId, Incarnation, LeaseName, NodeId};
+use crate::core::view::{ClusterId, Epoch, LeaseName};
+use crate::{Incarnation, NodeId};
 
 /// Everything that a view contains.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -13,7 +14,7 @@ pub struct View {
     pub epoch: Epoch,
     /// The cluster id, written as 16 hexadecimal digits.
     #[serde(with = "digits")]
-    pub genesis: GenesisId,
+    pub genesis: ClusterId,
     /// The names of the voters, sorted.
     pub voters: Vec<NodeId>,
     /// The names of the next voters, sorted, during a reconfiguration.
@@ -24,11 +25,11 @@ pub struct View {
     #[serde(default, skip_serializing_if = "is_zero")]
     pub level: u8,
     /// The nodes that get no new vouchers.
-    pub suspended: Vec<Life>,
+    pub suspended: Vec<Instance>,
     /// The nodes that are dead.
-    pub dead: Vec<Life>,
+    pub dead: Vec<Instance>,
     /// The nodes that left gracefully.
-    pub left: Vec<Life>,
+    pub left: Vec<Instance>,
     /// The leases, sorted by name.
     pub leases: Vec<Grant>,
 }
@@ -36,7 +37,7 @@ pub struct View {
 /// A node with its highest affected incarnation. Earlier ones are affected too.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
-pub struct Life {
+pub struct Instance {
     /// The node.
     pub node: NodeId,
     /// Its incarnation.
@@ -59,9 +60,10 @@ pub struct Grant {
     pub token: Epoch,
 }
 
-impl From<&crate::View> for View {
-    fn from(view: &crate::View) -> Self {
-        let instance = |node: &NodeId, incarnation, epoch| Life { node: node.clone(), incarnation, epoch };
+impl From<&crate::core::view::View> for View {
+    fn from(view: &crate::core::view::View) -> Self {
+        let instance =
+            |node: &NodeId, incarnation, epoch| Instance { node: node.clone(), incarnation, epoch };
         let gone = |cause: Cause| {
             let of_cause = view.gone.iter().filter(|(_, gone)| gone.cause == cause);
             of_cause.map(|(node, gone)| instance(node, gone.incarnation, gone.epoch)).collect()
@@ -78,7 +80,7 @@ impl From<&crate::View> for View {
             voters: names(&view.electorate.voters),
             next: view.electorate.next.as_ref().map(names),
             lease: view.vouch_for.get().as_secs_f64(),
-            level: view.level().get(),
+            level: view.cluster_version().get(),
             suspended: view
                 .suspended
                 .iter()
@@ -107,13 +109,13 @@ fn names(voters: &Voters) -> Vec<NodeId> {
 mod digits {
     use super::*;
 
-    pub(super) fn serialize<S: Serializer>(genesis: &GenesisId, to: S) -> Result<S::Ok, S::Error> {
+    pub(super) fn serialize<S: Serializer>(genesis: &ClusterId, to: S) -> Result<S::Ok, S::Error> {
         to.collect_str(genesis)
     }
 
-    pub(super) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<GenesisId, D::Error> {
+    pub(super) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<ClusterId, D::Error> {
         let text = String::deserialize(from)?;
-        u64::from_str_radix(&text, 16).map(GenesisId).map_err(|_| {
+        u64::from_str_radix(&text, 16).map(ClusterId).map_err(|_| {
             de::Error::custom(format!("genesis \"{text}\" is not a number of 16 hexadecimal digits"))
         })
     }

@@ -1,6 +1,6 @@
 //! Query results serialize as they do in a line, so that a program can return them unchanged.
 //!
-//! A [`View`](crate::View) is not among these: it serializes in its wire form. Use [`report::View`](super::View) for readable output.
+//! A [`View`](crate::voters::View) is not among these: it serializes in its wire form. Use [`report::View`](super::View) for readable output.
 
 use serde::{Serialize, Serializer};
 
@@ -21,10 +21,10 @@ macro_rules! written_as {
 written_as! {
     crate::Member: |member| super::Member::from(member),
     crate::Verdict: |verdict| super::Verdict::from(*verdict),
-    crate::LeaseState: |state| super::LeaseState::from(*state),
-    crate::StorageState: |state| super::Storage::from(*state),
-    crate::VoterCondition: |condition| super::VoterCondition::from(*condition),
-    crate::Counters: |counters| super::Counters::from(counters),
+    crate::core::types::quorum_status::LeaseState: |state| super::LeaseState::from(*state),
+    crate::core::quorum::StorageState: |state| super::Storage::from(*state),
+    crate::core::events::voter_health::VoterCondition: |condition| super::VoterCondition::from(*condition),
+    crate::core::events::counters::Counters: |counters| super::Counters::from(counters),
     #[cfg(feature = "tokio")]
-    crate::HeldOpinion: |held| super::Suspicion::from(held),
+    crate::handle::HeldOpinion: |held| super::Suspicion::from(held),
 }

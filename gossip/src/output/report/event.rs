@@ -2,9 +2,10 @@
 
 use std::net::SocketAddr;
 
-use super::{Counters, Member, Opinion, Report, Standing, Storage, Verdict, View, rounded};
+use super::{Counters, Member, Opinion, QuorumStatus, Report, Storage, Verdict, View, rounded};
+use crate::core::view::Epoch;
 use crate::wire::Minor;
-use crate::{Epoch, Event, Incarnation, NodeId};
+use crate::{Event, Incarnation, NodeId};
 
 /// Events.
 impl Report {
@@ -104,7 +105,7 @@ impl Report {
             }
             Event::View { view } => Self::view(view),
             Event::Standing { standing, epoch } => {
-                let (standing, epoch) = (Standing::from(*standing), Some(*epoch));
+                let (standing, epoch) = (QuorumStatus::from(*standing), Some(*epoch));
                 Self::Standing { node: own.clone(), standing, epoch, storage: None }
             }
             Event::Lease { lease, token, state } => Self::lease(lease, *token, *state),
@@ -160,10 +161,16 @@ impl Report {
         })
     }
 
-    fn lease(name: &crate::LeaseName, token: Option<Epoch>, state: crate::LeaseState) -> Self {
+    fn lease(
+        name: &crate::core::view::LeaseName,
+        token: Option<Epoch>,
+        state: crate::core::types::quorum_status::LeaseState,
+    ) -> Self {
         let (remaining, reason) = match state {
-            crate::LeaseState::Endangered { remaining } => (Some(remaining.as_secs_f64()), None),
-            crate::LeaseState::Denied(denial) => (None, Some(denial.into())),
+            crate::core::types::quorum_status::LeaseState::Endangered { remaining } => {
+                (Some(remaining.as_secs_f64()), None)
+            }
+            crate::core::types::quorum_status::LeaseState::Denied(denial) => (None, Some(denial.into())),
             _ => (None, None),
         };
         Self::Lease { name: name.clone(), token, state: state.into(), remaining, reason }
@@ -192,10 +199,10 @@ impl Report {
 
     /// The node has stopped.
     #[cfg(feature = "tokio")]
-    pub fn stopped(own: &NodeId, reason: &crate::StopReason) -> Self {
+    pub fn stopped(own: &NodeId, reason: &crate::driver::error::StopReason) -> Self {
         let reason = match reason {
-            crate::StopReason::Left { .. } => "left".to_owned(),
-            crate::StopReason::Shutdown => "quit".to_owned(),
+            crate::driver::error::StopReason::Left { .. } => "left".to_owned(),
+            crate::driver::error::StopReason::Shutdown => "quit".to_owned(),
             other => other.to_string(),
         };
         Self::Stopped { node: own.clone(), reason }
@@ -213,7 +220,7 @@ impl Report {
 
     /// The opinions of all observers, in any order.
     #[cfg(feature = "tokio")]
-    pub fn suspicions(matrix: &[crate::HeldOpinion]) -> Self {
+    pub fn suspicions(matrix: &[crate::handle::HeldOpinion]) -> Self {
         let mut suspicions: Vec<_> = matrix.iter().map(super::Suspicion::from).collect();
         suspicions.sort_by(|a, b| (&a.observer, &a.node).cmp(&(&b.observer, &b.node)));
         Self::Suspicions { suspicions }
@@ -221,21 +228,21 @@ impl Report {
 
     /// The cluster's keys, and which members use each.
     #[cfg(feature = "tokio")]
-    pub fn keys(in_use: &crate::KeysInUse) -> Self {
-        let used = |(entry, members): &(crate::seal::Entry, Vec<NodeId>)| super::KeyUse {
+    pub fn keys(in_use: &crate::driver::command::KeysInUse) -> Self {
+        let used = |(entry, members): &(crate::crypto::Entry, Vec<NodeId>)| super::KeyUse {
             key: entry.to_string(),
             members: members.clone(),
         };
         Self::Keys {
             keys: in_use.entries.iter().map(used).collect(),
             unheard: in_use.unheard.clone(),
-            problem: in_use.problem.as_ref().map(crate::KeyFileError::in_full),
+            problem: in_use.problem.as_ref().map(crate::driver::error::KeyFileError::in_full),
         }
     }
 
     /// The cluster time, this host's clock, and its neighbours' clocks, in any order.
     #[cfg(feature = "tokio")]
-    pub fn clocks(clock: &crate::Clock, members: &[crate::MemberClock]) -> Self {
+    pub fn clocks(clock: &crate::handle::Clock, members: &[crate::core::clock_offset::MemberClock]) -> Self {
         let mut members: Vec<_> = members.iter().map(super::MemberClock::from).collect();
         members.sort_by(|a, b| a.node.cmp(&b.node));
         let time = clock.now().map(|time| [time.earliest, time.latest].map(|at| at.as_secs_f64()));
@@ -243,17 +250,17 @@ impl Report {
     }
 
     /// The node's counters.
-    pub fn counters(counters: &crate::Counters) -> Self {
+    pub fn counters(counters: &crate::core::events::counters::Counters) -> Self {
         Self::Counters(Counters::from(counters))
     }
 
     /// The newest view.
-    pub fn view(view: &crate::View) -> Self {
+    pub fn view(view: &crate::core::view::View) -> Self {
         Self::View(View::from(view))
     }
 
     /// The cluster version, and the nodes that prevent a higher one.
-    pub fn level(level: &crate::ViewLevel) -> Self {
+    pub fn level(level: &crate::core::status::cluster_version::ClusterVersion) -> Self {
         Self::Level {
             level: level.decided.get(),
             next: level.next.map(Minor::get),
@@ -262,7 +269,7 @@ impl Report {
     }
 
     /// The health of the voters.
-    pub fn votes(votes: &crate::Votes) -> Self {
+    pub fn votes(votes: &crate::core::events::voter_health::VoterHealth) -> Self {
         let voters = votes
             .voters
             .iter()
@@ -278,9 +285,9 @@ impl Report {
     /// The node's quorum status, the epoch of the newest view that it has stored, and whether it can store its hard state.
     pub fn standing(
         own: &NodeId,
-        standing: crate::Standing,
+        standing: crate::core::types::quorum_status::QuorumStatus,
         epoch: Option<Epoch>,
-        storage: crate::StorageState,
+        storage: crate::core::quorum::StorageState,
     ) -> Self {
         let (standing, storage) = (standing.into(), Some(Storage::from(storage)));
         Self::Standing { node: own.clone(), standing, epoch, storage }

@@ -7,10 +7,11 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Counters, DenialReason, KeyUse, LeaseState, Member, MemberClock, MetadataChange, Opinion, RefusalReason,
-    Standing, Status, Storage, Suspicion, SuspicionReason, Verdict, View, Voter,
+    Counters, DenialReason, KeyUse, LeaseState, Member, MemberClock, MetadataChange, Opinion, QuorumStatus,
+    RefusalReason, Status, Storage, Suspicion, SuspicionReason, Verdict, View, Voter,
 };
-use crate::{Epoch, Incarnation, LeaseName, NodeId};
+use crate::core::view::{Epoch, LeaseName};
+use crate::{Incarnation, NodeId};
 
 /// One line: a time and a report.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -265,7 +266,7 @@ pub enum Report {
         /// The node that prints the line.
         node: NodeId,
         /// The quorum status.
-        standing: Standing,
+        standing: QuorumStatus,
         /// The newest view stored here.
         #[serde(skip_serializing_if = "Option::is_none")]
         epoch: Option<Epoch>,

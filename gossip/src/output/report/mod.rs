@@ -29,16 +29,20 @@ mod state;
 mod tests;
 mod word;
 
-pub use decided::{Grant, Life, View};
+pub use decided::{Grant, Instance, View};
 pub use line::{Line, Report};
 pub use state::{Counters, KeyUse, Member, MemberClock, MetadataChange, Suspicion, Voter};
 pub use word::{
-    DenialReason, LeaseState, Opinion, RefusalReason, Standing, Status, Storage, SuspicionReason, Verdict,
-    VoterCondition,
+    DenialReason, LeaseState, Opinion, QuorumStatus, RefusalReason, Status, Storage, SuspicionReason,
+    Verdict, VoterCondition,
 };
 
+// The names in earlier releases.
+#[doc(hidden)]
+pub use self::{Instance as Life, QuorumStatus as Standing};
+
 /// Bounds in microseconds, as seconds.
-fn seconds(ahead: crate::Ahead) -> [f64; 2] {
+fn seconds(ahead: crate::core::clock_offset::ClockOffset) -> [f64; 2] {
     [ahead.at_least, ahead.at_most].map(|micros| micros as f64 / 1e6)
 }
 

@@ -58,8 +58,8 @@ pub struct MetadataChange {
     pub after: Option<String>,
 }
 
-impl From<&crate::MetadataChange> for MetadataChange {
-    fn from(change: &crate::MetadataChange) -> Self {
+impl From<&crate::core::types::metadata::MetadataChange> for MetadataChange {
+    fn from(change: &crate::core::types::metadata::MetadataChange) -> Self {
         let text = |value: &Option<Box<str>>| value.as_deref().map(str::to_owned);
         Self { key: change.key.clone().into(), before: text(&change.before), after: text(&change.after) }
     }
@@ -99,8 +99,8 @@ pub struct MemberClock {
     pub age: f64,
 }
 
-impl From<&crate::MemberClock> for MemberClock {
-    fn from(clock: &crate::MemberClock) -> Self {
+impl From<&crate::core::clock_offset::MemberClock> for MemberClock {
+    fn from(clock: &crate::core::clock_offset::MemberClock) -> Self {
         Self {
             node: clock.id.clone(),
             ahead: super::seconds(clock.ahead),
@@ -125,8 +125,8 @@ pub struct Suspicion {
 }
 
 #[cfg(feature = "tokio")]
-impl From<&crate::HeldOpinion> for Suspicion {
-    fn from(held: &crate::HeldOpinion) -> Self {
+impl From<&crate::handle::HeldOpinion> for Suspicion {
+    fn from(held: &crate::handle::HeldOpinion) -> Self {
         Self {
             observer: held.observer.clone(),
             node: held.target.clone(),
@@ -136,7 +136,7 @@ impl From<&crate::HeldOpinion> for Suspicion {
     }
 }
 
-/// What a node has counted since it was started. [`crate::Counters`] says more about each.
+/// What a node has counted since it was started. [`crate::metrics::Counters`] says more about each.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(default)]
 #[non_exhaustive]
@@ -206,8 +206,8 @@ fn is_zero(count: &u64) -> bool {
     *count == 0
 }
 
-impl From<&crate::Counters> for Counters {
-    fn from(counters: &crate::Counters) -> Self {
+impl From<&crate::core::events::counters::Counters> for Counters {
+    fn from(counters: &crate::core::events::counters::Counters) -> Self {
         Self {
             conflicts: counters.conflicts,
             heartbeats: counters.heartbeats,

@@ -4,7 +4,9 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::{Denial, Epoch, Refusal};
+use crate::core::events::event::Refusal;
+use crate::core::types::quorum_status::Denial;
+use crate::core::view::Epoch;
 
 /// Defines words that are written in snake case. An unknown word is read as `Other`.
 macro_rules! words {
@@ -86,7 +88,7 @@ words! {
         Undecided,
     }
     /// Quorum status: whether a majority of voters vouches for the node that prints the line.
-    Standing {
+    QuorumStatus {
         /// No majority does, which does not indicate a fault.
         Unvoted,
         /// A majority does.
@@ -161,12 +163,12 @@ impl From<crate::Opinion> for Opinion {
     }
 }
 
-impl From<crate::SuspicionReason> for SuspicionReason {
-    fn from(reason: crate::SuspicionReason) -> Self {
+impl From<crate::core::types::opinion::SuspicionReason> for SuspicionReason {
+    fn from(reason: crate::core::types::opinion::SuspicionReason) -> Self {
         match reason {
-            crate::SuspicionReason::Silence => Self::Silence,
-            crate::SuspicionReason::Refused => Self::Refused,
-            crate::SuspicionReason::Exited => Self::Exited,
+            crate::core::types::opinion::SuspicionReason::Silence => Self::Silence,
+            crate::core::types::opinion::SuspicionReason::Refused => Self::Refused,
+            crate::core::types::opinion::SuspicionReason::Exited => Self::Exited,
         }
     }
 }
@@ -213,47 +215,47 @@ impl From<crate::Verdict> for Verdict {
     }
 }
 
-impl From<crate::LeaseState> for LeaseState {
-    fn from(state: crate::LeaseState) -> Self {
+impl From<crate::core::types::quorum_status::LeaseState> for LeaseState {
+    fn from(state: crate::core::types::quorum_status::LeaseState) -> Self {
         match state {
-            crate::LeaseState::Granted => Self::Granted,
-            crate::LeaseState::Endangered { .. } => Self::Endangered,
-            crate::LeaseState::Expired => Self::Expired,
-            crate::LeaseState::Lost => Self::Lost,
-            crate::LeaseState::Released => Self::Released,
-            crate::LeaseState::Denied(_) => Self::Denied,
+            crate::core::types::quorum_status::LeaseState::Granted => Self::Granted,
+            crate::core::types::quorum_status::LeaseState::Endangered { .. } => Self::Endangered,
+            crate::core::types::quorum_status::LeaseState::Expired => Self::Expired,
+            crate::core::types::quorum_status::LeaseState::Lost => Self::Lost,
+            crate::core::types::quorum_status::LeaseState::Released => Self::Released,
+            crate::core::types::quorum_status::LeaseState::Denied(_) => Self::Denied,
         }
     }
 }
 
-impl From<crate::Standing> for Standing {
-    fn from(standing: crate::Standing) -> Self {
+impl From<crate::core::types::quorum_status::QuorumStatus> for QuorumStatus {
+    fn from(standing: crate::core::types::quorum_status::QuorumStatus) -> Self {
         match standing {
-            crate::Standing::Unvoted => Self::Unvoted,
-            crate::Standing::InQuorum => Self::InQuorum,
-            crate::Standing::Isolated => Self::Isolated,
-            crate::Standing::Evicted => Self::Evicted,
+            crate::core::types::quorum_status::QuorumStatus::Unvoted => Self::Unvoted,
+            crate::core::types::quorum_status::QuorumStatus::InQuorum => Self::InQuorum,
+            crate::core::types::quorum_status::QuorumStatus::Isolated => Self::Isolated,
+            crate::core::types::quorum_status::QuorumStatus::Evicted => Self::Evicted,
         }
     }
 }
 
-impl From<crate::StorageState> for Storage {
-    fn from(storage: crate::StorageState) -> Self {
+impl From<crate::core::quorum::StorageState> for Storage {
+    fn from(storage: crate::core::quorum::StorageState) -> Self {
         match storage {
-            crate::StorageState::Good => Self::Good,
-            crate::StorageState::Failed => Self::Failed,
-            crate::StorageState::None => Self::None,
+            crate::core::quorum::StorageState::Good => Self::Good,
+            crate::core::quorum::StorageState::Failed => Self::Failed,
+            crate::core::quorum::StorageState::None => Self::None,
         }
     }
 }
 
-impl From<crate::VoterCondition> for VoterCondition {
-    fn from(condition: crate::VoterCondition) -> Self {
+impl From<crate::core::events::voter_health::VoterCondition> for VoterCondition {
+    fn from(condition: crate::core::events::voter_health::VoterCondition) -> Self {
         match condition {
-            crate::VoterCondition::Well => Self::Well,
-            crate::VoterCondition::Silent => Self::Silent,
-            crate::VoterCondition::DiskLost => Self::DiskLost,
-            crate::VoterCondition::DiskFailed => Self::DiskFailed,
+            crate::core::events::voter_health::VoterCondition::Well => Self::Well,
+            crate::core::events::voter_health::VoterCondition::Silent => Self::Silent,
+            crate::core::events::voter_health::VoterCondition::DiskLost => Self::DiskLost,
+            crate::core::events::voter_health::VoterCondition::DiskFailed => Self::DiskFailed,
         }
     }
 }

@@ -3,16 +3,18 @@
 use std::fmt::{self, Display, Formatter};
 
 use super::{Name, Names, write_opinion};
-use crate::{Event, MetadataChange, NodeId, Verdict};
+use crate::core::types::metadata::MetadataChange;
+use crate::{Event, NodeId, Verdict};
 
 /// One line that says what happened, and to which incarnation of which node. If action is needed, the line ends with advice.
 ///
 /// ```
-/// # use gossip::{Epoch, Event, Incarnation, NodeId, Verdict};
+/// # use gossip::lease::Epoch;
+/// # use gossip::{Event, Incarnation, NodeId, Verdict};
 /// # let (id, incarnation, epoch) = (NodeId::new("n2")?, Incarnation::FIRST, Epoch::GENESIS);
 /// let event = Event::Verdict { id, incarnation, verdict: Verdict::Dead { epoch } };
 /// assert_eq!(event.to_string(), "n2, incarnation 1: dead (view 0)");
-/// # Ok::<(), gossip::IdError>(())
+/// # Ok::<(), gossip::error::IdError>(())
 /// ```
 impl Display for Event {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {

@@ -9,11 +9,12 @@ mod tests;
 
 use std::fmt::{self, Display, Formatter};
 
-use crate::core::quorum::Voters;
-use crate::{
-    Denial, LeaseState, Member, Metadata, NodeId, Opinion, Refusal, Standing, Status, StorageState,
-    Suspicion, Verdict, View, VoterCondition,
-};
+use crate::core::events::event::Refusal;
+use crate::core::events::voter_health::VoterCondition;
+use crate::core::quorum::{StorageState, Voters};
+use crate::core::types::quorum_status::{Denial, LeaseState, QuorumStatus};
+use crate::core::view::View;
+use crate::{Member, Metadata, NodeId, Opinion, Status, Suspicion, Verdict};
 
 /// A name from another node, escaped for use in the middle of a line.
 struct Name<'a>(&'a NodeId);
@@ -65,7 +66,7 @@ words! {
         Self::Suspect => "suspect",
         Self::Unsure => "unsure",
     }
-    Standing {
+    QuorumStatus {
         Self::Unvoted => "unvoted",
         Self::InQuorum => "in quorum",
         Self::Isolated => "isolated",
@@ -170,7 +171,7 @@ impl Display for Member {
 }
 
 /// A clause about the suspect, as `it is silent`.
-impl Display for crate::SuspicionReason {
+impl Display for crate::core::types::opinion::SuspicionReason {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         f.pad(match self {
             Self::Silence => "it is silent",
@@ -189,7 +190,7 @@ impl Display for Suspicion {
 
 /// As `n1 suspects n2, φ = 5.2`.
 #[cfg(feature = "tokio")]
-impl Display for crate::HeldOpinion {
+impl Display for crate::handle::HeldOpinion {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         write_opinion(f, &self.observer, self.opinion, &Name(&self.target), self.phi)
     }

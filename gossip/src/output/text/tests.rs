@@ -3,10 +3,9 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::{
-    BootId, Epoch, Event, Identity, Incarnation, Member, Metadata, NodeId, Opinion, Record, Status,
-    StorageId, Verdict, Version,
-};
+use crate::core::types::identity::{BootId, StorageId, Version};
+use crate::core::view::Epoch;
+use crate::{Event, Identity, Incarnation, Member, Metadata, NodeId, Opinion, Record, Status, Verdict};
 
 fn id(name: &str) -> NodeId {
     NodeId::new(name).expect("a name")

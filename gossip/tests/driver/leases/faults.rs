@@ -1,8 +1,9 @@
 //! Leases and verdicts while the links of a node fail.
 
 use super::*;
+use gossip::error::StopReason;
 use gossip::faults::{Direction, Fault, LinkFaults};
-use gossip::{OnEviction, StopReason};
+use gossip::voters::OnEviction;
 
 /// Starts three nodes. Returns them, and the faults on the links of the third.
 async fn start(trio: &Trio, what: OnEviction) -> (Vec<Node>, LinkFaults) {
@@ -44,7 +45,7 @@ async fn a_minority_steps_down_before_the_majority_takes_over_and_returns_by_its
     // The call to `acquire` waits through the eviction.
     let (waiter, _) = tokio::join!(soon("a grant", nodes[2].acquire("mine")), async {
         faults.heal();
-        soon("another incarnation", nodes[2].reborn(before)).await.expect("runs");
+        soon("another incarnation", nodes[2].rejoined(before)).await.expect("runs");
         let now = nodes[2].counters().await.expect("runs");
         assert!(now.heartbeats >= counted.heartbeats && now.sent > counted.sent, "{counted:?}, then {now:?}");
     });
@@ -56,7 +57,7 @@ async fn a_minority_steps_down_before_the_majority_takes_over_and_returns_by_its
 /// Reads events up to the first view of the incarnation after `before`, which starts with the
 /// stored view.
 async fn no_view_is_forgotten(events: &mut gossip::Events, before: gossip::Incarnation) {
-    let (mut started, mut newest) = (None, gossip::Epoch::GENESIS);
+    let (mut started, mut newest) = (None, gossip::lease::Epoch::GENESIS);
     while started <= Some(before) {
         match soon("an event", events.next()).await.expect("runs") {
             Event::Started { incarnation } => {
@@ -80,7 +81,7 @@ async fn no_view_is_forgotten(events: &mut gossip::Events, before: gossip::Incar
 async fn one_that_is_told_to_stop_stops() {
     let trio = Trio::new();
     let (nodes, faults) = start(&trio, OnEviction::Stop).await;
-    standing(&nodes[2], Standing::InQuorum).await;
+    standing(&nodes[2], QuorumStatus::InQuorum).await;
     cut(&faults);
     let id = nodes[2].id().clone();
     soon("a verdict", async {

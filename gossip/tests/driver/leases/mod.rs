@@ -8,10 +8,11 @@ use std::net::{Ipv4Addr, SocketAddr, UdpSocket};
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::{Duration, Instant};
 
-use gossip::{
-    Builder, Event, LeaseState, Node, NodeError, NodeId, Refusal, Standing, StartError, StorageState,
-    Verdict, View,
-};
+use gossip::error::{NodeError, StartError};
+use gossip::lease::LeaseState;
+use gossip::member::Refusal;
+use gossip::voters::{QuorumStatus, StorageState, View};
+use gossip::{Builder, Event, Node, NodeId, Verdict};
 use tempfile::TempDir;
 
 const NAMES: [&str; 3] = ["n1", "n2", "n3"];
@@ -67,9 +68,9 @@ impl Trio {
     }
 }
 
-async fn standing(node: &Node, wanted: Standing) {
+async fn standing(node: &Node, wanted: QuorumStatus) {
     soon(&format!("{wanted:?} at {}", node.id()), async {
-        while node.standing() != wanted {
+        while node.quorum_status() != wanted {
             tokio::time::sleep(Duration::from_millis(5)).await;
         }
     })
@@ -89,13 +90,13 @@ async fn said(node: &Node, what: &str, mut pick: impl FnMut(&Event) -> bool) {
 async fn three_nodes_bootstrap_and_grant_leases_with_growing_tokens() {
     let trio = Trio::new();
     let nodes = trio.start().await;
-    let genesis = soon("a cluster id", nodes[1].genesis()).await.expect("runs");
+    let genesis = soon("a cluster id", nodes[1].cluster_id()).await.expect("runs");
     let first = soon("a grant", nodes[0].acquire("db")).await.expect("granted");
-    assert_eq!(first.genesis(), genesis);
+    assert_eq!(first.cluster_id(), genesis);
     let permit = first.check().expect("held");
     let view = nodes[0].view().await.expect("runs").expect("founded");
     assert_eq!(
-        (permit.token(), permit.genesis(), permit.lease().as_str()),
+        (permit.token(), permit.cluster_id(), permit.lease().as_str()),
         (first.token(), view.genesis, "db")
     );
     assert!(permit.good_for() > Duration::ZERO && permit.good_for() < Duration::from_secs(1));
@@ -137,7 +138,7 @@ async fn a_node_that_loses_the_majority_loses_the_lease_by_its_own_clock() {
     let lasted = begun.elapsed();
     assert!(lasted > Duration::from_millis(500) && lasted < Duration::from_secs(5), "{lasted:?}");
     assert_eq!(lease.check().expect_err("over"), over);
-    assert_eq!(third.standing(), Standing::Isolated);
+    assert_eq!(third.quorum_status(), QuorumStatus::Isolated);
     // Subscribers get a warning first, unless this process was not scheduled in time, and then the
     // expiry.
     let mut told = Vec::new();
@@ -161,7 +162,7 @@ async fn a_node_that_loses_the_majority_loses_the_lease_by_its_own_clock() {
     let token = lease.token();
     let _one = trio.builder(0).start().await.expect("starts again");
     let _two = trio.builder(1).start().await.expect("starts again");
-    standing(&third, Standing::InQuorum).await;
+    standing(&third, QuorumStatus::InQuorum).await;
     assert!(lease.check().is_err(), "it never revives");
     drop(lease);
     let again = soon("a grant", third.acquire("db")).await.expect("granted");
@@ -174,14 +175,14 @@ async fn a_restart_never_bootstraps_again() {
     let trio = Trio::new();
     let nodes = trio.start().await;
     let lease = soon("a grant", nodes[0].acquire("db")).await.expect("granted");
-    let (genesis, token) = (lease.genesis(), lease.token());
+    let (genesis, token) = (lease.cluster_id(), lease.token());
     drop(lease);
     for node in &nodes {
         node.shutdown().await;
     }
     let nodes = trio.start().await;
     let again = soon("a grant", nodes[1].acquire("db")).await.expect("granted");
-    assert_eq!(again.genesis(), genesis);
+    assert_eq!(again.cluster_id(), genesis);
     assert!(again.token() > token, "numbers go on where they were");
     for node in &nodes {
         assert_eq!(node.view().await.expect("runs").expect("it is on the disk").genesis, genesis);
@@ -231,7 +232,7 @@ async fn releasing_by_name_kills_the_handle_first() {
     nodes[0].shutdown().await;
     assert!(matches!(nodes[0].acquire("db").await, Err(NodeError::Stopped(_))));
     let alone = Node::builder("lease-test", "n4").start().await.expect("starts");
-    let (waited, _) = tokio::join!(alone.genesis(), alone.shutdown());
+    let (waited, _) = tokio::join!(alone.cluster_id(), alone.shutdown());
     assert!(waited.is_err(), "there is no cluster, and never will be");
 }
 
@@ -242,7 +243,7 @@ async fn a_stopped_node_holds_nothing() {
     let lease = soon("a grant", nodes[0].acquire("db")).await.expect("granted");
     nodes[0].shutdown().await;
     assert!(lease.check().is_err());
-    assert_ne!(nodes[0].standing(), Standing::InQuorum);
+    assert_ne!(nodes[0].quorum_status(), QuorumStatus::InQuorum);
     soon("the end", lease.expired()).await;
 }
 
@@ -270,7 +271,7 @@ async fn a_killed_holder_is_declared_dead_and_its_lease_goes_to_another() {
     }
     // The holder restarts from its disk, with an incarnation above the evicted one.
     let back = trio.builder(2).start().await.expect("starts again");
-    standing(&back, Standing::InQuorum).await;
+    standing(&back, QuorumStatus::InQuorum).await;
     assert!(back.identity().await.expect("runs").incarnation > incarnation);
 }
 
@@ -287,7 +288,7 @@ async fn voters_are_replaced() {
         .start()
         .await
         .expect("starts");
-    standing(&fourth, Standing::InQuorum).await;
+    standing(&fourth, QuorumStatus::InQuorum).await;
     assert!(matches!(nodes[0].change_voters([""; 0]).await, Err(NodeError::Command(_))));
     nodes[0].change_voters(["n1", "n2", "n4"]).await.expect("runs");
     let n4 = NodeId::new("n4").expect("a name");
@@ -306,7 +307,7 @@ async fn voters_are_replaced() {
 async fn leases_are_lengthened_for_a_longer_interval() {
     let trio = Trio::new();
     let mut nodes = trio.start().await;
-    standing(&nodes[2], Standing::InQuorum).await;
+    standing(&nodes[2], QuorumStatus::InQuorum).await;
     soon("the end", nodes.remove(2).shutdown()).await;
     let (interval, length) = (Duration::from_millis(250), Duration::from_millis(1500));
     let slow = trio.builder(2).configure(|c| c.interval(interval)).lease(length);
@@ -338,12 +339,12 @@ async fn leases_are_lengthened_for_a_longer_interval() {
 async fn a_voter_that_is_put_back_from_a_backup_has_to_be_made_a_voter_again() {
     let trio = Trio::new();
     let mut nodes = trio.start().await;
-    standing(&nodes[2], Standing::InQuorum).await;
+    standing(&nodes[2], QuorumStatus::InQuorum).await;
     let state = trio.disks[2].path().join("state");
     soon("the end", nodes.remove(2).shutdown()).await;
     let backup = std::fs::read(&state).expect("a state");
     let again = trio.builder(2).start().await.expect("starts");
-    standing(&again, Standing::InQuorum).await;
+    standing(&again, QuorumStatus::InQuorum).await;
     let lived = again.identity().await.expect("runs");
     soon("the end", again.shutdown()).await;
 
@@ -353,7 +354,7 @@ async fn a_voter_that_is_put_back_from_a_backup_has_to_be_made_a_voter_again() {
         matches!(event, Event::Refused { reason: Refusal::Rewound { highest }, .. } if *highest == lived.incarnation)
     })
     .await;
-    standing(&back, Standing::InQuorum).await;
+    standing(&back, QuorumStatus::InQuorum).await;
     let now = back.identity().await.expect("runs");
     assert!(now.incarnation > lived.incarnation && now.storage != lived.storage, "{now:?} after {lived:?}");
     let votes = |view: &View, disk| view.electorate.voters.iter().any(|(storage, _)| *storage == disk);
@@ -502,9 +503,9 @@ async fn a_handover_keeps_the_lease_with_keys_and_other_settings_and_is_ignored_
     let bytes = nodes[0].hand_over(pause).await.expect("runs").expect("it holds a lease").into_bytes();
     assert!(old.check().is_err(), "the handle ends with its node");
     for damaged in [&bytes[..bytes.len() - 1], &bytes[1..], &[]] {
-        assert!(gossip::Handover::from_bytes(damaged).is_err());
+        assert!(gossip::exit::Handover::from_bytes(damaged).is_err());
     }
-    let handover = || gossip::Handover::from_bytes(&bytes).expect("readable");
+    let handover = || gossip::exit::Handover::from_bytes(&bytes).expect("readable");
 
     let (other_disk, loopback) = (tempfile::tempdir().expect("a directory"), (Ipv4Addr::LOCALHOST, 0).into());
     let alone = |name| Node::builder("lease-test", name).bind(loopback);

@@ -10,9 +10,8 @@ use std::future::Future;
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use gossip::{
-    Builder, Event, Events, Farewell, Incarnation, Node, NodeError, NodeId, Opinion, StartError, StopReason,
-};
+use gossip::error::{NodeError, StartError, StopReason};
+use gossip::{Builder, Event, Events, Incarnation, LeaveOutcome, Node, NodeId, Opinion};
 
 /// Waits for at most 30 s, far longer than anything here takes, even on a busy machine.
 async fn soon<T>(what: &str, future: impl Future<Output = T>) -> T {
@@ -97,9 +96,12 @@ async fn nodes_join_share_metadata_and_leave_without_suspicion() {
     })
     .await;
 
-    assert_eq!(soon("the leave", two.leave()).await.expect("leaves"), Farewell { acknowledged: 1, told: 1 });
+    assert_eq!(
+        soon("the leave", two.leave()).await.expect("leaves"),
+        LeaveOutcome { acknowledged: 1, told: 1 }
+    );
     assert!(matches!(two.members().await.expect_err("gone").0, StopReason::Left { .. }));
-    assert_eq!(two.leave().await.expect("left"), Farewell { acknowledged: 1, told: 1 });
+    assert_eq!(two.leave().await.expect("left"), LeaveOutcome { acknowledged: 1, told: 1 });
     let gone = event(&mut events, "a leave notice", |e| match e {
         Event::Left { id, .. } => Some(id.clone()),
         Event::Opinion { opinion: Opinion::Suspect, .. } => panic!("suspected: {e:?}"),
@@ -350,7 +352,7 @@ async fn a_node_whose_next_incarnation_hangs_can_be_stopped() {
         soon("a refusal", async {
             while !matches!(
                 events.next().await,
-                Some(Event::Refused { reason: gossip::Refusal::Rewound { .. }, .. })
+                Some(Event::Refused { reason: gossip::member::Refusal::Rewound { .. }, .. })
             ) {}
         })
         .await;

@@ -2,8 +2,10 @@
 
 use std::time::Duration;
 
-use gossip::pool::Change;
-use gossip::{Changes, LeaseWait, Metadata, MetadataError, Node, NodeError, Pool, StopReason};
+use gossip::error::{MetadataError, NodeError, StopReason};
+use gossip::lease::LeaseWait;
+use gossip::pool::{Change, Changes};
+use gossip::{Metadata, Node, Pool};
 
 use super::{builder, id, soon, start};
 
@@ -120,7 +122,7 @@ async fn reading_a_snapshot_and_placing_a_key_allocate_nothing() {
 #[tokio::test]
 async fn the_holder_of_a_lease_is_known_to_others_and_explains_their_wait() {
     let disk = tempfile::tempdir().expect("a directory");
-    let voter = builder("one", &[]).founders(["one"]).lease(Duration::from_secs(60)).data_dir(disk.path());
+    let voter = builder("one", &[]).voters(["one"]).lease(Duration::from_secs(60)).data_dir(disk.path());
     let one = voter.start().await.expect("starts");
     let two = start("two", &[one.addr()]).await;
     let mut leader = two.watch_holder("leader").await.expect("runs");
@@ -162,8 +164,7 @@ async fn a_node_without_a_view_or_a_majority_says_why_a_lease_waits() {
     );
 
     let disks = tempfile::tempdir().expect("a directory");
-    let voter =
-        |name, seeds: &[_]| builder(name, seeds).founders(["a", "b"]).data_dir(disks.path().join(name));
+    let voter = |name, seeds: &[_]| builder(name, seeds).voters(["a", "b"]).data_dir(disks.path().join(name));
     let a = voter("a", &[]).start().await.expect("starts");
     assert_eq!(why(&a).await, Some(LeaseWait::Bootstrapping { founders: vec![id("a"), id("b")] }));
     let b = voter("b", &[a.addr()]).start().await.expect("starts");
@@ -179,11 +180,11 @@ async fn a_pool_keeps_its_members_when_its_node_is_declared_dead_and_rejoins() {
     use gossip::faults::{Direction, Fault, LinkFaults};
 
     let disk = tempfile::tempdir().expect("a directory");
-    let one = builder("one", &[]).founders(["one"]).data_dir(disk.path()).start().await.expect("starts");
+    let one = builder("one", &[]).voters(["one"]).data_dir(disk.path()).start().await.expect("starts");
     let faults = LinkFaults::new(1);
     let two = builder("two", &[one.addr()]).faults(faults.clone()).start().await.expect("starts");
     let (theirs, own) = (pool(&one).await, pool(&two).await);
-    soon("a view", two.genesis()).await.expect("runs");
+    soon("a view", two.cluster_id()).await.expect("runs");
     sized(&theirs, 2).await;
     sized(&own, 2).await;
     let before = two.identity().await.expect("runs").incarnation;

@@ -1,6 +1,6 @@
 //! ICMP "port unreachable" from the real kernel.
 
-use gossip::SuspicionReason;
+use gossip::member::SuspicionReason;
 
 use super::*;
 

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use crate::rng::Rng;
-use gossip::NodeError;
+use gossip::error::NodeError;
 use gossip::state::{Batch, Change, Subscription, VALUE_MAX, WriteError};
 
 use super::{soon, start};

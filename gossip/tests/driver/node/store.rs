@@ -2,8 +2,9 @@
 
 use std::sync::{Arc, Mutex};
 
+use gossip::error::{CommandError, NodeError, StartError};
 use gossip::store::{INITIAL_RECORD, Store, StoreError, Version};
-use gossip::{Builder, CommandError, Event, NodeError, StartError};
+use gossip::{Builder, Event};
 
 use super::{builder, event, soon};
 
@@ -92,7 +93,7 @@ async fn options_that_do_not_go_with_a_store_are_rejected() {
     let pod = pod("one", Memory::new());
     for (builder, advice) in [
         (pod.clone().data_dir("unused"), "data directory"),
-        (pod.clone().founders(["one"]), "initial voters"),
+        (pod.clone().voters(["one"]), "initial voters"),
         (pod.bind(([0, 0, 0, 0], 0).into()), "advertise"),
     ] {
         let error = builder.start().await.expect_err("rejected");

@@ -1,9 +1,11 @@
 //! What a voter promises, accepts and proposes (P1 to P5), and whose votes count (D3).
 
+use gossip::core::Now;
 use gossip::core::quorum::{Delta, Message, Output, Quorum, Recipient, RequestKind, Start, View};
 use gossip::core::register::Paxos;
+use gossip::member::BootId;
 use gossip::wire::{Ballot, RegisterMessage, Round};
-use gossip::{BootId, Identity, Now, Opinion};
+use gossip::{Identity, Opinion};
 
 use crate::quorum_rules::bench::{Bench, settings};
 use crate::quorum_rules::names::{

@@ -2,12 +2,16 @@
 
 use std::time::Duration;
 
+use gossip::core::Now;
 use gossip::core::quorum::{
-    Delta, Durable, Envelope, Message, Output, Quorum, Recipient, Settings, Start, View, VouchFor,
+    Delta, Durable, Envelope, LeaseLength, Message, Output, Quorum, Recipient, Settings, Start, View,
 };
 use gossip::core::register::Paxos;
+use gossip::lease::Epoch;
+use gossip::member::BootId;
+use gossip::voters::QuorumStatus;
 use gossip::wire::{Ballot, RegisterMessage};
-use gossip::{BootId, Epoch, Event, Identity, Now, Opinion, Standing};
+use gossip::{Event, Identity, Opinion};
 
 use crate::quorum_rules::names::{MS, disk, genesis, id, incarnation_of, lease, subjects};
 use crate::quorum_rules::observations::Sees;
@@ -15,7 +19,7 @@ use crate::quorum_rules::observations::Sees;
 pub fn settings() -> Settings {
     Settings {
         founders: Vec::new(),
-        vouch_for: VouchFor::clamped(1000 * MS),
+        vouch_for: LeaseLength::clamped(1000 * MS),
         rho: 1e-3,
         margin: 10 * MS,
         interval: 100 * MS,
@@ -132,7 +136,7 @@ impl Bench {
     /// The same, and the node must be in quorum then.
     pub fn vouched(&mut self) {
         self.hear_vouchers();
-        assert_eq!(self.quorum.standing(), Standing::InQuorum);
+        assert_eq!(self.quorum.quorum_status(), QuorumStatus::InQuorum);
     }
 
     pub fn owner(&self) -> Identity {

@@ -1,10 +1,14 @@
 //! Initial voters that lost their disks, or missed the bootstrap (I1).
 
+use gossip::core::Now;
 use gossip::core::quorum::{
-    Delta, Durable, Founders, Message, Names, Output, Quorum, Recipient, Settings, Start, View, VouchFor,
+    Delta, Durable, InitialVoters, LeaseLength, Message, Names, Output, Quorum, Recipient, Settings, Start,
+    View,
 };
 use gossip::core::register::Paxos;
-use gossip::{BootId, Event, GenesisId, Identity, Now};
+use gossip::lease::ClusterId;
+use gossip::member::BootId;
+use gossip::{Event, Identity};
 
 use crate::quorum_rules::bench::{Bench, settings};
 use crate::quorum_rules::names::{MS, disk, genesis, id, incarnation_of, subjects, voters};
@@ -52,7 +56,7 @@ fn a_list_is_announced_once_it_is_on_the_disk() {
     let list = lists().0;
     for (told, good) in [(false, true), (false, false), (true, true), (true, false)] {
         let mut voter = wiped_founder(Durable::default());
-        voter.chain.genesis = GenesisId(0);
+        voter.chain.genesis = ClusterId(0);
         let announcement = || Message::Founding { founders: list.clone(), complete: false };
         if told {
             voter.hear(2, announcement());
@@ -79,11 +83,12 @@ fn a_list_is_announced_once_it_is_on_the_disk() {
 /// second one.
 #[test]
 fn a_node_that_knows_of_a_cluster_agrees_to_no_list() {
-    let list = Founders { voters: voters([(4, "a"), (2, "b"), (3, "c")]), vouch_for: genesis().vouch_for };
+    let list =
+        InitialVoters { voters: voters([(4, "a"), (2, "b"), (3, "c")]), vouch_for: genesis().vouch_for };
     let agrees = |shown: bool| {
         let mut voter = wiped_founder(Durable::default());
         voter.quorum.note_cluster_epoch(shown.then_some(voter.chain.epoch));
-        voter.chain.genesis = GenesisId(0);
+        voter.chain.genesis = ClusterId(0);
         voter.hear(2, Message::Founding { founders: list.clone(), complete: false });
         voter.write(true);
         says_list(&mut voter)
@@ -94,7 +99,8 @@ fn a_node_that_knows_of_a_cluster_agrees_to_no_list() {
 
 #[test]
 fn an_initial_voter_that_missed_the_bootstrap_follows_the_cluster_it_agreed_to() {
-    let list = Founders { voters: voters([(4, "a"), (2, "b"), (3, "c")]), vouch_for: genesis().vouch_for };
+    let list =
+        InitialVoters { voters: voters([(4, "a"), (2, "b"), (3, "c")]), vouch_for: genesis().vouch_for };
     let mut voter = wiped_founder(Durable { founders: Some(list.clone()), ..Durable::default() });
     let later = list.view().after(&Delta::Suspend(subjects("x", 1))).expect("applicable");
     voter.chain = View::clone(&later);
@@ -123,7 +129,8 @@ fn a_view_on_its_way_to_the_disk_ends_the_bootstrap() {
     let (epoch, hash, len) = (known.epoch, known.hash(), whole.len() as u32);
     voter.hear(2, Message::Snapshot { epoch, hash, len, at: 0, part: gossip::wire::Bytes::of(&whole) });
     assert_eq!(voter.quorum.view(), None, "not yet");
-    let list = Founders { voters: voters([(4, "a"), (2, "b"), (3, "c")]), vouch_for: genesis().vouch_for };
+    let list =
+        InitialVoters { voters: voters([(4, "a"), (2, "b"), (3, "c")]), vouch_for: genesis().vouch_for };
     voter.hear(3, Message::Founding { founders: list, complete: false });
     voter.write(true);
     assert!(!says_list(&mut voter));
@@ -131,8 +138,8 @@ fn a_view_on_its_way_to_the_disk_ends_the_bootstrap() {
 }
 
 /// The list that the voter's new disk has agreed to, and the list that the others agreed to before.
-fn lists() -> (Founders, Founders) {
-    let list = |own: u8| Founders {
+fn lists() -> (InitialVoters, InitialVoters) {
+    let list = |own: u8| InitialVoters {
         voters: voters([(own, "a"), (2, "b"), (3, "c")]),
         vouch_for: genesis().vouch_for,
     };
@@ -187,11 +194,11 @@ fn a_disk_whose_list_is_void_agrees_to_no_other() {
     let (ours, theirs) = lists();
     let mut voter = wiped_founder(Durable { founders: Some(ours.clone()), ..Durable::default() });
     voter.hear(3, Message::Founding { founders: theirs, complete: false });
-    voter.chain.genesis = GenesisId(0);
+    voter.chain.genesis = ClusterId(0);
     for by in [2, 3] {
         voter.hear(by, Message::Founding { founders: ours.clone(), complete: true });
     }
-    let other = Founders { vouch_for: VouchFor::clamped(2000 * MS), ..ours };
+    let other = InitialVoters { vouch_for: LeaseLength::clamped(2000 * MS), ..ours };
     voter.hear(2, Message::Founding { founders: other, complete: false });
     voter.wait(1000 * MS);
     voter.write(true);
@@ -204,9 +211,9 @@ fn a_disk_whose_list_is_void_agrees_to_no_other() {
 #[test]
 fn a_lease_that_differs_is_told_once_it_is_known() {
     let mut voter = wiped_founder(Durable::default());
-    voter.chain.genesis = GenesisId(0);
+    voter.chain.genesis = ClusterId(0);
     let (same, _) = lists();
-    let other = Founders { vouch_for: VouchFor::clamped(2000 * MS), ..same };
+    let other = InitialVoters { vouch_for: LeaseLength::clamped(2000 * MS), ..same };
     let mut names = Names::default();
     assert!(other.names().into_iter().all(|name| names.insert(name, ())));
     let mut leases = Vec::new();

@@ -1,10 +1,14 @@
 //! Snapshots for nodes that missed many views (section 13), and what may have happened in the skipped views (S4).
 
+use gossip::Identity;
+use gossip::core::Now;
 use gossip::core::quorum::{
-    Cause, Delta, Durable, GONE_MAX, Gone, Message, Output, Recipient, Subject, View, VouchFor,
+    Cause, Delta, Durable, GONE_MAX, LeaseLength, Message, Output, Recipient, Subject, Tombstone, View,
 };
+use gossip::lease::{ClusterId, Epoch};
+use gossip::member::BootId;
+use gossip::voters::QuorumStatus;
 use gossip::wire::Bytes;
-use gossip::{BootId, Epoch, GenesisId, Identity, Now, Standing};
 
 use crate::quorum_rules::bench::{Bench, settings};
 use crate::quorum_rules::names::{MS, disk, genesis, id, incarnation_of, subject, subjects};
@@ -71,8 +75,8 @@ fn a_snapshot_whose_server_is_gone_is_given_up_for_another() {
 fn a_snapshot_that_is_not_sound_is_refused_and_an_honest_one_taken() {
     let view = later(100, None);
     let (whole, said) = (gossip::wire::pack(&view), (view.epoch, view.hash()));
-    let foreign = View { genesis: GenesisId(8), ..view.clone() };
-    let altered = gossip::wire::pack(&View { vouch_for: VouchFor::clamped(1001 * MS), ..view.clone() });
+    let foreign = View { genesis: ClusterId(8), ..view.clone() };
+    let altered = gossip::wire::pack(&View { vouch_for: LeaseLength::clamped(1001 * MS), ..view.clone() });
     for (what, said, bytes) in [
         ("another fingerprint", (view.epoch, view.hash() ^ 1), whole.clone()),
         ("another content", said, altered),
@@ -104,11 +108,11 @@ fn a_node_that_slept_while_the_tombstones_filled_up_counts_itself_as_dead() {
         node.vouched();
         hear_part(&mut node, 1, &later(100, floor), 0, 1000);
         assert_eq!(epoch(&node), Some(later(100, floor).epoch));
-        node.quorum.standing()
+        node.quorum.quorum_status()
     };
-    assert_eq!(standing_after(Some(3)), Standing::Evicted);
-    assert_eq!(standing_after(Some(2)), Standing::InQuorum, "it is above all that was dropped");
-    assert_eq!(standing_after(None), Standing::InQuorum);
+    assert_eq!(standing_after(Some(3)), QuorumStatus::Evicted);
+    assert_eq!(standing_after(Some(2)), QuorumStatus::InQuorum, "it is above all that was dropped");
+    assert_eq!(standing_after(None), QuorumStatus::InQuorum);
 }
 
 /// L2: the node that serves the snapshot may merely have no deltas to send. Other nodes have them.
@@ -125,11 +129,14 @@ fn an_incarnation_a_few_views_behind_is_not_ended_by_a_snapshot_at_once() {
     let mut steps = offered();
     steps.learn(Delta::Leave(subject("y", 9)));
     steps.write(true);
-    assert_eq!((epoch(&steps), steps.quorum.standing()), (Some(Epoch::GENESIS.next()), Standing::InQuorum));
+    assert_eq!(
+        (epoch(&steps), steps.quorum.quorum_status()),
+        (Some(Epoch::GENESIS.next()), QuorumStatus::InQuorum)
+    );
     let mut nobody = offered();
     nobody.wait(10 * settings().ballot_timeout);
     hear_part(&mut nobody, 1, &view, 0, 1000);
-    assert_eq!((epoch(&nobody), nobody.quorum.standing()), (Some(view.epoch), Standing::Evicted));
+    assert_eq!((epoch(&nobody), nobody.quorum.quorum_status()), (Some(view.epoch), QuorumStatus::Evicted));
 }
 
 /// S2: the same for an incarnation that was evicted before it got any voucher. The members that
@@ -146,7 +153,7 @@ fn a_node_that_was_never_in_quorum_and_slept_through_that_begins_above_the_floor
         let now = Now::from(node.now).into();
         node.quorum.handle_voucher(disk(number), view.electorate.since, view.vouch_for, now);
     }
-    assert_eq!(node.quorum.standing(), Standing::Unvoted);
+    assert_eq!(node.quorum.quorum_status(), QuorumStatus::Unvoted);
     let mut above = Bench::new("x", 8, 5);
     hear_part(&mut above, 1, &view, 0, 1000);
     assert!(!above.outputs().contains(&told));
@@ -159,7 +166,7 @@ fn among_many_dead() -> Bench {
     let mut view = View { floor: Some(incarnation_of(1)), ..genesis() };
     for number in 0..GONE_MAX {
         let incarnation = incarnation_of(1_700_000_000_000 + number as u64);
-        let gone = Gone { incarnation, cause: Cause::Left, epoch: Epoch::GENESIS };
+        let gone = Tombstone { incarnation, cause: Cause::Left, epoch: Epoch::GENESIS };
         assert!(view.gone.insert(id(&format!("n{number}")), gone));
     }
     follower(view)
@@ -183,11 +190,11 @@ fn a_node_that_has_seen_its_own_end_decided_counts_itself_out_for_ever() {
         }
         node.write(true);
         assert!(!node.chain.is_gone(&id("x"), incarnation_of(3)), "it has made room");
-        assert_eq!(node.quorum.standing(), Standing::Evicted, "at once: {at_once}");
+        assert_eq!(node.quorum.quorum_status(), QuorumStatus::Evicted, "at once: {at_once}");
         let floor = node.chain.floor.expect("it has risen");
         assert!(!node.quorum.ignores_floor_refusal(floor));
         node.hear_vouchers();
-        assert_eq!(node.quorum.standing(), Standing::Evicted, "at once: {at_once}");
+        assert_eq!(node.quorum.quorum_status(), QuorumStatus::Evicted, "at once: {at_once}");
     }
 }
 
@@ -218,7 +225,7 @@ fn a_stranger_a_step_ahead_does_not_end_an_incarnation_in_quorum() {
 #[test]
 fn the_floor_rises_with_each_dropped_tombstone() {
     let mut view = View { floor: Some(incarnation_of(1_700_000_000_000)), ..later(5, None) };
-    let gone = |incarnation| Gone {
+    let gone = |incarnation| Tombstone {
         incarnation: incarnation_of(incarnation),
         cause: Cause::Dead,
         epoch: Epoch::GENESIS,
@@ -286,7 +293,7 @@ fn a_stranger_does_not_end_an_incarnation_without_vouchers_that_the_floor_has_pa
     let full = |floor: Option<u64>| {
         let mut view = later(7, floor);
         for number in 0..GONE_MAX {
-            let gone = Gone {
+            let gone = Tombstone {
                 incarnation: incarnation_of(4 + number as u64),
                 cause: Cause::Dead,
                 epoch: Epoch::GENESIS,
@@ -300,7 +307,7 @@ fn a_stranger_does_not_end_an_incarnation_without_vouchers_that_the_floor_has_pa
         let unseen = node.quorum.ignores_floor_refusal(incarnation_of(6));
         node.learn(Delta::Leave(subject("y", 600)));
         node.write(true);
-        assert_eq!(node.quorum.standing(), Standing::Unvoted);
+        assert_eq!(node.quorum.quorum_status(), QuorumStatus::Unvoted);
         (unseen, node.quorum.outlives_floor(node.chain.floor.expect("it has risen")))
     };
     assert_eq!(passed(None), (true, true));
@@ -354,7 +361,7 @@ fn an_incarnation_that_the_floor_has_passed_has_to_have_seen_it() {
     for (shown, seen) in [(None, false), (Some(first), false), (Some(second), true)] {
         assert_eq!(restarted.quorum.has_seen_floor(&who("y", 3), shown), seen, "{shown:?}");
     }
-    voter.learn(Delta::SetVouch(VouchFor::clamped(900 * MS)));
+    voter.learn(Delta::SetVouch(LeaseLength::clamped(900 * MS)));
     voter.write(true);
     assert!(voter.quorum.has_seen_floor(&who("y", 3), Some(second)), "the floor is where it was");
     // Only the last 64 deltas are kept.
@@ -380,7 +387,7 @@ fn a_snapshot_that_is_being_read_is_not_swapped_for_another() {
     let mut server = among_many_dead();
     let (first, _, len) = served(&mut server, None).expect("it serves");
     for number in 0..40 {
-        server.learn(Delta::SetVouch(VouchFor::clamped((900 + number) * MS)));
+        server.learn(Delta::SetVouch(LeaseLength::clamped((900 + number) * MS)));
         server.write(true);
     }
     assert_eq!(
@@ -445,7 +452,7 @@ fn a_refusal_does_not_use_up_the_time_in_which_steps_are_looked_for() {
     }
     assert!(!node.quorum.ignores_floor_refusal(incarnation_of(3)));
     hear_part(&mut node, 1, &later(5, Some(3)), 0, 1000);
-    assert_eq!((epoch(&node), node.quorum.standing()), (Some(Epoch::GENESIS), Standing::InQuorum));
+    assert_eq!((epoch(&node), node.quorum.quorum_status()), (Some(Epoch::GENESIS), QuorumStatus::InQuorum));
 }
 
 /// L2: in a large cluster, a node that has released its last lease gets no more vouchers. It still
@@ -456,15 +463,15 @@ fn an_incarnation_that_was_in_quorum_once_outlives_the_floor() {
         let mut guest = follower(later(7, Some(5)));
         guest.quorum.set_renewing(false);
         guest.hear_vouchers();
-        assert_eq!(guest.quorum.standing(), Standing::InQuorum);
+        assert_eq!(guest.quorum.quorum_status(), QuorumStatus::InQuorum);
         guest.wait(3_000 * MS);
-        assert_eq!(guest.quorum.standing(), Standing::Unvoted);
+        assert_eq!(guest.quorum.quorum_status(), QuorumStatus::Unvoted);
         guest
     };
     assert!(guest().quorum.outlives_floor(incarnation_of(5)));
     let mut refused = guest();
     refused.quorum.handle_own_refusal();
-    assert_eq!(refused.quorum.standing(), Standing::Evicted);
+    assert_eq!(refused.quorum.quorum_status(), QuorumStatus::Evicted);
 }
 
 /// A member that has just started knows few names, and refuses all unknown incarnations up to the

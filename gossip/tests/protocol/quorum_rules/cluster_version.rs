@@ -1,15 +1,17 @@
 //! The cluster version: it is raised only if all voters support it, and a node never interprets a
 //! version that it does not support (section 18).
 
-use gossip::core::quorum::{Delta, Inapplicable, Message, Output, VouchFor, Wish};
+use gossip::core::quorum::{Delta, Inapplicable, LeaseLength, Message, Output, RequestKind};
+use gossip::lease::{Denial, Epoch};
+use gossip::member::BootId;
 use gossip::wire::{Bytes, Minor, pack, unpack};
-use gossip::{BootId, Denial, Epoch, Event, Identity};
+use gossip::{Event, Identity};
 
 use crate::quorum_rules::bench::Bench;
 use crate::quorum_rules::names::{MS, disk, genesis, id, incarnation_of, lease, voters};
 
 /// A lease length together with a cluster version, as they are encoded.
-fn beside(level: u8, ms: u32) -> VouchFor {
+fn beside(level: u8, ms: u32) -> LeaseLength {
     unpack(&pack(&(ms | u32::from(level) << 24))).expect("in range")
 }
 
@@ -30,13 +32,13 @@ fn new() -> BootId {
 #[test]
 fn a_level_is_raised_and_a_length_changed_and_neither_undoes_the_other() {
     let raised = genesis().after(&raise(1)).expect("it follows");
-    assert_eq!((raised.level().get(), raised.vouch_for.get()), (1, 1000 * MS));
-    let longer = raised.after(&Delta::SetVouch(VouchFor::clamped(2000 * MS))).expect("it follows");
-    assert_eq!((longer.level().get(), longer.vouch_for.get()), (1, 2000 * MS));
+    assert_eq!((raised.cluster_version().get(), raised.vouch_for.get()), (1, 1000 * MS));
+    let longer = raised.after(&Delta::SetVouch(LeaseLength::clamped(2000 * MS))).expect("it follows");
+    assert_eq!((longer.cluster_version().get(), longer.vouch_for.get()), (1, 2000 * MS));
     // Asked for when leases were shorter.
     let higher = longer.after(&raise(2)).expect("it follows");
-    assert_eq!((higher.level().get(), higher.vouch_for.get()), (2, 2000 * MS));
-    for over in [raise(1), raise(2), Delta::SetVouch(VouchFor::clamped(2000 * MS))] {
+    assert_eq!((higher.cluster_version().get(), higher.vouch_for.get()), (2, 2000 * MS));
+    for over in [raise(1), raise(2), Delta::SetVouch(LeaseLength::clamped(2000 * MS))] {
         assert_eq!(higher.after(&over), Err(Inapplicable::Moot), "{over:?}");
     }
     let sealed = genesis().after(&Delta::Seal(voters([(1, "a"), (2, "b"), (4, "d")]))).expect("it follows");
@@ -59,7 +61,7 @@ fn a_level_that_a_voter_may_not_follow_is_not_proposed() {
         let mut voter = Bench::new("a", 1, 1);
         let (owner, what) = (voter.owner(), format!("{heard:?}, {level}"));
         voter.sees.heard = heard;
-        let wish = Wish::SetVouch { length: beside(level, 1000) };
+        let wish = RequestKind::SetVouch { length: beside(level, 1000) };
         voter.hear(2, Message::Request { owner, number: 1, wish });
         voter.wait(MS);
         let proposal = voter.proposal(1).map(|delta| pack(&delta));
@@ -73,7 +75,7 @@ fn a_level_is_not_raised_while_a_voter_is_silent() {
     let mut voter = Bench::new("a", 1, 1);
     voter.sees.heard = vec![process("b", 2, new()), process("c", 3, new())];
     let ask = |owner, number| {
-        let wish = Wish::SetVouch { length: beside(1, 1000) };
+        let wish = RequestKind::SetVouch { length: beside(1, 1000) };
         Message::Request { owner, number, wish }
     };
     voter.sees.silent_voters = vec![id("c")];
@@ -93,7 +95,7 @@ fn a_node_that_cannot_follow_is_granted_nothing() {
     for (boot, asks_before, granted) in [(OLD, false, false), (OLD, true, false), (new(), false, true)] {
         let mut voter = Bench::new("a", 1, 1);
         let owner = process("x", 8, boot);
-        let wish = Wish::Acquire { lease: lease() };
+        let wish = RequestKind::Acquire { lease: lease() };
         let ask = Message::Request { owner: owner.clone(), number: 1, wish };
         if asks_before {
             voter.hear(2, ask.clone());
@@ -121,9 +123,9 @@ fn a_node_that_cannot_follow_stays_where_it_is_and_says_so_once() {
     voter.learn(raise(3));
     voter.write(true);
     assert_eq!(voter.events().iter().filter(|event| is_outdated(event)).count(), 1);
-    voter.learn(Delta::SetVouch(VouchFor::clamped(2000 * MS)));
+    voter.learn(Delta::SetVouch(LeaseLength::clamped(2000 * MS)));
     let owner = voter.owner();
-    voter.hear(2, Message::Request { owner, number: 1, wish: Wish::Acquire { lease: lease() } });
+    voter.hear(2, Message::Request { owner, number: 1, wish: RequestKind::Acquire { lease: lease() } });
     voter.wait(1000 * MS);
     assert_eq!(voter.quorum.view().map(|view| view.epoch), Some(Epoch::GENESIS));
     let outputs = voter.outputs();

@@ -1,8 +1,9 @@
 //! When a voter issues a certificate (D7), and that other decisions do not delay the eviction (D1).
 
+use gossip::core::Now;
 use gossip::core::quorum::{Delta, Envelope, Message, Output, Recipient};
 use gossip::wire::Key;
-use gossip::{Identity, Incarnation, Now, Opinion};
+use gossip::{Identity, Incarnation, Opinion};
 
 use crate::quorum_rules::bench::Bench;
 use crate::quorum_rules::names::{MS, disk, id, lease, subject, subjects};

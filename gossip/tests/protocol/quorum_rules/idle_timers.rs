@@ -1,8 +1,9 @@
 //! A state machine that is waiting for something does not busy-loop on its timers.
 
+use gossip::Opinion;
+use gossip::core::Now;
 use gossip::core::quorum::{Delta, Voters};
 use gossip::wire::RegisterMessage;
-use gossip::{Now, Opinion};
 
 use crate::quorum_rules::bench::Bench;
 use crate::quorum_rules::names::{MS, disk, first_ballot, id, subject, subjects};

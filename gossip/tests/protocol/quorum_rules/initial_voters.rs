@@ -2,9 +2,12 @@
 
 use std::time::Duration;
 
-use gossip::core::quorum::{Durable, Output, Quorum, Recipient, Settings, Start, VouchFor};
+use gossip::core::Now;
+use gossip::core::quorum::{Durable, LeaseLength, Output, Quorum, Recipient, Settings, Start};
 use gossip::core::register::Paxos;
-use gossip::{BootId, Epoch, Event, Identity, Now, StorageId};
+use gossip::lease::Epoch;
+use gossip::member::{BootId, StorageId};
+use gossip::{Event, Identity};
 
 use crate::quorum_rules::bench::{Bench, settings};
 use crate::quorum_rules::names::{MS, disk, id, incarnation_of, lease};
@@ -34,7 +37,7 @@ impl Three {
         let heard: Vec<Identity> = heard.map(|(number, name)| identity(number, name)).collect();
         let start = |(identity, ((names, lease), (_, found))): (&Identity, ((&[&str], _), _))| {
             let founders = names.iter().map(|name| id(name)).collect();
-            let settings = Settings { founders, vouch_for: VouchFor::clamped(lease), ..settings() };
+            let settings = Settings { founders, vouch_for: LeaseLength::clamped(lease), ..settings() };
             let register = Paxos::new(200 * MS);
             let start = Start { identity: identity.clone(), settings, found, register, rng_seed: 1 };
             Quorum::new(Now::from(1000 * MS), start)
@@ -90,7 +93,7 @@ impl Three {
         })
     }
 
-    fn founded(&self) -> Vec<Option<VouchFor>> {
+    fn founded(&self) -> Vec<Option<LeaseLength>> {
         self.founders.iter().map(|founder| founder.view().map(|view| view.vouch_for)).collect()
     }
 
@@ -111,7 +114,7 @@ fn blank() -> [(u8, Durable); 3] {
 fn initial_voters_with_the_same_settings_bootstrap() {
     let mut three = Three::new([(ALL, 1000 * MS); 3], blank());
     three.run();
-    assert_eq!(three.founded(), [Some(VouchFor::clamped(1000 * MS)); 3]);
+    assert_eq!(three.founded(), [Some(LeaseLength::clamped(1000 * MS)); 3]);
     assert_eq!(three.differ, []);
 }
 
@@ -218,7 +221,7 @@ fn only_new_disks_everywhere_free_founders_that_are_bound_to_different_lists() {
 
     let mut all_new = Three::new(same, [4, 5, 6].map(|number| (number, Durable::default())));
     all_new.run();
-    assert_eq!(all_new.founded(), [Some(VouchFor::clamped(1000 * MS)); 3]);
+    assert_eq!(all_new.founded(), [Some(LeaseLength::clamped(1000 * MS)); 3]);
 }
 
 /// An initial voter with an empty disk has heard that the cluster exists. No node sends it the

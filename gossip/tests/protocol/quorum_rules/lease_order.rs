@@ -1,7 +1,8 @@
 //! The order of grants when many nodes want one lease.
 
 use gossip::core::quorum::{Delta, Message, Output, Recipient, RequestKind};
-use gossip::{BootId, Identity, NodeId};
+use gossip::member::BootId;
+use gossip::{Identity, NodeId};
 
 use crate::quorum_rules::bench::{Bench, settings};
 use crate::quorum_rules::names::{MS, disk, id, incarnation_of, lease};

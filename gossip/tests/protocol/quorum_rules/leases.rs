@@ -2,8 +2,10 @@
 
 use std::time::Duration;
 
+use gossip::Event;
 use gossip::core::quorum::{Delta, Message, Output, RequestKind, Wanted, lease_of};
-use gossip::{Event, LeaseState, Standing};
+use gossip::lease::LeaseState;
+use gossip::voters::QuorumStatus;
 
 use crate::quorum_rules::bench::{Bench, settings};
 use crate::quorum_rules::names::{MS, lease};
@@ -57,7 +59,7 @@ fn a_grant_that_comes_too_late_is_given_back_and_asked_for_anew() {
     let wanted = |owner: &Bench| owner.quorum.leases().map(|(_, wanted)| wanted).next();
     let Some(Wanted::Grant { request }) = wanted(&owner) else { panic!("it is asked for") };
     owner.wait(5000 * MS);
-    assert_eq!(owner.quorum.standing(), Standing::Isolated);
+    assert_eq!(owner.quorum.quorum_status(), QuorumStatus::Isolated);
     owner.events();
     owner.grant(request);
     let said: Vec<Event> =

@@ -1,7 +1,8 @@
 //! For which nodes the voters can decide a graceful leave (`Leave`), and for which they cannot.
 
 use gossip::core::quorum::{Delta, Denial, Inapplicable, Message, RequestKind, View};
-use gossip::{BootId, Event, Identity};
+use gossip::member::BootId;
+use gossip::{Event, Identity};
 
 use crate::quorum_rules::bench::Bench;
 use crate::quorum_rules::names::{genesis, id, incarnation_of, lease, subject, subjects, voters};

@@ -2,9 +2,11 @@
 
 use std::time::Duration;
 
-use gossip::core::quorum::{Subject, Subjects, View, Voters, VouchFor};
+use gossip::core::quorum::{LeaseLength, Subject, Subjects, View, Voters};
+use gossip::lease::{ClusterId, LeaseName};
+use gossip::member::StorageId;
 use gossip::wire::{Ballot, Round};
-use gossip::{GenesisId, Incarnation, LeaseName, NodeId, StorageId};
+use gossip::{Incarnation, NodeId};
 
 pub const MS: Duration = Duration::from_millis(1);
 
@@ -29,7 +31,7 @@ pub fn voters(list: [(u8, &str); 3]) -> Voters {
 }
 
 pub fn genesis() -> View {
-    View::genesis(GenesisId(7), voters([(1, "a"), (2, "b"), (3, "c")]), VouchFor::clamped(1000 * MS))
+    View::genesis(ClusterId(7), voters([(1, "a"), (2, "b"), (3, "c")]), LeaseLength::clamped(1000 * MS))
 }
 
 pub fn lease() -> LeaseName {

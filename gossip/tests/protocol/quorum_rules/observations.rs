@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use gossip::core::quorum::{Observation, Observations, Subject};
+use gossip::member::StorageId;
 use gossip::wire::Key;
-use gossip::{Identity, NodeId, Opinion, StorageId};
+use gossip::{Identity, NodeId, Opinion};
 
 /// The node's observations: at most one subject that it hears itself, and what others say.
 #[derive(Default)]

@@ -2,9 +2,11 @@
 
 use std::net::SocketAddr;
 
+use gossip::Opinion;
+use gossip::core::Now;
 use gossip::core::quorum::{Delta, Envelope, Message, Output, Recipient, Subject};
+use gossip::lease::ClusterId;
 use gossip::wire::{Key, Tag};
-use gossip::{GenesisId, Now, Opinion};
 
 use crate::quorum_rules::bench::Bench;
 use crate::quorum_rules::names::{MS, disk, id, incarnation_of, subject, subjects};
@@ -504,7 +506,7 @@ fn a_poll_reply_counts_from_an_observer_that_has_no_view_yet() {
     };
     let question = voter.outputs().into_iter().find_map(polled).expect("it asks");
     let message = Message::Testimony { question, opinion: Opinion::Suspect, silent_ms: 5000 };
-    let envelope = Envelope { genesis: GenesisId(0), from: disk(9), message };
+    let envelope = Envelope { genesis: ClusterId(0), from: disk(9), message };
     voter.quorum.handle_message(Now::from(voter.now), &voter.sees, Recipient::Member(Key(1)), &envelope);
     let answers = |o: &Output| matches!(o, Output::Send { message: Message::Answer { .. }, .. });
     assert!(voter.outputs().iter().any(answers));

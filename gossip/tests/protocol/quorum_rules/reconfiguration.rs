@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
+use gossip::Event;
 use gossip::core::quorum::{Delta, Message, Names, RequestKind};
-use gossip::{Denial, Event};
+use gossip::lease::Denial;
 
 use crate::quorum_rules::bench::Bench;
 use crate::quorum_rules::names::{MS, disk, id, voters};

@@ -3,8 +3,13 @@
 
 use std::time::Duration;
 
-use gossip::core::quorum::{Delta, Denial, Message, Names, Output, Recipient, RequestKind, View, VouchFor};
-use gossip::{BootId, Epoch, Event, Identity, Now};
+use gossip::core::Now;
+use gossip::core::quorum::{
+    Delta, Denial, LeaseLength, Message, Names, Output, Recipient, RequestKind, View,
+};
+use gossip::lease::Epoch;
+use gossip::member::BootId;
+use gossip::{Event, Identity};
 
 use crate::quorum_rules::bench::Bench;
 use crate::quorum_rules::names::{MS, disk, id, incarnation_of, lease, subject, voters};
@@ -117,7 +122,7 @@ fn a_late_copy_does_not_take_back_another_seal() {
 #[test]
 fn a_length_of_vouchers_that_the_settings_do_not_allow_is_neither_asked_for_nor_proposed() {
     for (ms, allowed) in [(499, false), (500, true), (2001, true), (600_000, true)] {
-        let length = VouchFor::clamped(ms * MS);
+        let length = LeaseLength::clamped(ms * MS);
         let mut owner = Bench::new("x", 8, 1);
         assert_eq!(owner.quorum.set_lease_length(length.get()).is_ok(), allowed, "{ms} ms");
         let asks = |output: &Output| {
@@ -265,7 +270,7 @@ fn an_incarnation_that_the_floor_has_passed_is_granted_nothing_unless_it_is_hear
 fn long_vouchers_of_long_ago_do_not_hold_up_a_change_of_voters() {
     let mut voter = Bench::new("a", 1, 1);
     for length in [30_000 * MS, 1000 * MS] {
-        voter.learn(Delta::SetVouch(VouchFor::clamped(length)));
+        voter.learn(Delta::SetVouch(LeaseLength::clamped(length)));
         voter.write(true);
     }
     let certifies = |voter: &mut Bench| {

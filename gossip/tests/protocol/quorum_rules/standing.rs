@@ -1,7 +1,10 @@
 //! A node determines its own quorum status, whatever vouchers others give it (V5).
 
+use gossip::core::Now;
 use gossip::core::quorum::{Delta, Voters, Wanted};
-use gossip::{Event, Identity, LeaseState, Now, Standing};
+use gossip::lease::LeaseState;
+use gossip::voters::QuorumStatus;
+use gossip::{Event, Identity};
 
 use crate::quorum_rules::bench::Bench;
 use crate::quorum_rules::names::{MS, disk, id, incarnation_of, lease, subject, subjects};
@@ -24,7 +27,7 @@ fn a_node_that_is_suspended_keeps_its_lease_for_as_long_as_it_was_promised() {
         node.learn(Delta::Suspend(subjects("x", 3)));
         node.write(true);
         node.pass(900 * MS);
-        assert_eq!(node.quorum.standing(), Standing::InQuorum);
+        assert_eq!(node.quorum.quorum_status(), QuorumStatus::InQuorum);
         assert!(node.quorum.holds(&lease()).is_some());
         if restored {
             node.learn(Delta::Restore(subject("x", 3)));
@@ -33,7 +36,10 @@ fn a_node_that_is_suspended_keeps_its_lease_for_as_long_as_it_was_promised() {
         }
         node.pass(200 * MS);
         assert_eq!(node.quorum.holds(&lease()).is_some(), restored);
-        assert_eq!(node.quorum.standing(), if restored { Standing::InQuorum } else { Standing::Isolated });
+        assert_eq!(
+            node.quorum.quorum_status(),
+            if restored { QuorumStatus::InQuorum } else { QuorumStatus::Isolated }
+        );
     }
 }
 
@@ -43,7 +49,7 @@ fn the_suspension_of_an_earlier_incarnation_is_none_of_the_next_one() {
     node.vouched();
     node.learn(Delta::Suspend(subjects("x", 2)));
     node.write(true);
-    assert_eq!(node.quorum.standing(), Standing::InQuorum);
+    assert_eq!(node.quorum.quorum_status(), QuorumStatus::InQuorum);
 }
 
 /// The warning comes when a third of the vouchers' time is left. It is withdrawn on renewal, and a
@@ -66,7 +72,7 @@ fn a_lease_is_endangered_only_while_it_is() {
         node.events().iter().filter_map(about).collect::<Vec<_>>()
     };
     told(&mut node);
-    node.learn(Delta::SetVouch(gossip::core::quorum::VouchFor::clamped(4000 * MS)));
+    node.learn(Delta::SetVouch(gossip::core::quorum::LeaseLength::clamped(4000 * MS)));
     node.write(true);
     for _ in 0..5 {
         node.pass(100 * MS);
@@ -129,6 +135,6 @@ fn a_voucher_of_a_later_electorate_takes_nothing_from_an_earlier_one() {
         owner.wait(850 * MS);
         assert!(owner.quorum.holds(&lease()).is_some(), "stored here: {stored}");
         owner.wait(200 * MS);
-        assert_eq!(owner.quorum.standing(), Standing::Isolated);
+        assert_eq!(owner.quorum.quorum_status(), QuorumStatus::Isolated);
     }
 }

@@ -2,8 +2,12 @@
 
 use std::sync::Arc;
 
-use gossip::core::quorum::{Cause, Delta, GONE_MAX, Gone, Inapplicable, Moment, Subjects, View, Vouching};
-use gossip::{BootId, Epoch, Identity};
+use gossip::Identity;
+use gossip::core::quorum::{
+    Cause, Delta, GONE_MAX, Inapplicable, Moment, Subjects, Tombstone, View, Vouching,
+};
+use gossip::lease::Epoch;
+use gossip::member::BootId;
 
 use crate::quorum_rules::names::{disk, genesis, id, incarnation_of, lease, subject, subjects};
 
@@ -87,7 +91,7 @@ fn a_tombstone_or_suspension_covers_all_previous_incarnations() {
 fn nodes_that_end_together_all_have_tombstones_in_that_view() {
     let mut view = View { epoch: Epoch::GENESIS.next(), ..genesis() };
     for number in 0..GONE_MAX {
-        let gone = Gone {
+        let gone = Tombstone {
             incarnation: incarnation_of(1000 + number as u64),
             cause: Cause::Left,
             epoch: Epoch::GENESIS,

@@ -1,8 +1,10 @@
 //! Writes that fail, or hang.
 
-use gossip::core::quorum::{Delta, Message, Output, RequestKind, VouchFor};
+use gossip::core::Now;
+use gossip::core::quorum::{Delta, LeaseLength, Message, Output, RequestKind};
+use gossip::voters::{QuorumStatus, StorageState};
 use gossip::wire::{Key, RegisterMessage};
-use gossip::{Event, Now, Opinion, Standing, StorageState};
+use gossip::{Event, Opinion};
 
 use crate::quorum_rules::bench::Bench;
 use crate::quorum_rules::names::{MS, disk, first_ballot, id, lease, subject, subjects, voters};
@@ -39,9 +41,9 @@ fn after_a_failed_write_no_voucher_is_given() {
         assert_eq!(voter.quorum.vouch(&whom, now).is_some(), good);
         // The voter's own voucher and another one make a majority.
         voter.quorum.handle_voucher(disk(1), voter.chain.electorate.since, voter.chain.vouch_for, now);
-        assert_eq!(voter.quorum.standing(), Standing::Unvoted);
+        assert_eq!(voter.quorum.quorum_status(), QuorumStatus::Unvoted);
         voter.quorum.vouch_for_self(now);
-        assert_eq!(voter.quorum.standing() == Standing::InQuorum, good);
+        assert_eq!(voter.quorum.quorum_status() == QuorumStatus::InQuorum, good);
     }
 }
 
@@ -158,8 +160,8 @@ fn stepping_down_does_not_wait_for_the_disk() {
     voter.hear_register(RegisterMessage::Prepare { ballot: first_ballot() });
     assert!(voter.quorum.poll_write().is_some(), "and it hangs");
     voter.wait(5000 * MS);
-    assert_eq!(voter.quorum.standing(), Standing::Isolated);
-    let isolated = |event: &Event| matches!(event, Event::Standing { standing: Standing::Isolated, .. });
+    assert_eq!(voter.quorum.quorum_status(), QuorumStatus::Isolated);
+    let isolated = |event: &Event| matches!(event, Event::Standing { standing: QuorumStatus::Isolated, .. });
     assert!(voter.events().iter().any(isolated));
 }
 
@@ -167,10 +169,10 @@ fn stepping_down_does_not_wait_for_the_disk() {
 fn decisions_do_not_pile_up_while_the_disk_hangs() {
     let mut voter = Bench::new("b", 2, 1);
     let mut seen = voter.chain.epoch;
-    voter.learn(Delta::SetVouch(VouchFor::clamped(499 * MS)));
+    voter.learn(Delta::SetVouch(LeaseLength::clamped(499 * MS)));
     assert!(voter.quorum.poll_write().is_some(), "and it hangs");
     for number in 0..1000 {
-        voter.learn(Delta::SetVouch(VouchFor::clamped((500 + number) * MS)));
+        voter.learn(Delta::SetVouch(LeaseLength::clamped((500 + number) * MS)));
     }
     assert!(voter.quorum.load().adopted <= 64, "{:?}", voter.quorum.load());
     // The views that are reported follow one from the other, up to the newest.

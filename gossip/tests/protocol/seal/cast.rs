@@ -1,8 +1,10 @@
 //! Test nodes that only encrypt and decrypt.
 
-use gossip::seal::{Keys, Sealer};
+use gossip::core::DATAGRAM_MAX;
+use gossip::crypto::{Keys, Sealer};
+use gossip::member::{BootId, StorageId};
 use gossip::wire::{Encoder, Head, InstanceId, Tag};
-use gossip::{BootId, Config, DATAGRAM_MAX, Identity, Incarnation, NodeId, StorageId};
+use gossip::{Config, Identity, Incarnation, NodeId};
 
 /// Four keys.
 pub(crate) const KEYS: [&str; 4] = [

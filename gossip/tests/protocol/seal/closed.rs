@@ -1,9 +1,10 @@
 //! A node rejects datagrams that are forged or replayed.
 
 use crate::rng::Rng;
-use gossip::seal::Sealer;
+use gossip::Config;
+use gossip::core::DATAGRAM_MAX;
+use gossip::crypto::Sealer;
 use gossip::wire::{Head, Reject, Tag, reseal};
-use gossip::{Config, DATAGRAM_MAX};
 
 use crate::seal::cast::{KEYS, PLAIN, config, identity, keys, plain, sealed, sealer};
 
@@ -19,8 +20,8 @@ fn said(by: &mut Sealer) -> Vec<u8> {
     sent.into_iter().next().expect("one")
 }
 
-fn version() -> gossip::Version {
-    gossip::Version::new(300).expect("in range")
+fn version() -> gossip::member::Version {
+    gossip::member::Version::new(300).expect("in range")
 }
 
 #[test]
@@ -80,12 +81,12 @@ fn each_reason_is_told_from_the_others() {
 #[test]
 fn clusters_that_share_a_key_by_mistake_stay_apart() {
     let other = Config::builder("other").sealed(true).build().expect("valid");
-    let theirs = gossip::seal::Keys::parse(KEYS[0].as_bytes(), "other").expect("valid");
+    let theirs = gossip::crypto::Keys::parse(KEYS[0].as_bytes(), "other").expect("valid");
     let mut theirs = Sealer::new(&other, theirs, &identity(2, 1));
     let mut good = said(&mut sealer(1, &KEYS[..1]));
     assert_eq!(theirs.open(&mut good.clone()), Err(Reject::Key));
     // Even if their keys had the same tag.
-    let Some(gossip::seal::Entry::Key(tag)) = theirs.keys().entries().next() else { panic!("a key") };
+    let Some(gossip::crypto::Entry::Key(tag)) = theirs.keys().entries().next() else { panic!("a key") };
     good[4..8].copy_from_slice(&tag);
     assert_eq!(theirs.open(&mut good), Err(Reject::Checksum));
 }

@@ -1,6 +1,6 @@
 //! Parsing of key files, in the forms in which users save them.
 
-use gossip::seal::{Keys, KeysError};
+use gossip::crypto::{Keys, KeysError};
 
 use crate::seal::cast::{KEYS, PLAIN};
 

@@ -1,6 +1,6 @@
 //! The bytes that other releases and other implementations rely on.
 
-use gossip::seal::{Entry, Sealer};
+use gossip::crypto::{Entry, Sealer};
 use gossip::wire::{Head, InstanceId, Tag, decode, looks_like_heartbeat, reseal};
 
 use crate::seal::cast::{KEYS, config, keys, plain, sealed, sealer};

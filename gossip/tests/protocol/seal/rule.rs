@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 use crate::rng::Rng;
-use gossip::seal::{Entry, Sealer};
+use gossip::crypto::{Entry, Sealer};
 use gossip::wire::{Head, Reject};
 
 use crate::seal::cast::{KEYS, PLAIN, config, identity, keys, plain, sealed};

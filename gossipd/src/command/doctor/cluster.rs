@@ -1,6 +1,6 @@
 //! Checks of the cluster: voters, leases, clocks and keys.
 
-use gossip::report::{Report, Standing, VoterCondition};
+use gossip::report::{QuorumStatus, Report, VoterCondition};
 
 use super::finding::Finding;
 use super::state::AgentState;
@@ -21,11 +21,11 @@ pub(super) fn check(state: &AgentState) -> Vec<Finding> {
 fn standing(state: &AgentState) -> Finding {
     const CHECK: &str = "standing";
     match state.own.standing {
-        Standing::Isolated => Finding::wrong(
+        QuorumStatus::Isolated => Finding::wrong(
             CHECK,
             "no majority of the voters hears this member: look at its network, and at the voters",
         ),
-        Standing::Evicted => Finding::wrong(
+        QuorumStatus::Evicted => Finding::wrong(
             CHECK,
             "this member was declared dead, and is coming back: see what stopped it before",
         ),
@@ -33,7 +33,7 @@ fn standing(state: &AgentState) -> Finding {
             let source = if state.store.is_some() { "store" } else { "seeds" };
             Finding::wrong(CHECK, format!("this member has not met the cluster yet: see the {source}"))
         }
-        Standing::InQuorum => Finding::good(CHECK, "a majority of the voters vouches for this member"),
+        QuorumStatus::InQuorum => Finding::good(CHECK, "a majority of the voters vouches for this member"),
         _ => Finding::good(CHECK, "this member knows the cluster"),
     }
 }

@@ -6,12 +6,14 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use gossip::seal::{Keys, Sealer};
+use gossip::core::DATAGRAM_MAX;
+use gossip::crypto::{Keys, Sealer};
+use gossip::member::StorageId;
 use gossip::wire::{
-    self, Count, Encoder, Head, Heartbeat, HeartbeatInterval, Item, Micros, Minor, More, Reject, Standing,
-    Tag,
+    self, Count, Encoder, Head, Heartbeat, HeartbeatInterval, Item, Micros, Minor, More, QuorumStatus,
+    Reject, Tag,
 };
-use gossip::{Config, DATAGRAM_MAX, Identity, Incarnation, NodeId, StorageId};
+use gossip::{Config, Identity, Incarnation, NodeId};
 use tokio::net::{UdpSocket, lookup_host};
 use tokio::task::JoinSet;
 use tokio::time::timeout;
@@ -186,7 +188,7 @@ impl Prober {
             interval: HeartbeatInterval::clamped(self.config.interval()),
             ack: None,
             ack_lag: u16::MAX,
-            standing: Standing::Unvoted,
+            standing: QuorumStatus::Unvoted,
             epoch: None,
             returning: false,
             voucher: None,

@@ -93,7 +93,7 @@ impl Failure {
 pub(crate) async fn play(failure: Failure) -> Option<Duration> {
     let mut cluster = Cluster::start(1).await;
     let (next, socket) = (cluster.others[0].clone(), cluster.socket.clone());
-    let genesis = next.genesis().await.expect("it runs").0;
+    let genesis = next.cluster_id().await.expect("it runs").0;
     let storage = Storage::open(cluster.dir.path(), genesis);
 
     // If both guards are killed in the same moment, the kernel ends the command, but not the processes that it has started.
@@ -122,7 +122,7 @@ pub(crate) async fn play(failure: Failure) -> Option<Duration> {
     let lease = soon("the next grant", async || next.acquire(LEASE).await.ok()).await;
     let granted = Instant::now();
     let last = storage.seen().last;
-    storage.write(lease.genesis().0, lease.token().get());
+    storage.write(lease.cluster_id().0, lease.token().get());
 
     if failure == Failure::AllStopped {
         soon("a refusal", async || (storage.seen().refused > 0).then_some(())).await;

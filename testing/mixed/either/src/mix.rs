@@ -2,7 +2,7 @@
 
 use std::sync::{Mutex, PoisonError, RwLock};
 
-use today::BootId;
+use today::member::BootId;
 
 /// A version of the library.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

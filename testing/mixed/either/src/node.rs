@@ -5,11 +5,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use today::core::quorum::{Durable, Moment, Wanted};
-use today::core::{Member, Over, Setup, Transmit};
+use today::core::{DATAGRAM_MAX, Member, Now, Rejoin, Setup, Transmit};
+use today::lease::{Epoch, LeaseName};
+use today::voters::{QuorumStatus, View};
 use today::wire::Minor;
-use today::{
-    DATAGRAM_MAX, Epoch, Event, Identity, LeaseName, NodeId, Now, Record, Standing, Suspicion, Verdict, View,
-};
+use today::{Event, Identity, NodeId, Record, Suspicion, Verdict};
 
 use crate::mix::{self, Version};
 use crate::state::{Batch, Snapshot};
@@ -88,7 +88,8 @@ impl Node {
 
     /// A new incarnation runs the version of its process. Releases without the store engine are replaced by today's version.
     pub fn with_store(now: Now, setup: Setup, previous: Option<&Self>) -> Self {
-        let today = |setup, previous| Self::Today(Box::new(today::core::Node::with_store(now, setup, previous)));
+        let today =
+            |setup, previous| Self::Today(Box::new(today::core::Node::with_store(now, setup, previous)));
         let v0_3 = |setup, previous| Self::V0_3(Box::new(v0_3::Old::with_store(now, &setup, previous)));
         match previous {
             Some(Self::Today(previous)) => today(setup, Some(&**previous)),
@@ -163,12 +164,12 @@ impl Node {
         either!(self, is_well())
     }
 
-    pub fn over(&self) -> Option<Over> {
-        either!(self, over())
+    pub fn must_rejoin(&self) -> Option<Rejoin> {
+        either!(self, must_rejoin())
     }
 
-    pub fn takes_seeds(&mut self) -> bool {
-        either!(self, takes_seeds())
+    pub fn poll_seed_refresh(&mut self) -> bool {
+        either!(self, poll_seed_refresh())
     }
 
     pub fn revision(&self) -> u64 {
@@ -210,7 +211,7 @@ impl Node {
         split!(self, node => node.clock(), today::core::Clock::UNKNOWN)
     }
 
-    pub fn member_clocks(&self, now: Now) -> Vec<today::MemberClock> {
+    pub fn member_clocks(&self, now: Now) -> Vec<today::clock::MemberClock> {
         split!(self, node => node.member_clocks(now), Vec::new())
     }
 
@@ -250,8 +251,8 @@ impl Node {
         command!(self, change_voters(now, names))
     }
 
-    pub fn raise_level(&mut self, now: Now) -> Result<(), String> {
-        command!(self, raise_level(now))
+    pub fn raise_cluster_version(&mut self, now: Now) -> Result<(), String> {
+        command!(self, raise_cluster_version(now))
     }
 
     pub fn forget(&mut self, now: Now, id: &NodeId) -> Result<(), String> {
@@ -341,7 +342,7 @@ impl<'a> Quorum<'a> {
         split!(self.0, node => node.quorum().lease_until(), node.lease_until())
     }
 
-    pub fn standing(self) -> Standing {
-        split!(self.0, node => node.quorum().standing(), node.standing())
+    pub fn quorum_status(self) -> QuorumStatus {
+        split!(self.0, node => node.quorum().quorum_status(), node.quorum_status())
     }
 }

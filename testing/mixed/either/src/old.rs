@@ -5,10 +5,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use today::core::quorum::{Durable, Moment, Wanted};
-use today::core::{Member, Setup, Transmit};
-use today::{
-    DATAGRAM_MAX, Epoch, Event, Identity, LeaseName, NodeId, Now, Record, Standing, Suspicion, Verdict, View,
-};
+use today::core::{DATAGRAM_MAX, Member, Now, Setup, Transmit};
+use today::lease::{Epoch, LeaseName};
+use today::voters::{QuorumStatus, View};
+use today::{Event, Identity, NodeId, Record, Suspicion, Verdict};
 
 use super::released::core::Node;
 use super::{released, translate as to};
@@ -161,7 +161,7 @@ impl Old {
         Moment { boot: until.boot, raw: until.raw }
     }
 
-    pub fn standing(&self) -> Standing {
+    pub fn quorum_status(&self) -> QuorumStatus {
         to::today(&self.node.quorum().standing())
     }
 }

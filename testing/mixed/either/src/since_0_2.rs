@@ -3,8 +3,7 @@
 use std::time::Duration;
 
 use serde_json::Value;
-use today::Now;
-use today::core::{Over, Why};
+use today::core::{Now, Rejoin, RejoinReason};
 
 use super::{Old, released, translate};
 
@@ -36,24 +35,24 @@ impl Old {
         self.node.is_well()
     }
 
-    pub fn over(&self) -> Option<Over> {
+    pub fn must_rejoin(&self) -> Option<Rejoin> {
         use released::core::Why as Of;
         let over = self.node.over()?;
         let why = match over.why {
-            Of::Evicted { epoch } => Why::Evicted { epoch: translate::today(&epoch) },
-            Of::TooLow => Why::TooLow,
-            Of::BelowFloor => Why::BelowFloor,
-            Of::Rewound => Why::Rewound,
+            Of::Evicted { epoch } => RejoinReason::Evicted { epoch: translate::today(&epoch) },
+            Of::TooLow => RejoinReason::TooLow,
+            Of::BelowFloor => RejoinReason::BelowFloor,
+            Of::Rewound => RejoinReason::Rewound,
             other => panic!("this release has no {other:?}"),
         };
-        Some(Over { highest: translate::today(&over.highest), why })
+        Some(Rejoin { highest: translate::today(&over.highest), why })
     }
 
-    pub fn takes_seeds(&mut self) -> bool {
+    pub fn poll_seed_refresh(&mut self) -> bool {
         self.node.takes_seeds()
     }
 
-    pub fn raise_level(&mut self, now: Now) -> Result<(), String> {
+    pub fn raise_cluster_version(&mut self, now: Now) -> Result<(), String> {
         self.command(|node| node.raise_level(translate::now(now)))
     }
 }

@@ -5,8 +5,8 @@
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use today::core::quorum::{LeaseState, Wanted};
-use today::core::{Link, Member, Setup};
-use today::{Event, Now, Verdict};
+use today::core::{Link, Member, Now, Setup};
+use today::{Event, Verdict};
 
 use super::released;
 

@@ -8,8 +8,7 @@ mod translate;
 use std::time::Duration;
 
 use gossip_0_1 as released;
-use today::Now;
-use today::core::{Over, Why};
+use today::core::{Now, Rejoin, RejoinReason};
 
 pub use old::Old;
 
@@ -42,16 +41,18 @@ impl Old {
     }
 
     /// It does not say why an incarnation has ended.
-    pub fn over(&self) -> Option<Over> {
-        self.node.over().map(|over| Over { highest: translate::today(&over.highest), why: Why::TooLow })
+    pub fn must_rejoin(&self) -> Option<Rejoin> {
+        self.node
+            .over()
+            .map(|over| Rejoin { highest: translate::today(&over.highest), why: RejoinReason::TooLow })
     }
 
     /// It resolves names only while no seed answers.
-    pub fn takes_seeds(&mut self) -> bool {
+    pub fn poll_seed_refresh(&mut self) -> bool {
         false
     }
 
-    pub fn raise_level(&mut self, _now: Now) -> Result<(), String> {
+    pub fn raise_cluster_version(&mut self, _now: Now) -> Result<(), String> {
         Err("unknown command".into())
     }
 }

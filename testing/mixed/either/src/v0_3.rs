@@ -11,10 +11,10 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use gossip_0_3 as released;
-use today::core::Setup;
+use today::NodeId;
+use today::core::{Now, Setup};
 use today::store::{StoreReply, StoreRequest, Version};
 use today::wire::ExitNotice;
-use today::{NodeId, Now};
 
 pub use self::old::Old;
 use self::since_0_2::{LEVEL_MAX, boot_id, config};
@@ -60,7 +60,8 @@ impl Old {
     }
 
     pub fn handle_exit(&mut self, now: Now, notice: &ExitNotice) {
-        let notice = released::wire::ExitNotice::new(translate::released(&notice.process), notice.frees_leases);
+        let notice =
+            released::wire::ExitNotice::new(translate::released(&notice.process), notice.frees_leases);
         self.act(|node| node.handle_exit(translate::now(now), &notice));
     }
 

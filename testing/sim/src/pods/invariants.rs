@@ -2,17 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use gossip::Event;
 use gossip::core::quorum::Moment;
+use gossip::lease::{ClusterId, Epoch, LeaseName, LeaseState};
 use gossip::store::Record;
-use gossip::{Epoch, Event, GenesisId, LeaseName, LeaseState};
 
 use crate::world::World;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Invariants {
     /// The cluster ids that the right store has had. A misconfigured node that meets no other founds its own, which does not count.
-    cluster_ids: BTreeSet<GenesisId>,
-    views: BTreeMap<(GenesisId, Epoch), u64>,
+    cluster_ids: BTreeSet<ClusterId>,
+    views: BTreeMap<(ClusterId, Epoch), u64>,
     /// The highest token that a fencing gate has admitted for each lease.
     tokens: BTreeMap<LeaseName, Epoch>,
     /// The hosts with a command that has outlived its agent, and until when it works by that host's clocks.
@@ -24,7 +25,7 @@ impl Invariants {
         self.commands.push((host, until));
     }
 
-    pub(super) fn is_own_cluster(&self, id: GenesisId) -> bool {
+    pub(super) fn is_own_cluster(&self, id: ClusterId) -> bool {
         self.cluster_ids.contains(&id)
     }
 

@@ -7,9 +7,11 @@ pub mod store;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use gossip::lease::{LeaseName, LeaseState};
+use gossip::member::BootId;
 use gossip::store::{INITIAL_RECORD, Record, StoreReply, StoreRequest};
 use gossip::wire::ExitNotice;
-use gossip::{BootId, Config, Event, LeaseName, LeaseState};
+use gossip::{Config, Event};
 
 use self::invariants::Invariants;
 use self::store::{Access, Content, Store, failure};

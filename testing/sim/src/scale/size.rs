@@ -86,7 +86,7 @@ impl Size {
         let promises = [
             (near(self.bytes, smaller.bytes), "bytes a node grow with the cluster"),
             (near(self.datagrams, smaller.datagrams), "datagrams a node grow with the cluster"),
-            (self.longest <= gossip::DATAGRAM_MAX, "a datagram is too long"),
+            (self.longest <= gossip::core::DATAGRAM_MAX, "a datagram is too long"),
             (self.founded <= 10 * SECOND, "the first view takes more than 10 s"),
             (self.dead <= 3 * SECOND, "a verdict takes more than 3 s"),
             (self.joined <= rounds, "disseminating a join takes more than 2 log2(n) intervals"),

@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::time::Duration;
 
-use gossip::{Event, LeaseName, LeaseState, NodeId, Verdict};
+use gossip::lease::{LeaseName, LeaseState};
+use gossip::{Event, NodeId, Verdict};
 
 use super::super::cpu::{Costs, Cpu};
 use super::super::network::Rule;
@@ -163,7 +164,7 @@ impl Zone {
             let node = world.hosts[host].node.as_mut().expect("it runs");
             node.acquire(now, &lease.expect("a name")).expect("it runs");
             if self.raised && host == self.voters {
-                node.raise_level(now).expect("all voters support it");
+                node.raise_cluster_version(now).expect("all voters support it");
             }
             world.drain(host);
         }

@@ -2,7 +2,7 @@
 
 use std::net::SocketAddr;
 
-use gossip::seal::Sealer;
+use gossip::crypto::Sealer;
 
 use super::{Next, World};
 use crate::host::Packet;

@@ -1,7 +1,7 @@
 //! Ends processes, and sends the exit notices about them.
 
 use gossip::Identity;
-use gossip::seal::Sealer;
+use gossip::crypto::Sealer;
 use gossip::wire::{ExitNotice, Frame, Head, Item, Minor, More, Tag};
 
 use super::World;

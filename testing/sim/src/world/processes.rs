@@ -54,7 +54,7 @@ impl World {
         while let Some(node) = &mut host.node
             && let Some(due) = node.poll_timeout().filter(|&due| due < now.boot)
         {
-            node.handle_timeout(gossip::Now { boot: due, raw: due, wall: None });
+            node.handle_timeout(gossip::core::Now { boot: due, raw: due, wall: None });
         }
     }
 

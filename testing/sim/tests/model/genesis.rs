@@ -12,13 +12,15 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use gossip::core::Now;
 use gossip::core::quorum::{
-    Durable, Envelope, Founders, GenesisId, Message, Output, Quorum, Recipient, Settings, Start, View,
-    VouchFor,
+    ClusterId, Durable, Envelope, InitialVoters, LeaseLength, Message, Output, Quorum, Recipient, Settings,
+    Start, View,
 };
 use gossip::core::register::Paxos;
+use gossip::member::{BootId, StorageId};
 use gossip::wire::Tag;
-use gossip::{BootId, Identity, Incarnation, NodeId, Now, StorageId};
+use gossip::{Identity, Incarnation, NodeId};
 use stateright::{Model, Property};
 
 use super::explore::{caught, full, holds, key};
@@ -86,7 +88,7 @@ struct State {
     net: Vec<Arc<Packet>>,
     wipes: u8,
     /// The ids of all clusters that have been bootstrapped on any host.
-    begun: Vec<GenesisId>,
+    begun: Vec<ClusterId>,
 }
 
 impl State {
@@ -151,7 +153,7 @@ impl Genesis {
     fn start(host: u8, disk: u8, found: Durable) -> Quorum<Paxos> {
         let settings = Settings {
             founders: (0..NAMES).map(name).collect(),
-            vouch_for: VouchFor::clamped(VouchFor::MIN),
+            vouch_for: LeaseLength::clamped(LeaseLength::MIN),
             rho: 0.0,
             margin: Duration::ZERO,
             interval: Duration::ZERO,
@@ -288,7 +290,7 @@ const ONE: &str = "I1: one cluster is bootstrapped";
 
 /// Whether an initial voter agreed to a list that became void, and now follows the others' cluster.
 fn has_given_up(host: &Host) -> bool {
-    let bound_to = host.quorum.stored().founders.as_ref().map(Founders::id);
+    let bound_to = host.quorum.stored().founders.as_ref().map(InitialVoters::id);
     host.quorum.view().is_some_and(|view| bound_to.is_some_and(|bound_to| bound_to != view.genesis))
 }
 

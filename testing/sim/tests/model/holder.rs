@@ -12,13 +12,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use fencing_gate::{FencingGate, Token};
+use gossip::core::Now;
 use gossip::core::quorum::{
-    Delta, Durable, Envelope, Epoch, Founders, Message, Moment, Output, Quorum, Recipient, RequestKind,
-    Settings, Standing, Start, Subjects, View, Voters, VouchFor, Wanted,
+    Delta, Durable, Envelope, Epoch, InitialVoters, LeaseLength, Message, Moment, Output, Quorum,
+    QuorumStatus, Recipient, RequestKind, Settings, Start, Subjects, View, Voters, Wanted,
 };
 use gossip::core::register::Paxos;
+use gossip::member::{BootId, StorageId};
 use gossip::wire::Key;
-use gossip::{BootId, Identity, Incarnation, NodeId, Now, StorageId};
+use gossip::{Identity, Incarnation, NodeId};
 use stateright::{Model, Property};
 
 use super::explore::{caught, full, holds, key};
@@ -130,10 +132,10 @@ struct Holders {
 }
 
 impl Holders {
-    fn founders() -> Founders {
+    fn initial_voters() -> InitialVoters {
         let mut voters = Voters::default();
         assert!(voters.insert(voter(), name("v")));
-        Founders { voters, vouch_for: VouchFor::clamped(VouchFor::MIN) }
+        InitialVoters { voters, vouch_for: LeaseLength::clamped(LeaseLength::MIN) }
     }
 
     fn act(state: &mut State, host: u8, act: impl FnOnce(&mut Quorum<Paxos>, Now)) {
@@ -169,7 +171,7 @@ impl Holders {
             let (_, wanted) = host.quorum.leases().next()?;
             return match wanted {
                 Wanted::Held { token } | Wanted::Return { token, .. }
-                    if host.quorum.standing() == Standing::InQuorum =>
+                    if host.quorum.quorum_status() == QuorumStatus::InQuorum =>
                 {
                     Some(token)
                 }
@@ -185,12 +187,12 @@ impl Model for Holders {
     type Action = Action;
 
     fn init_states(&self) -> Vec<State> {
-        let view = Arc::new(Self::founders().view());
+        let view = Arc::new(Self::initial_voters().view());
         let now = Now::from(Duration::from_secs(3600));
         let hosts = (0..HOLDERS).map(|host| {
             let settings = Settings {
                 founders: Vec::new(),
-                vouch_for: VouchFor::clamped(VouchFor::MIN),
+                vouch_for: LeaseLength::clamped(LeaseLength::MIN),
                 rho: 0.0,
                 margin: Duration::from_micros(1),
                 interval: Duration::ZERO,
@@ -228,7 +230,7 @@ impl Model for Holders {
             let own = identity(host);
             if state.tip().is_good(&own.id, own.incarnation) {
                 actions.extend([Action::Vouch(host), Action::Suspend(host)]);
-            } else if it.quorum.standing() != Standing::InQuorum {
+            } else if it.quorum.quorum_status() != QuorumStatus::InQuorum {
                 actions.push(Action::Evict(host));
             }
             actions.extend([Action::Check(host), Action::Use(host)]);
@@ -257,7 +259,7 @@ impl Model for Holders {
                 quorum.release(&lease);
             }),
             Action::Vouch(host) => {
-                let length = VouchFor::clamped(VouchFor::MIN);
+                let length = LeaseLength::clamped(LeaseLength::MIN);
                 Self::act(s, host, |quorum, now| {
                     quorum.handle_voucher(voter(), Epoch::GENESIS, length, Moment::from(now));
                 });

@@ -12,12 +12,14 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use gossip::core::Now;
 use gossip::core::quorum::{
-    Durable, Envelope, Founders, Message, Output, Quorum, Recipient, Settings, Start, Subject, Voters,
-    VouchFor,
+    Durable, Envelope, InitialVoters, LeaseLength, Message, Output, Quorum, Recipient, Settings, Start,
+    Subject, Voters,
 };
+use gossip::member::{BootId, StorageId};
 use gossip::wire::Tag;
-use gossip::{BootId, Identity, Incarnation, NodeId, Now, Opinion, StorageId};
+use gossip::{Identity, Incarnation, NodeId, Opinion};
 use stateright::{Model, Property};
 
 use super::explore::{caught, full, holds, key};
@@ -100,8 +102,8 @@ impl Opinions {
         for n in 0..VOTERS {
             assert!(voters.insert(disk(n), name(&format!("v{n}"))));
         }
-        let vouch_for = VouchFor::clamped(VouchFor::MIN);
-        let founders = Founders { voters, vouch_for };
+        let vouch_for = LeaseLength::clamped(LeaseLength::MIN);
+        let founders = InitialVoters { voters, vouch_for };
         let settings = Settings {
             founders: Vec::new(),
             vouch_for,

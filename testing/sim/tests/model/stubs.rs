@@ -4,8 +4,9 @@ use std::time::Duration;
 
 use gossip::core::quorum::{Delta, Observation, Observations, RegisterContext, Subject};
 use gossip::core::register::{Register, RegisterMessage};
+use gossip::member::StorageId;
 use gossip::wire::Key;
-use gossip::{Identity, NodeId, Opinion, StorageId};
+use gossip::{Identity, NodeId, Opinion};
 
 /// The observations of a host: the same opinion of every node.
 pub struct Sees<'a> {

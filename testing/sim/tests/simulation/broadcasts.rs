@@ -42,7 +42,7 @@ fn missed(hosts: usize, loss: f64, messages: u64) -> (u64, u64) {
         let node = world.hosts[sender].node.as_mut().expect("it is up");
         let mut body = number.to_le_bytes().to_vec();
         body.resize(100, 7);
-        node.tell_all(now, "hint", &body).expect("within the limits");
+        node.broadcast(now, "hint", &body).expect("within the limits");
         listen(&mut world, Duration::from_millis(130), &mut told);
     }
     listen(&mut world, Duration::from_secs(20), &mut told);

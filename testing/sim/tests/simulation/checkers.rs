@@ -7,7 +7,9 @@ use std::sync::Arc;
 
 use gossip::core::quorum::{Delta, Durable, Grant, Table};
 use gossip::core::register::Ballots;
-use gossip::{Epoch, Event, Incarnation, LeaseName, LeaseState, NodeId, View};
+use gossip::lease::{Epoch, LeaseName, LeaseState};
+use gossip::voters::View;
+use gossip::{Event, Incarnation, NodeId};
 
 use crate::{Case, all_caught, loses_vouchers, newest_view, silenced};
 use gossip_sim::check::{Check as _, OwnerWrites, converged, suspicions_are_withdrawn};

@@ -6,8 +6,9 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use gossip::core::Node;
+use gossip::error::CommandError;
 use gossip::wire::{Item, More};
-use gossip::{CommandError, Config, ConfigBuilder, Event, NodeId, Opinion};
+use gossip::{Config, ConfigBuilder, Event, NodeId, Opinion};
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::host::Host;
 use gossip_sim::mutant::forge;
@@ -29,7 +30,7 @@ enum Voters {
 
 fn cluster(config: ConfigBuilder, nodes: usize, voters: Voters, seed: u64) -> World {
     let founders = (0..if voters == Voters::None { 0 } else { 3 }).map(|n| format!("n{n}"));
-    let mut world = World::new(config.founders(founders).build().expect("valid"), nodes, seed);
+    let mut world = World::new(config.voters(founders).build().expect("valid"), nodes, seed);
     (world.lookups, world.notes_heard) = (true, false);
     if voters != Voters::None {
         world.give_disks();

@@ -3,16 +3,16 @@
 
 use std::collections::BTreeSet;
 
-use gossip::{Ahead, Event, NodeId};
+use gossip::clock::ClockOffset;
+use gossip::{Event, NodeId};
 use gossip_sim::check::Check as _;
 use gossip_sim::clocks::TruthInside;
 use gossip_sim::fault::{Fault, Scenario};
-use gossip_sim::mutant_clocks as broken;
 use gossip_sim::network::Rule;
 use gossip_sim::rng::Rng;
 use gossip_sim::run::{Mutation, Run, env};
 use gossip_sim::world::World;
-use gossip_sim::{MS, Nanos, SECOND};
+use gossip_sim::{MS, Nanos, SECOND, mutant_clocks as broken};
 
 /// A cluster of 3 to 12 hosts whose clocks drift, are slewed and set, on a network that is slower in one direction.
 fn scenario(seed: u64) -> Scenario {
@@ -112,7 +112,7 @@ fn a_wrong_accusation_is_caught() {
     let scenario = Scenario::calm(1, 5, 100).voters(3);
     let mut run = Run::new(&scenario, false, &|_| {});
     while run.advance().is_some() {}
-    let ahead = Ahead { at_least: 300_000, at_most: 400_000 };
+    let ahead = ClockOffset { at_least: 300_000, at_most: 400_000 };
     let accuses = [Event::ClockOff { id: run.world.hosts[1].id.clone(), ahead }];
     let look = |world: &World| TruthInside::default().after(world, 0, &accuses);
     assert!(look(&run.world).is_err_and(|what| what.starts_with("C3")));

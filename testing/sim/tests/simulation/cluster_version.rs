@@ -17,7 +17,7 @@ fn cluster(config: ConfigBuilder) -> World {
 /// Whether all nodes have a view with the higher cluster version. They must agree.
 fn is_raised(world: &World) -> bool {
     let raised: Vec<bool> =
-        (0..5).filter_map(|host| world.view(host)).map(|view| view.level().get() == 2).collect();
+        (0..5).filter_map(|host| world.view(host)).map(|view| view.cluster_version().get() == 2).collect();
     assert!(!raised.is_empty() && raised.windows(2).all(|two| two[0] == two[1]), "{raised:?}");
     raised[0]
 }
@@ -46,8 +46,11 @@ fn a_level_that_is_held_is_raised_when_somebody_asks() {
     assert!(!is_raised(&world));
     let now = world.hosts[4].now(world.now);
     let node = world.hosts[4].node.as_mut().expect("it runs");
-    assert_eq!(node.level().map(|level| (level.next.is_some(), level.behind)), Some((true, Vec::new())));
-    node.raise_level(now).expect("all can follow");
+    assert_eq!(
+        node.cluster_version().map(|level| (level.next.is_some(), level.behind)),
+        Some((true, Vec::new()))
+    );
+    node.raise_cluster_version(now).expect("all can follow");
     world.drain(4);
     world.run_for(Duration::from_secs(1));
     assert!(is_raised(&world));

@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
-use gossip::{Event, LeaseState, SuspicionReason, Verdict};
+use gossip::lease::LeaseState;
+use gossip::member::SuspicionReason;
+use gossip::{Event, Verdict};
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::network::Rule;
 use gossip_sim::run::{Mutation, Run, env, run};

@@ -1,8 +1,8 @@
 //! A full table of tombstones, which every cluster has permanently once it has lost enough names.
 //! Each new tombstone drops an earlier one, and the low-water mark rises past healthy incarnations.
 
-use gossip::Epoch;
 use gossip::core::quorum::GONE_MAX;
+use gossip::lease::Epoch;
 
 use gossip_sim::MS;
 use gossip_sim::fault::{Fault, Scenario};

@@ -3,8 +3,9 @@
 use std::time::Duration;
 
 use gossip::core::{Handover, Node, Setup};
+use gossip::lease::LeaseName;
+use gossip::voters::QuorumStatus;
 use gossip::wire::{pack, unpack};
-use gossip::{LeaseName, Standing};
 use gossip_sim::Nanos;
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::rng::Rng;
@@ -25,7 +26,7 @@ fn hand_over(world: &mut World, host: usize, away: Nanos) -> Option<Pending> {
     let idle = !world.hosts[host].paused && world.hosts[host].writing.is_none();
     let node =
         world.hosts[host].node.as_mut().filter(|node| idle && node.quorum().holds(&lease).is_some())?;
-    if node.quorum().standing() != Standing::InQuorum {
+    if node.quorum().quorum_status() != QuorumStatus::InQuorum {
         return None;
     }
     let state = unpack(&pack(&node.handover(now)?)).expect("it is readable");

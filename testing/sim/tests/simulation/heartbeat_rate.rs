@@ -6,7 +6,9 @@
 use std::time::Duration;
 
 use gossip::core::Node;
-use gossip::{Event, LeaseState, NodeId, Standing};
+use gossip::lease::LeaseState;
+use gossip::voters::QuorumStatus;
+use gossip::{Event, NodeId};
 use gossip_sim::network::Rule;
 use gossip_sim::run::env;
 use gossip_sim::world::{Step, World, config};
@@ -77,7 +79,8 @@ fn promises_are_renewed_every_interval_for_as_long_as_a_lease_is_wanted() {
     world.drain(10);
     let until = world.now + 12 * SECOND;
     while let Some(step) = world.step(until) {
-        let isolated = |event: &Event| matches!(event, Event::Standing { standing: Standing::Isolated, .. });
+        let isolated =
+            |event: &Event| matches!(event, Event::Standing { standing: QuorumStatus::Isolated, .. });
         assert!(!matches!(step, Step::Host(_, events) if events.iter().any(isolated)));
     }
     assert!(sent(&mut world, 10) < holding * 2 / 3);
@@ -104,12 +107,12 @@ fn a_lease_that_is_wanted_again_does_not_rest_on_old_promises() {
     node(&mut world, 10).release(now, &lease).expect("it runs");
     world.drain(10);
     world.run_for(85 * INTERVAL);
-    assert_eq!(node(&mut world, 10).quorum().standing(), Standing::InQuorum);
+    assert_eq!(node(&mut world, 10).quorum().quorum_status(), QuorumStatus::InQuorum);
     for _ in 0..60 {
         world.run_for(INTERVAL / 3);
         acquire(&mut world.clone());
     }
-    assert_eq!(node(&mut world, 10).quorum().standing(), Standing::Unvoted);
+    assert_eq!(node(&mut world, 10).quorum().quorum_status(), QuorumStatus::Unvoted);
 }
 
 #[test]

@@ -31,7 +31,11 @@ fn a_lease_outlives_a_change_of_voters() {
         assert_eq!(voters.len(), 3, "{voters:?}");
         assert!(["n3", "n4", "n5"].iter().all(|name| voters.contains(name)), "seed {seed}: {voters:?}");
         let grant = view.leases.iter().next().map(|(_, grant)| grant.token);
-        assert_eq!(grant, Some(gossip::Epoch::GENESIS.next()), "seed {seed}: it was lost, and granted again");
+        assert_eq!(
+            grant,
+            Some(gossip::lease::Epoch::GENESIS.next()),
+            "seed {seed}: it was lost, and granted again"
+        );
     }
 }
 
@@ -207,7 +211,8 @@ fn the_lease_of_a_process_that_crashes_again_and_again_becomes_free() {
         for host in [owner, other] {
             let now = world.hosts[host].now(world.now);
             let node = world.hosts[host].node.as_mut().expect("it runs");
-            node.acquire(now, &gossip::LeaseName::new("lock").expect("a name")).expect("it can be asked for");
+            node.acquire(now, &gossip::lease::LeaseName::new("lock").expect("a name"))
+                .expect("it can be asked for");
             world.drain(host);
             world.run_for(std::time::Duration::from_secs(2));
         }

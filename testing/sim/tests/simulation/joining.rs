@@ -24,7 +24,7 @@ fn a_node_at_the_address_of_another_clusters_member_joins_its_own_seeds() {
         let [has_voters, same_name, was_seed] = [1, 2, 4].map(|bit| case & bit != 0);
         let settings = |first: usize| {
             let founders = (first..first + if has_voters { 3 } else { 0 }).map(|n| format!("n{n}"));
-            Config::builder("sim").founders(founders).build().expect("valid")
+            Config::builder("sim").voters(founders).build().expect("valid")
         };
         let mut world = World::new(settings(0), 8, case);
         if has_voters {

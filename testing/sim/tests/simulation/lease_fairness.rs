@@ -3,7 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use gossip::{Event, LeaseName, LeaseState};
+use gossip::Event;
+use gossip::lease::{LeaseName, LeaseState};
 use gossip_sim::SECOND;
 use gossip_sim::world::{Step, World, config};
 

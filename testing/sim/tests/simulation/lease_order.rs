@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use gossip::LeaseName;
+use gossip::lease::LeaseName;
 use gossip_sim::world::{World, config};
 
 const HOSTS: usize = 8;

@@ -2,8 +2,10 @@
 
 use std::time::Duration;
 
+use gossip::Event;
 use gossip::core::Node;
-use gossip::{Event, GenesisId, LeaseName, Standing};
+use gossip::lease::{ClusterId, LeaseName};
+use gossip::voters::QuorumStatus;
 use gossip_sim::SECOND;
 use gossip_sim::world::{Step, World, config};
 
@@ -15,7 +17,7 @@ fn node(world: &World, host: usize) -> &Node {
     world.hosts[host].node.as_ref().expect("it runs")
 }
 
-fn cluster(world: &World, host: usize) -> Option<GenesisId> {
+fn cluster(world: &World, host: usize) -> Option<ClusterId> {
     node(world, host).quorum().view().map(|view| view.genesis)
 }
 
@@ -88,7 +90,7 @@ fn a_second_cluster_ends_its_leases_when_it_meets_the_first() {
             }
         }
         assert_eq!(reports, [(0, cluster(&world, 1))], "seed {seed}");
-        assert_eq!(node(&world, 0).quorum().standing(), Standing::Isolated, "seed {seed}");
-        assert_eq!(node(&world, 1).quorum().standing(), Standing::InQuorum, "seed {seed}");
+        assert_eq!(node(&world, 0).quorum().quorum_status(), QuorumStatus::Isolated, "seed {seed}");
+        assert_eq!(node(&world, 1).quorum().quorum_status(), QuorumStatus::InQuorum, "seed {seed}");
     }
 }

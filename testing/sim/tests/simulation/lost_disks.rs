@@ -5,8 +5,10 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use gossip::core::quorum::Message;
+use gossip::lease::LeaseName;
+use gossip::voters::VoterCondition;
 use gossip::wire::Head;
-use gossip::{ConfigBuilder, LeaseName, Opinion, VoterCondition};
+use gossip::{ConfigBuilder, Opinion};
 use gossip_sim::mutant::forge;
 use gossip_sim::rng::Rng;
 use gossip_sim::run::Mutation;
@@ -35,7 +37,7 @@ fn lose_disks(world: &mut World, lost: &BTreeSet<usize>, rng: &mut Rng) {
 /// Whether all nodes say that exactly these voters have lost their disks.
 fn all_say(world: &World, lost: &BTreeSet<usize>) -> Result<(), String> {
     for (at, host) in world.hosts.iter().enumerate() {
-        let Some(votes) = host.node.as_ref().and_then(|node| node.votes()) else {
+        let Some(votes) = host.node.as_ref().and_then(|node| node.voter_health()) else {
             return Err(format!("n{at} knows of no voters"));
         };
         let said = votes.voters.iter().filter(|(_, condition)| *condition == VoterCondition::DiskLost);
@@ -116,7 +118,8 @@ fn a_stopped_voter_is_reported_as_silent_and_its_disk_as_intact() {
         for step in 0..100 {
             world.run_for(Duration::from_millis(50));
             for host in (0..hosts).filter(|host| *host != 1) {
-                let votes = world.hosts[host].node.as_ref().and_then(|node| node.votes()).expect("a view");
+                let votes =
+                    world.hosts[host].node.as_ref().and_then(|node| node.voter_health()).expect("a view");
                 let said = |wanted| votes.voters.iter().filter(|(_, condition)| *condition == wanted).count();
                 assert_eq!(
                     said(VoterCondition::DiskFailed),
@@ -147,7 +150,7 @@ fn given_up(seed: u64, left_out: &[usize]) -> Result<(), String> {
     lose_disks(&mut world, &lost, &mut rng);
     world.run_for(Duration::from_secs(20));
     all_say(&world, &lost)?;
-    let votes = world.hosts[3].node.as_ref().and_then(|node| node.votes()).ok_or("no view")?;
+    let votes = world.hosts[3].node.as_ref().and_then(|node| node.voter_health()).ok_or("no view")?;
     if !votes.is_lost() || votes.may_fail().is_some() || gets_lease(&mut world, 3) {
         return Err(format!("nothing can be decided, and {votes}"));
     }

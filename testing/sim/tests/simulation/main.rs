@@ -166,7 +166,7 @@ fn verdicts_told_in_another_order_or_otherwise_are_caught() {
     let told = |epoch: u64, name: &str, incarnation: u64| Event::Verdict {
         id: gossip::NodeId::new(name).expect("a name"),
         incarnation: gossip::Incarnation::try_from(incarnation).expect("not 0"),
-        verdict: Verdict::Dead { epoch: gossip::Epoch::try_from(epoch).expect("small") },
+        verdict: Verdict::Dead { epoch: gossip::lease::Epoch::try_from(epoch).expect("small") },
     };
     let holds = |tellings: &[(usize, Event)]| {
         let mut checker = SameOrder::default();
@@ -375,11 +375,11 @@ fn a_voter_whose_clocks_were_read_too_early_waits_for_the_silence() {
 }
 
 /// The newest view that any host has.
-fn newest_view(world: &World) -> std::sync::Arc<gossip::View> {
+fn newest_view(world: &World) -> std::sync::Arc<gossip::voters::View> {
     newest_view_if_any(world).expect("the cluster is bootstrapped")
 }
 
-fn newest_view_if_any(world: &World) -> Option<std::sync::Arc<gossip::View>> {
+fn newest_view_if_any(world: &World) -> Option<std::sync::Arc<gossip::voters::View>> {
     let views = (0..world.hosts.len()).filter_map(|host| world.view(host));
     views.max_by_key(|view| view.epoch).cloned()
 }
@@ -464,7 +464,7 @@ fn no_node_is_suspended_while_all_are_isolated() {
     scenario.end = 40_000 * gossip_sim::MS;
     let world = run(&scenario, false, &|world| loses_vouchers(world, 100..200));
     let world = world.unwrap_or_else(|failure| panic!("{}", failure.what));
-    assert_eq!(newest_view(&world).epoch, gossip::Epoch::GENESIS);
+    assert_eq!(newest_view(&world).epoch, gossip::lease::Epoch::GENESIS);
 }
 
 /// E1: most of a cluster crashes together, including most observers of the crashed nodes. The

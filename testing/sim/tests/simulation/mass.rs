@@ -9,12 +9,11 @@ use std::time::Duration;
 use gossip::NodeId;
 use gossip::core::quorum::GONE_MAX;
 use gossip_sim::host::Host;
-use gossip_sim::mutant_quorum;
 use gossip_sim::rng::Rng;
 use gossip_sim::run::{Mutation, env};
 use gossip_sim::scale::acquainted::{acquainted, acquainted_by};
 use gossip_sim::world::{World, config};
-use gossip_sim::{Nanos, SECOND};
+use gossip_sim::{Nanos, SECOND, mutant_quorum};
 
 /// How long the simulation runs between two checks.
 const STEP: Nanos = SECOND / 100;
@@ -69,7 +68,7 @@ fn grounds(world: &World, id: &NodeId) -> String {
         text += &format!("\n{}: {said:?}, {:?}", host.id, voter.counters());
     }
     let own = world.host_called(id).and_then(|host| host.node.as_ref());
-    text + &format!("\nitself: {:?}", own.map(|node| (node.quorum().standing(), node.counters())))
+    text + &format!("\nitself: {:?}", own.map(|node| (node.quorum().quorum_status(), node.counters())))
 }
 
 /// The timeout. It is far beyond the allowed time, so that a failing run still reports a figure.

@@ -7,8 +7,11 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use gossip::core::DATAGRAM_MAX;
+use gossip::error::{CommandError, SetError};
+use gossip::member::Refusal;
 use gossip::wire::{Frame, Head, Item, Minor};
-use gossip::{CommandError, DATAGRAM_MAX, Event, Opinion, Record, Refusal, SetError, Status};
+use gossip::{Event, Opinion, Record, Status};
 
 use gossip_sim::check::converged;
 use gossip_sim::fault::{Fault, Scenario};
@@ -49,7 +52,7 @@ pub(crate) fn events(world: &mut World, length: Nanos) -> Vec<(usize, Event)> {
 fn command<T>(
     world: &mut World,
     host: usize,
-    f: impl FnOnce(&mut gossip::core::Node, gossip::Now) -> T,
+    f: impl FnOnce(&mut gossip::core::Node, gossip::core::Now) -> T,
 ) -> T {
     let now = world.hosts[host].now(world.now);
     let out = f(world.hosts[host].node.as_mut().expect("it runs"), now);
@@ -163,8 +166,8 @@ fn a_restarted_voter_that_knows_no_member_is_contacted_soon() {
         world.start(0, 2);
         world.drain(0);
         world.run_for(Duration::from_secs(5));
-        let standing = world.hosts[0].node.as_ref().map(|node| node.quorum().standing());
-        assert_eq!(standing, Some(gossip::Standing::InQuorum), "seed {seed}");
+        let standing = world.hosts[0].node.as_ref().map(|node| node.quorum().quorum_status());
+        assert_eq!(standing, Some(gossip::voters::QuorumStatus::InQuorum), "seed {seed}");
     }
 }
 

@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use gossip::member::Refusal;
 use gossip::wire::{Head, Item};
-use gossip::{Event, Incarnation, NodeId, Refusal};
+use gossip::{Event, Incarnation, NodeId};
 use gossip_sim::SECOND;
 use gossip_sim::mutant::forge;
 use gossip_sim::rng::Rng;
@@ -111,7 +112,7 @@ fn rebuilt(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
         let lost = rng.index(world.hosts.len() - 1);
         world.crash(lost);
         world.run_for(Duration::from_millis(rng.between(0, 5_000)));
-        if world.hosts[lost].disk != gossip::StorageId::default() {
+        if world.hosts[lost].disk != gossip::member::StorageId::default() {
             world.replace_disk(lost);
         }
         if rng.chance(0.5) {

@@ -7,9 +7,10 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use gossip::NodeId;
 use gossip::core::quorum::Message;
+use gossip::lease::LeaseName;
 use gossip::wire::{Head, decode};
-use gossip::{LeaseName, NodeId};
 use gossip_sim::host::Packet;
 use gossip_sim::rng::Rng;
 use gossip_sim::run::env;
@@ -156,7 +157,7 @@ fn play(world: &mut World, schedule: &Schedule, mut each: impl FnMut(&mut World)
 fn command(
     world: &mut World,
     host: usize,
-    command: impl FnOnce(&mut gossip::core::Node, gossip::Now) -> bool,
+    command: impl FnOnce(&mut gossip::core::Node, gossip::core::Now) -> bool,
 ) {
     let now = world.hosts[host].now(world.now);
     assert!(world.hosts[host].node.as_mut().is_some_and(|node| command(node, now)));

@@ -5,7 +5,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use gossip::{ConfigBuilder, Event, LeaseName, LeaseState, Opinion, SuspicionReason, Verdict};
+use gossip::lease::{LeaseName, LeaseState};
+use gossip::member::SuspicionReason;
+use gossip::{ConfigBuilder, Event, Opinion, Verdict};
 use gossip_sim::check::suspicions_are_withdrawn;
 use gossip_sim::network::Rule;
 use gossip_sim::run::env;
@@ -48,7 +50,7 @@ fn suspicions(events: &[(Nanos, usize, Event)]) -> usize {
         .count()
 }
 
-fn total(world: &World, count: impl Fn(gossip::Counters) -> u64) -> u64 {
+fn total(world: &World, count: impl Fn(gossip::metrics::Counters) -> u64) -> u64 {
     world.hosts.iter().filter_map(|host| host.node.as_ref()).map(|node| count(node.counters())).sum()
 }
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use gossip::LeaseName;
+use gossip::lease::LeaseName;
 use gossip_sim::network::Rule;
 use gossip_sim::world::{World, config};
 use gossip_sim::{MS, Nanos};

@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
-use gossip::seal::Keys;
-use gossip::{Event, Opinion, Refusal};
+use gossip::crypto::Keys;
+use gossip::member::Refusal;
+use gossip::{Event, Opinion};
 use gossip_sim::rng::Rng;
 use gossip_sim::run::Mutation;
 use gossip_sim::world::{World, config};

@@ -3,9 +3,9 @@
 
 use std::net::SocketAddr;
 
-use gossip::core::Member;
+use gossip::core::{DATAGRAM_MAX, Member};
 use gossip::wire::Reject;
-use gossip::{DATAGRAM_MAX, Identity, Opinion};
+use gossip::{Identity, Opinion};
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::network::Rule;
 use gossip_sim::run::{env, run};

@@ -3,8 +3,7 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use gossip::DATAGRAM_MAX;
-use gossip::core::{Node, Setup};
+use gossip::core::{DATAGRAM_MAX, Node, Setup};
 use gossip::state::Batch;
 use gossip::wire::{Head, Item, More, Reject, decode};
 use gossip_sim::MS;
@@ -87,7 +86,7 @@ fn without_state_there_is_no_replicator() {
 #[test]
 fn a_large_transfer_on_a_lossy_link_costs_no_suspicion_and_no_lease() {
     let mut world = calm(&Scenario::calm(1, 4, 100).voters(3));
-    let (now, lease) = (world.hosts[3].now(world.now), gossip::LeaseName::new("db").expect("a name"));
+    let (now, lease) = (world.hosts[3].now(world.now), gossip::lease::LeaseName::new("db").expect("a name"));
     node(&mut world, 3).acquire(now, &lease).expect("runs");
     world.network.rules.extend([(0, Rule::Loss(0.05)), (1, Rule::Late(50 * MS))]);
     world.run_for(Duration::from_secs(10));
@@ -197,9 +196,9 @@ fn state_does_not_push_other_datagrams_out_of_the_replay_window() {
     let mut world = calm(&Scenario::calm(1, 2, 100));
     let (pull, keys) = (pull(&mut world), b"key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=");
     let [to, from] = [0, 1].map(|host| node(&mut world, host).identity().clone());
-    let keys = gossip::seal::Keys::parse(keys, "sim").expect("a key");
+    let keys = gossip::crypto::Keys::parse(keys, "sim").expect("a key");
     let [mut receiver, mut sender] =
-        [&to, &from].map(|of| gossip::seal::Sealer::new(&world.config, keys.clone(), of));
+        [&to, &from].map(|of| gossip::crypto::Sealer::new(&world.config, keys.clone(), of));
     let mut seal = |plain: &[u8]| {
         let mut sealed = Vec::new();
         sender.seal(plain, |bytes| sealed = bytes.to_vec());
@@ -226,7 +225,7 @@ fn state_does_not_push_other_datagrams_out_of_the_replay_window() {
 #[test]
 fn after_a_handover_the_state_of_the_next_process_replaces_the_old() {
     let mut world = calm(&Scenario::calm(1, 4, 100).voters(3));
-    let (now, lease) = (world.hosts[3].now(world.now), gossip::LeaseName::new("db").expect("a name"));
+    let (now, lease) = (world.hosts[3].now(world.now), gossip::lease::LeaseName::new("db").expect("a name"));
     node(&mut world, 3).acquire(now, &lease).expect("runs");
     write(&mut world, 3, 8);
     world.run_for(Duration::from_secs(3));

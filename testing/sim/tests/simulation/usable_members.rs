@@ -16,7 +16,7 @@ fn members(world: &World, of: usize, wanted: fn(&Member) -> bool) -> Vec<String>
 
 #[test]
 fn work_goes_on_to_healthy_nodes_while_most_voters_are_away() {
-    let config = config(100).founders(["n0", "n1", "n2"]).build().expect("valid");
+    let config = config(100).voters(["n0", "n1", "n2"]).build().expect("valid");
     let mut world = World::new(config, 5, 7);
     world.give_disks();
     world.start_all();

@@ -16,7 +16,7 @@
 
 use std::time::Duration;
 
-use gossip::LeaseName;
+use gossip::lease::LeaseName;
 use gossip_sim::check::converged;
 use gossip_sim::cpu::Costs;
 use gossip_sim::network::Rule;

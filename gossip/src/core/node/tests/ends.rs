@@ -6,11 +6,11 @@ use crate::config::Config;
 use crate::core::context::tests::identity;
 use crate::core::events::event::{Event, Refusal};
 use crate::core::membership::members::Merged;
-use crate::core::quorum::{Cause, Delta, Epoch, Founders, Gone, View, Voters, VouchFor};
+use crate::core::quorum::{Cause, Delta, Epoch, InitialVoters, LeaseLength, Tombstone, View, Voters};
 use crate::core::types::identity::{BootId, Identity, Incarnation, InstanceId, NodeId, StorageId};
 use crate::core::types::record::Record;
 use crate::core::types::time::Now;
-use crate::core::{End, Node, Over, Setup, Why};
+use crate::core::{End, Node, Rejoin, RejoinReason, Setup};
 use crate::wire::{Frame, Head, Minor};
 
 const NOW: Duration = Duration::ZERO;
@@ -56,22 +56,22 @@ fn the_end_of_an_incarnation_survives_lost_events() {
     let floor = Refusal::BelowFloor { highest: incarnation(9) };
     let rewound = Refusal::Rewound { highest: incarnation(3) };
     let seed = &["10.0.0.2:7000"][..];
-    let evicted = Why::Evicted { epoch: None };
+    let evicted = RejoinReason::Evicted { epoch: None };
     for (seeds, reason, expected) in [
         (&[][..], at(2), None),
         (&[], at(3), Some((3, evicted))),
-        (&[], at(4), Some((4, Why::TooLow))),
-        (seed, at(3), Some((3, Why::TooLow))),
-        (seed, floor, Some((9, Why::BelowFloor))),
-        (&[], rewound, Some((3, Why::Rewound))),
+        (&[], at(4), Some((4, RejoinReason::TooLow))),
+        (seed, at(3), Some((3, RejoinReason::TooLow))),
+        (seed, floor, Some((9, RejoinReason::BelowFloor))),
+        (&[], rewound, Some((3, RejoinReason::Rewound))),
     ] {
         let mut node = node(seeds, None);
         assert_eq!(node.is_ready(), seeds.is_empty());
         refuse(&mut node, reason);
         overflow_events(&mut node);
-        let over = node.over().map(|over| (over.highest.get(), over.why));
+        let over = node.must_rejoin().map(|over| (over.highest.get(), over.why));
         assert_eq!(over, expected, "{reason:?}, {seeds:?}");
-        assert_eq!(node.is_rewound(), reason == rewound);
+        assert_eq!(node.is_rolled_back(), reason == rewound);
     }
 }
 
@@ -81,7 +81,7 @@ fn of_several_refusals_the_highest_says_what_to_exceed() {
     for number in [3, 8, 5] {
         refuse(&mut node, Refusal::Incarnation { highest: incarnation(number) });
     }
-    assert_eq!(node.over(), Some(Over { highest: incarnation(8), why: Why::TooLow }));
+    assert_eq!(node.must_rejoin(), Some(Rejoin { highest: incarnation(8), why: RejoinReason::TooLow }));
 }
 
 #[test]
@@ -91,8 +91,8 @@ fn a_leaving_node_does_not_rejoin_and_reports_how_it_ended() {
     refuse(&mut node, Refusal::Rewound { highest: incarnation(3) });
     node.leave(Now::from(NOW)).expect("runs");
     assert_eq!(node.end(), Some(End::Left { acknowledged: 0, told: 0 }), "it has no neighbours");
-    assert_eq!(node.over(), None);
-    assert!(node.is_rewound(), "the storage is still rolled back");
+    assert_eq!(node.must_rejoin(), None);
+    assert!(node.is_rolled_back(), "the storage is still rolled back");
 }
 
 /// The storage is older than the tombstone. An incarnation that is not above the tombstone would end as soon as it starts.
@@ -100,8 +100,8 @@ fn a_leaving_node_does_not_rejoin_and_reports_how_it_ended() {
 fn the_next_incarnation_begins_above_the_one_on_record() {
     let mut node = node(&[], Some(view_with(Some(1_000))));
     node.handle_timeout(Now::from(NOW));
-    let why = Why::Evicted { epoch: Some(epoch(4)) };
-    assert_eq!(node.over(), Some(Over { highest: incarnation(1_000), why }));
+    let why = RejoinReason::Evicted { epoch: Some(epoch(4)) };
+    assert_eq!(node.must_rejoin(), Some(Rejoin { highest: incarnation(1_000), why }));
 }
 
 /// I2, I3: another process of this name holds a lease, in this incarnation or a later one. The admitting member did not know.
@@ -112,9 +112,9 @@ fn an_outranked_incarnation_ends() {
     for (number, boot, storage, expected) in [
         (3, own, this, None),
         (2, other, this, None),
-        (3, other, another, Some((3, Why::TooLow))),
-        (7, other, another, Some((7, Why::TooLow))),
-        (7, other, this, Some((7, Why::Rewound))),
+        (3, other, another, Some((3, RejoinReason::TooLow))),
+        (7, other, another, Some((7, RejoinReason::TooLow))),
+        (7, other, this, Some((7, RejoinReason::Rewound))),
     ] {
         let owner = node(&[], None).identity().clone();
         let view = owned(Identity { incarnation: incarnation(number), storage, boot, ..owner });
@@ -122,8 +122,8 @@ fn an_outranked_incarnation_ends() {
         let mut learnt_it = node(&[], None);
         learnt_it.on_adopted(&view, None, false);
         for node in [found_it, learnt_it] {
-            assert_eq!(node.over().map(|over| (over.highest.get(), over.why)), expected);
-            assert_eq!(node.is_rewound(), expected.is_some_and(|(_, why)| why == Why::Rewound));
+            assert_eq!(node.must_rejoin().map(|over| (over.highest.get(), over.why)), expected);
+            assert_eq!(node.is_rolled_back(), expected.is_some_and(|(_, why)| why == RejoinReason::Rewound));
         }
     }
 }
@@ -169,10 +169,10 @@ fn view_with(gone: Option<u64>) -> View {
         let name = NodeId::new(format!("v{number}")).expect("a name");
         assert!(voters.insert(StorageId([10 + number; 16]), name));
     }
-    let mut view = Founders { voters, vouch_for: VouchFor::clamped(Duration::from_secs(1)) }.view();
+    let mut view = InitialVoters { voters, vouch_for: LeaseLength::clamped(Duration::from_secs(1)) }.view();
     view.epoch = epoch(9);
     if let Some(number) = gone {
-        let gone = Gone { incarnation: incarnation(number), cause: Cause::Dead, epoch: epoch(4) };
+        let gone = Tombstone { incarnation: incarnation(number), cause: Cause::Dead, epoch: epoch(4) };
         assert!(view.gone.insert(NodeId::new("n1").expect("a name"), gone));
     }
     view
@@ -184,7 +184,7 @@ fn an_eviction_is_reported_with_the_view_that_decided_it() {
     for (gone, expected) in [(Some(3), Some(epoch(4))), (None, None)] {
         let mut node = node(&[], Some(view_with(gone)));
         refuse(&mut node, Refusal::Incarnation { highest: incarnation(3) });
-        let why = Why::Evicted { epoch: expected };
-        assert_eq!(node.over(), Some(Over { highest: incarnation(3), why }));
+        let why = RejoinReason::Evicted { epoch: expected };
+        assert_eq!(node.must_rejoin(), Some(Rejoin { highest: incarnation(3), why }));
     }
 }

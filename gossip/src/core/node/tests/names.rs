@@ -10,7 +10,7 @@ use crate::core::quorum::Durable;
 use crate::core::types::identity::{BootId, Identity, Incarnation, StorageId};
 use crate::core::types::metadata::Metadata;
 use crate::core::types::time::Now;
-use crate::core::view::{Founders, GenesisId, Voters, VouchFor};
+use crate::core::view::{ClusterId, InitialVoters, LeaseLength, Voters};
 use crate::core::{Node, Setup};
 
 /// A few nodes on a network without delay.
@@ -25,7 +25,7 @@ impl Net {
         let view = founded.map(|disk| {
             let mut voters = Voters::default();
             assert!(voters.insert(StorageId([disk; 16]), identity.id.clone()));
-            Founders { voters, vouch_for: VouchFor::clamped(Duration::from_secs(1)) }.view()
+            InitialVoters { voters, vouch_for: LeaseLength::clamped(Duration::from_secs(1)) }.view()
         });
         let seeds = (1..=3).filter(|&seed| seed != at).map(addr).collect();
         let setup = super::setup(Config::builder("names").full_mesh_max(8), identity, at, view);
@@ -41,7 +41,7 @@ impl Net {
 
     fn pass(&mut self, length: Duration) {
         let until = self.now + length;
-        let mut buf = [0; crate::DATAGRAM_MAX];
+        let mut buf = [0; crate::codec::limits::DATAGRAM_MAX];
         while self.now < until {
             self.now += Duration::from_millis(10);
             for (_, node) in &mut self.nodes {
@@ -104,7 +104,7 @@ fn a_copied_configuration_ends_no_running_node() {
         let refused = net.events(99);
         let conflict = |event: &Event| matches!(event, Event::Refused { reason: Refusal::NameConflict, .. });
         assert!(refused.iter().any(conflict));
-        assert!(net.nodes.iter().all(|(_, node)| node.over().is_none() && !node.is_stopped()));
+        assert!(net.nodes.iter().all(|(_, node)| node.must_rejoin().is_none() && !node.is_stopped()));
     }
 }
 
@@ -120,7 +120,7 @@ fn a_rebuilt_node_rejoins_once_its_previous_incarnation_is_silent() {
         net.start(at, copy_of(2, Incarnation::FIRST), None);
         net.pass(Duration::from_secs(10));
         let refusals = net.events(at);
-        let over = net.nodes.last().and_then(|(_, node)| node.over());
+        let over = net.nodes.last().and_then(|(_, node)| node.must_rejoin());
         let over = over.unwrap_or_else(|| panic!("{at} of {count} got {refusals:?}; {:?}", net.events(1)));
         net.nodes.pop();
         let again = copy_of(2, over.highest.next());
@@ -140,7 +140,7 @@ fn two_clusters_stay_apart_even_if_a_node_knows_both() {
     assert!(!net.knows(1, &identity(2)) && !net.knows(2, &identity(1)));
     let known = [1, 2].map(|at| net.knows(at, &identity(3)));
     assert!(known[0] != known[1], "the third belongs to one of them: {known:?}, {:?}", net.events(3));
-    let genesis: Vec<GenesisId> =
+    let genesis: Vec<ClusterId> =
         net.nodes.iter().filter_map(|(_, node)| node.quorum().view().map(|view| view.genesis)).collect();
     assert_eq!(genesis.len(), 3);
     for (at, other) in [(1, 1), (2, 0)] {

@@ -75,14 +75,15 @@ fn a_roster_introduces_its_members_as_one_by_one() {
 
 #[test]
 fn an_evicted_node_is_introduced_only_in_a_later_incarnation() {
-    use crate::core::quorum::{Cause, Epoch, Founders, Gone, Voters, VouchFor};
+    use crate::core::quorum::{Cause, Epoch, InitialVoters, LeaseLength, Tombstone, Voters};
 
     for all_at_once in [false, true] {
         let mut setup = setup(100);
         let mut voters = Voters::default();
         assert!(voters.insert(StorageId([9; 16]), NodeId::new("v").expect("a name")));
-        let mut view = Founders { voters, vouch_for: VouchFor::clamped(Duration::from_secs(1)) }.view();
-        let gone = Gone { incarnation: Incarnation::FIRST, cause: Cause::Dead, epoch: Epoch::GENESIS };
+        let mut view =
+            InitialVoters { voters, vouch_for: LeaseLength::clamped(Duration::from_secs(1)) }.view();
+        let gone = Tombstone { incarnation: Incarnation::FIRST, cause: Cause::Dead, epoch: Epoch::GENESIS };
         assert!(view.gone.insert(record(7, 1).identity.id.clone(), gone));
         setup.durable = Durable { view: Some(view.into()), ..Durable::default() };
         let mut node = Node::new(Now::from(NOW), setup);

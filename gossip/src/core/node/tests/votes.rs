@@ -5,7 +5,9 @@ use std::time::Duration;
 use crate::config::Config;
 use crate::core::Node;
 use crate::core::context::tests::{addr, identity, record};
-use crate::core::quorum::{Delta, Envelope, Founders, Message, Subject, Subjects, View, Voters, VouchFor};
+use crate::core::quorum::{
+    Delta, Envelope, InitialVoters, LeaseLength, Message, Subject, Subjects, View, Voters,
+};
 use crate::core::types::identity::Incarnation;
 use crate::core::types::opinion::Opinion;
 use crate::core::types::time::Now;
@@ -17,7 +19,7 @@ fn founders(count: u8) -> View {
     for number in 1..=count {
         assert!(voters.insert(identity(number).storage, identity(number).id));
     }
-    Founders { voters, vouch_for: VouchFor::clamped(Duration::from_secs(1)) }.view()
+    InitialVoters { voters, vouch_for: LeaseLength::clamped(Duration::from_secs(1)) }.view()
 }
 
 /// Voter 1, which has stored this view.
@@ -76,7 +78,7 @@ impl Voter {
             while self.node.poll_write().is_some() {
                 self.node.handle_written(Now::from(self.now), true);
             }
-            let mut buf = [0; crate::DATAGRAM_MAX];
+            let mut buf = [0; crate::codec::limits::DATAGRAM_MAX];
             while let Some(sent) = self.node.poll_transmit(&mut buf) {
                 let frame = decode(&self.node.cx.config, &buf[..sent.len], &mut Vec::new());
                 if let Head::Quorum(envelope) = frame.expect("well formed").head {
@@ -110,7 +112,7 @@ impl Voter {
         let mut other = node(number, self.view.clone());
         introduce(&mut other, 1);
         let until = self.now + Duration::from_millis(500);
-        let mut buf = [0; crate::DATAGRAM_MAX];
+        let mut buf = [0; crate::codec::limits::DATAGRAM_MAX];
         while self.now < until {
             self.wait(Duration::from_millis(10));
             other.handle_timeout(Now::from(self.now));

@@ -7,7 +7,7 @@ use crate::core::events::event::Event;
 use crate::core::quorum::context::Context;
 use crate::core::quorum::message::{Message, Recipient};
 use crate::core::types::identity::{NodeId, StorageId};
-use crate::core::view::{Founders, Names, VouchFor};
+use crate::core::view::{InitialVoters, LeaseLength, Names};
 
 /// The time between two checks: long enough for nodes that are started together, by hand or by a supervisor.
 const CHECK_INTERVAL: Duration = Duration::from_secs(10);
@@ -52,7 +52,13 @@ impl Diagnostics {
     }
 
     /// Tells the sender of another list that the lists differ, and reports that to the user.
-    pub(super) fn reject(&mut self, cx: &mut Context, sender: Recipient, from: StorageId, theirs: &Founders) {
+    pub(super) fn reject(
+        &mut self,
+        cx: &mut Context,
+        sender: Recipient,
+        from: StorageId,
+        theirs: &InitialVoters,
+    ) {
         let mut names = Names::default();
         for name in expected(cx).0 {
             let _ = names.insert(name, ());
@@ -66,7 +72,7 @@ impl Diagnostics {
         cx: &mut Context,
         by: StorageId,
         mut theirs: Vec<NodeId>,
-        their_lease: Option<VouchFor>,
+        their_lease: Option<LeaseLength>,
     ) {
         let (mut ours, our_lease) = expected(cx);
         theirs.sort_unstable();
@@ -78,14 +84,14 @@ impl Diagnostics {
         };
         if due {
             self.conflicts.insert(by, their_lease.is_some());
-            let (their_lease, our_lease) = (their_lease.map(VouchFor::get), our_lease.get());
+            let (their_lease, our_lease) = (their_lease.map(LeaseLength::get), our_lease.get());
             cx.emit(Event::FoundersDiffer { by, theirs, ours, their_lease, our_lease });
         }
     }
 }
 
 /// The names and the lease length that this node has agreed to or, before that, was configured with.
-fn expected(cx: &Context) -> (Vec<NodeId>, VouchFor) {
+fn expected(cx: &Context) -> (Vec<NodeId>, LeaseLength) {
     match &cx.hard_state.newest().founders {
         Some(agreed) => (agreed.names(), agreed.vouch_for),
         None => (cx.settings.founders.clone(), cx.settings.vouch_for),

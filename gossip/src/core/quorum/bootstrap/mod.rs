@@ -10,10 +10,10 @@ use std::time::Duration;
 use self::diagnostics::Diagnostics;
 use super::context::Context;
 use super::message::{Envelope, Message, Recipient};
-use super::observations::Witness;
+use super::observations::Observations;
 use super::output::Output;
 use crate::core::types::identity::{NodeId, StorageId};
-use crate::core::view::{Epoch, Founders, GenesisId, Names, View, Voters};
+use crate::core::view::{ClusterId, Epoch, InitialVoters, Names, View, Voters};
 
 /// For how many intervals a sole initial voter listens for an existing cluster before it creates one (I5).
 const LISTEN_INTERVALS: u32 = 10;
@@ -29,7 +29,7 @@ pub(super) struct Bootstrap {
     /// Whether this node still waits for its seeds, which may know of a cluster.
     waiting: bool,
     /// Set if this node's list is void: the other cluster id that a storage id on the list is bound to.
-    void: Option<GenesisId>,
+    void: Option<ClusterId>,
     diagnostics: Diagnostics,
 }
 
@@ -48,7 +48,7 @@ impl Bootstrap {
     }
 
     /// Until there is a cluster: persists the list of initial voters, and announces it to the others.
-    pub(super) fn handle_timeout(&mut self, cx: &mut Context, seen: &dyn Witness) {
+    pub(super) fn handle_timeout(&mut self, cx: &mut Context, seen: &dyn Observations) {
         if self.is_over(cx) || cx.settings.founders.is_empty() || cx.now.boot < self.next_announcement {
             return;
         }
@@ -69,7 +69,7 @@ impl Bootstrap {
     }
 
     /// Persists the list. This storage id will never agree to another.
-    fn agree(&mut self, cx: &mut Context, list: Founders) {
+    fn agree(&mut self, cx: &mut Context, list: InitialVoters) {
         cx.hard_state.change(|durable| durable.founders = Some(list));
         self.agreed.clear();
     }
@@ -84,14 +84,14 @@ impl Bootstrap {
             Message::Founding { founders, .. } => founders.id(),
             _ => envelope.genesis,
         };
-        if ours.has(&envelope.from) && bound_to != ours.id() && bound_to != GenesisId(0) {
+        if ours.has(&envelope.from) && bound_to != ours.id() && bound_to != ClusterId(0) {
             self.void = Some(bound_to);
         }
     }
 
     /// The only cluster that this node may follow, if it has agreed to a list: that of the list or, if the list is
     /// void, the one that made it void.
-    pub(super) fn bound_cluster(&self, cx: &Context) -> Option<GenesisId> {
+    pub(super) fn bound_cluster(&self, cx: &Context) -> Option<ClusterId> {
         own_list(cx).map(|list| self.void.unwrap_or_else(|| list.id()))
     }
 
@@ -100,7 +100,7 @@ impl Bootstrap {
         cx: &mut Context,
         sender: Recipient,
         from: StorageId,
-        list: &Founders,
+        list: &InitialVoters,
         complete: bool,
     ) {
         if !list.has(&from) {
@@ -148,11 +148,11 @@ impl Bootstrap {
     /// Whether this node has bootstrapped a cluster alone and is still its only voter, while the cluster `other`, which
     /// has these voters, lists its name too (I5). It has then most likely lost its storage and started with its old
     /// options.
-    pub(super) fn is_duplicate(cx: &Context, other: GenesisId, voters: &Names) -> bool {
+    pub(super) fn is_duplicate(cx: &Context, other: ClusterId, voters: &Names) -> bool {
         let (Some(view), Some(list)) = (cx.voting(), own_list(cx)) else { return false };
         let alone =
             list.id() == view.genesis && list.voters.len() == 1 && view.electorate.voters == list.voters;
-        alone && other != view.genesis && other != GenesisId(0) && voters.contains(&cx.identity.id)
+        alone && other != view.genesis && other != ClusterId(0) && voters.contains(&cx.identity.id)
     }
 
     /// Creates view 0 if all nodes on the list have agreed to it.
@@ -175,7 +175,7 @@ impl Bootstrap {
 
     /// Periodically tells the user what the bootstrap is waiting for. `has_requests` says whether this node needs
     /// voters.
-    pub(super) fn report_missing(&mut self, cx: &mut Context, seen: &dyn Witness, has_requests: bool) {
+    pub(super) fn report_missing(&mut self, cx: &mut Context, seen: &dyn Observations, has_requests: bool) {
         if self.diagnostics.is_due(cx) {
             let awaits_view = self.cluster_exists && cx.newest_view().is_none() && !cx.outdated;
             self.diagnostics.report_missing(cx, self.missing(cx, seen, has_requests), awaits_view);
@@ -184,7 +184,7 @@ impl Bootstrap {
 
     /// The initial voters that the bootstrap waits for. `None` if there is a cluster, if something else prevents one,
     /// or if this node does not need one.
-    fn missing(&self, cx: &Context, seen: &dyn Witness, has_requests: bool) -> Option<Vec<NodeId>> {
+    fn missing(&self, cx: &Context, seen: &dyn Observations, has_requests: bool) -> Option<Vec<NodeId>> {
         let (configured, own) = (&cx.settings.founders, &cx.identity);
         if self.is_over(cx) || self.cluster_exists {
             return None;
@@ -210,12 +210,12 @@ impl Bootstrap {
 }
 
 /// The list that this node has agreed to, which may not be persisted yet.
-fn own_list(cx: &Context) -> Option<&Founders> {
+fn own_list(cx: &Context) -> Option<&InitialVoters> {
     cx.hard_state.newest().founders.as_ref()
 }
 
 /// The list of initial voters, once this node has heard each of them directly and so knows their storage ids.
-fn gather(cx: &Context, seen: &dyn Witness) -> Option<Founders> {
+fn gather(cx: &Context, seen: &dyn Observations) -> Option<InitialVoters> {
     let (own, configured) = (&cx.identity, &cx.settings.founders);
     let mut voters = Voters::default();
     for name in configured {
@@ -225,11 +225,11 @@ fn gather(cx: &Context, seen: &dyn Witness) -> Option<Founders> {
         }
     }
     let complete = configured.contains(&own.id) && voters.len() == configured.len();
-    complete.then_some(Founders { voters, vouch_for: cx.settings.vouch_for })
+    complete.then_some(InitialVoters { voters, vouch_for: cx.settings.vouch_for })
 }
 
 /// Whether a list matches this node's configuration, and has its storage id.
-fn is_configured(cx: &Context, list: &Founders) -> bool {
+fn is_configured(cx: &Context, list: &InitialVoters) -> bool {
     let (mut configured, mut names) = (cx.settings.founders.clone(), list.names());
     configured.sort_unstable();
     names.sort_unstable();

@@ -12,7 +12,7 @@ use super::message::{Message, Recipient};
 use crate::codec::{self, Bytes, Minor};
 use crate::core::events::event::Event;
 use crate::core::types::identity::Identity;
-use crate::core::view::{Delta, Epoch, GenesisId, View};
+use crate::core::view::{ClusterId, Delta, Epoch, View};
 use crate::hash;
 
 /// The maximum number of decisions kept. A node that is further behind gets a snapshot.
@@ -115,7 +115,7 @@ impl Catchup {
             cx.refused += 1;
             return None;
         };
-        if view.level() > Minor::LEVEL {
+        if view.cluster_version() > Minor::LEVEL {
             self.mark_outdated(cx);
             return None;
         }
@@ -135,7 +135,7 @@ impl Catchup {
         header: Header,
         at: u32,
         part: &Bytes,
-        cluster: Option<GenesisId>,
+        cluster: Option<ClusterId>,
     ) -> Option<View> {
         if !self.snapshots.add_part(cx, header, at, part) {
             return None;
@@ -147,7 +147,9 @@ impl Catchup {
         };
         let view: Option<View> = codec::unpack(&bytes).ok();
         // A snapshot that matches its hash and cannot be read is not corrupt: a later release has written it.
-        if view.as_ref().is_none_or(|view| view.level() > Minor::LEVEL) && hash::bytes(&bytes) == hash {
+        if view.as_ref().is_none_or(|view| view.cluster_version() > Minor::LEVEL)
+            && hash::bytes(&bytes) == hash
+        {
             self.mark_outdated(cx);
             return None;
         }

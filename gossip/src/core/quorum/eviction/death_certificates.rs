@@ -5,7 +5,10 @@ use std::time::Duration;
 
 use super::opinion::{Evidence, suspended};
 use super::state::Eviction;
-use crate::core::quorum::{context::Context, message::Message, observations::Sighting, vouchers::Vouchers};
+use crate::core::quorum::context::Context;
+use crate::core::quorum::message::Message;
+use crate::core::quorum::observations::Observation;
+use crate::core::quorum::vouchers::Vouchers;
 use crate::core::types::identity::StorageId;
 use crate::core::types::opinion::Opinion;
 use crate::core::view::{Delta, Epoch, Subject, View, majority};
@@ -28,7 +31,7 @@ impl Eviction {
             }
             let (now, until) = (cx.now, ev.vouchers.given().until(&subject));
             // A suspended subject gets no vouchers, but may still have been heard, so check its silence as well.
-            let seen = ev.seen.sight(&subject).filter(Sighting::is_only_silent);
+            let seen = ev.seen.sight(&subject).filter(Observation::is_only_silent);
             let seen = seen.filter(|_| !cx.exits.covers(&subject, ev.seen));
             let silent = seen.map_or(Duration::ZERO, |seen| seen.heard + view.vouch_for.get());
             let expired = until.passed_on_both(now.into()) && now.boot >= silent;

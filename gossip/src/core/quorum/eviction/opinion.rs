@@ -2,8 +2,10 @@
 
 use std::time::Duration;
 
+use crate::core::quorum::context::Context;
 use crate::core::quorum::message::{Message, Recipient};
-use crate::core::quorum::{context::Context, observations::Witness, vouchers::Vouchers};
+use crate::core::quorum::observations::Observations;
+use crate::core::quorum::vouchers::Vouchers;
 use crate::core::types::identity::StorageId;
 use crate::core::types::opinion::Opinion;
 use crate::core::view::{Epoch, Subject, View, majority};
@@ -14,7 +16,7 @@ const RECOVERY_INTERVALS: u32 = 10;
 /// What the rules of eviction read from outside: the local observations and the vouchers.
 #[derive(Clone, Copy)]
 pub(crate) struct Evidence<'a> {
-    pub(crate) seen: &'a dyn Witness,
+    pub(crate) seen: &'a dyn Observations,
     pub(crate) vouchers: &'a Vouchers,
 }
 

@@ -92,9 +92,9 @@ impl Eviction {
         (since, rank): (Duration, u32),
     ) -> Option<Subjects> {
         ready.sort_by_cached_key(|subject| !is_urgent(view, subject));
-        let subjects = Subjects::first_of(ready.iter().take(room), view.level());
-        let is_full =
-            subjects.len() < ready.len() || subjects.len() >= Subjects::max_at(view.level()).min(room);
+        let subjects = Subjects::first_of(ready.iter().take(room), view.cluster_version());
+        let is_full = subjects.len() < ready.len()
+            || subjects.len() >= Subjects::max_at(view.cluster_version()).min(room);
         let waits = self.is_mass_failure() && !is_full;
         let due =
             since + cx.rank_delay(rank) + if waits { cx.settings.ballot_timeout / 4 } else { Duration::ZERO };

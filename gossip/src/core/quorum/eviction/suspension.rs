@@ -8,8 +8,9 @@ use std::collections::BTreeSet;
 
 use super::opinion::{Evidence, suspended};
 use super::state::{Eviction, ROUNDS_MAX, SLOW_QUERY_INTERVALS, SuspicionRound, is_urgent};
+use crate::core::quorum::context::Context;
 use crate::core::quorum::message::{Message, Recipient};
-use crate::core::quorum::{context::Context, observations::Witness};
+use crate::core::quorum::observations::Observations;
 use crate::core::types::identity::{Identity, StorageId};
 use crate::core::types::opinion::Opinion;
 use crate::core::view::{Delta, SUSPENDED_MAX, Subject, View};
@@ -77,7 +78,14 @@ impl Eviction {
     }
 
     /// Queries all voters, including this one, about a subject if the next query is due.
-    fn query(&mut self, cx: &mut Context, seen: &dyn Witness, view: &View, subject: &Subject, rank: u32) {
+    fn query(
+        &mut self,
+        cx: &mut Context,
+        seen: &dyn Observations,
+        view: &View,
+        subject: &Subject,
+        rank: u32,
+    ) {
         let (now, interval, question) = (cx.now.boot, cx.settings.interval, self.last_query.wrapping_add(1));
         let overloaded = self.overloaded;
         let round = self.round(subject, now);
@@ -198,7 +206,7 @@ impl Eviction {
 }
 
 /// The lease owners that this voter does not hear, or hears in a later incarnation (I4).
-fn unheard_owners(view: &View, seen: &dyn Witness) -> BTreeSet<Subject> {
+fn unheard_owners(view: &View, seen: &dyn Observations) -> BTreeSet<Subject> {
     let heard =
         |owner: &Identity| seen.identity(&owner.id).is_some_and(|it| it.incarnation <= owner.incarnation);
     // This runs once an interval, and allocates nothing while all owners are heard.

@@ -9,11 +9,11 @@ use std::time::Duration;
 
 use crate::core::events::event::Event;
 use crate::core::quorum::context::Context;
-use crate::core::quorum::message::{Message, Recipient, Wish};
-use crate::core::quorum::observations::Witness;
+use crate::core::quorum::message::{Message, Recipient, RequestKind};
+use crate::core::quorum::observations::Observations;
 use crate::core::types::identity::{Identity, NodeId, StorageId};
-use crate::core::types::standing::{Denial, LeaseState, Standing};
-use crate::core::view::{Epoch, Grant, LEASES_MAX, LeaseName, Names, View, Voters, VouchFor};
+use crate::core::types::quorum_status::{Denial, LeaseState, QuorumStatus};
+use crate::core::view::{Epoch, Grant, LEASES_MAX, LeaseLength, LeaseName, Names, View, Voters};
 
 /// A request for other voters or for a higher cluster version expires after this time, so that it cannot take effect
 /// when the operator no longer expects it.
@@ -65,7 +65,7 @@ pub(crate) struct Leases {
 #[derive(Debug, Clone)]
 struct PendingRequest {
     number: u64,
-    kind: Wish,
+    kind: RequestKind,
     /// The voters and the time when the request was submitted.
     voters: Option<Voters>,
     since: Duration,
@@ -78,7 +78,7 @@ impl Leases {
         Self { last_number, ..Self::default() }
     }
 
-    pub(crate) fn acquire(&mut self, cx: &mut Context, standing: Standing, lease: &LeaseName) -> bool {
+    pub(crate) fn acquire(&mut self, cx: &mut Context, standing: QuorumStatus, lease: &LeaseName) -> bool {
         let full = self.wanted.len() >= LEASES_MAX;
         match self.wanted.get_mut(lease) {
             Some(Wanted::Return { again, .. }) => !std::mem::replace(again, true),
@@ -91,7 +91,7 @@ impl Leases {
         }
     }
 
-    pub(crate) fn release(&mut self, cx: &mut Context, standing: Standing, lease: &LeaseName) -> bool {
+    pub(crate) fn release(&mut self, cx: &mut Context, standing: QuorumStatus, lease: &LeaseName) -> bool {
         match self.wanted.get_mut(lease) {
             // If the lease is granted after all, the grant matches no request and is released at once.
             Some(Wanted::Grant { .. }) => self.wanted.remove(lease).is_some(),
@@ -106,28 +106,30 @@ impl Leases {
     }
 
     /// Releases all leases, and drops all other requests.
-    pub(crate) fn cancel_all(&mut self, cx: &mut Context, standing: Standing) {
+    pub(crate) fn cancel_all(&mut self, cx: &mut Context, standing: QuorumStatus) {
         for lease in self.wanted.keys().cloned().collect::<Vec<_>>() {
             self.release(cx, standing, &lease);
         }
         self.pending.clear();
     }
 
-    pub(crate) fn set_length(&mut self, cx: &mut Context, standing: Standing, length: VouchFor) {
+    pub(crate) fn set_length(&mut self, cx: &mut Context, standing: QuorumStatus, length: LeaseLength) {
         // A request for the current length would never complete, since no view follows from it. It would stay pending
         // and undo a later change by another node.
         if cx.view().is_some_and(|view| view.vouch_for == length) {
-            self.pending.retain(|p| !matches!(p.kind, Wish::SetVouch { .. }) || p.kind.raises_to().is_some());
+            self.pending
+                .retain(|p| !matches!(p.kind, RequestKind::SetVouch { .. }) || p.kind.raises_to().is_some());
             cx.emit(Event::RequestDenied { reason: Denial::Unchanged });
         } else {
-            self.submit(cx, standing, Wish::SetVouch { length });
+            self.submit(cx, standing, RequestKind::SetVouch { length });
         }
     }
 
     /// Submits a request, which replaces any earlier one about the same thing.
-    pub(crate) fn submit(&mut self, cx: &mut Context, standing: Standing, kind: Wish) {
-        let of_voters = |kind: &Wish| matches!(kind, Wish::Change { .. } | Wish::Unseal { .. });
-        let class = |kind: &Wish| (std::mem::discriminant(kind), kind.raises_to().is_some());
+    pub(crate) fn submit(&mut self, cx: &mut Context, standing: QuorumStatus, kind: RequestKind) {
+        let of_voters =
+            |kind: &RequestKind| matches!(kind, RequestKind::Change { .. } | RequestKind::Unseal { .. });
+        let class = |kind: &RequestKind| (std::mem::discriminant(kind), kind.raises_to().is_some());
         self.pending.retain(|p| !(of_voters(&p.kind) && of_voters(&kind) || class(&p.kind) == class(&kind)));
         let (number, voters) = (self.next_number(), cx.view().map(|view| view.electorate.voters.clone()));
         self.pending.push(PendingRequest { number, kind, voters, since: cx.now.boot });
@@ -157,7 +159,7 @@ impl Leases {
 
     pub(crate) fn requested_voters(&self) -> Option<(&Names, Duration)> {
         self.pending.iter().find_map(|request| match &request.kind {
-            Wish::Change { voters, .. } => Some((voters, request.since)),
+            RequestKind::Change { voters, .. } => Some((voters, request.since)),
             _ => None,
         })
     }
@@ -186,9 +188,9 @@ impl Leases {
 /// The effects of the quorum status and of new views.
 impl Leases {
     /// Handles a change of the quorum status. Outside the quorum, all handles become invalid for good.
-    pub(crate) fn on_standing(&mut self, cx: &mut Context, standing: Standing) {
-        let how = if standing == Standing::Evicted { LeaseState::Lost } else { LeaseState::Expired };
-        for (lease, wanted) in self.wanted.iter_mut().filter(|_| standing != Standing::InQuorum) {
+    pub(crate) fn on_standing(&mut self, cx: &mut Context, standing: QuorumStatus) {
+        let how = if standing == QuorumStatus::Evicted { LeaseState::Lost } else { LeaseState::Expired };
+        for (lease, wanted) in self.wanted.iter_mut().filter(|_| standing != QuorumStatus::InQuorum) {
             if let Wanted::Held { token } = *wanted {
                 *wanted = Wanted::Return { token, again: false };
                 report(cx, lease, Some(token), how);
@@ -209,7 +211,7 @@ impl Leases {
     }
 
     /// Applies a newly stored view, which may grant, revoke or release leases, and complete other requests.
-    pub(crate) fn on_stored(&mut self, cx: &mut Context, view: &View, standing: Standing) {
+    pub(crate) fn on_stored(&mut self, cx: &mut Context, view: &View, standing: QuorumStatus) {
         let own = cx.identity.clone();
         for (lease, grant) in view.leases.iter().filter(|(_, grant)| grant.owner == own) {
             self.on_grant(cx, standing, lease, grant);
@@ -245,11 +247,11 @@ impl Leases {
     }
 
     /// Handles a lease that the view grants to this process. Any grant but the requested one is released at once.
-    fn on_grant(&mut self, cx: &mut Context, standing: Standing, lease: &LeaseName, grant: &Grant) {
+    fn on_grant(&mut self, cx: &mut Context, standing: QuorumStatus, lease: &LeaseName, grant: &Grant) {
         let token = grant.token;
         let next = match self.wanted.get(lease) {
             Some(&Wanted::Grant { request })
-                if request == grant.request && standing == Standing::InQuorum =>
+                if request == grant.request && standing == QuorumStatus::InQuorum =>
             {
                 report(cx, lease, Some(token), LeaseState::Granted);
                 Wanted::Held { token }
@@ -300,13 +302,13 @@ impl Leases {
 
 /// Sending requests.
 impl Leases {
-    fn send_now(&mut self, cx: &mut Context, standing: Standing) {
+    fn send_now(&mut self, cx: &mut Context, standing: QuorumStatus) {
         self.due = Some(cx.now.boot);
         self.send_requests(cx, standing);
     }
 
     /// Sends all requests that can be granted now to one voter, if the retry timer is due.
-    pub(crate) fn send_requests(&mut self, cx: &mut Context, standing: Standing) {
+    pub(crate) fn send_requests(&mut self, cx: &mut Context, standing: QuorumStatus) {
         let (now, timeout) = (cx.now.boot, 2 * cx.settings.ballot_timeout);
         self.announce(cx, standing);
         if self.due.take_if(|due| *due <= now).is_none() {
@@ -321,7 +323,7 @@ impl Leases {
         if requests.is_empty() {
             return self.reset_voter();
         }
-        if standing == Standing::Evicted {
+        if standing == QuorumStatus::Evicted {
             return;
         }
         self.due = Some(now + timeout);
@@ -339,13 +341,13 @@ impl Leases {
     }
 
     /// Sends the request for a lease that another node holds to all voters, which record its place in the queue (T5).
-    fn announce(&mut self, cx: &mut Context, standing: Standing) {
+    fn announce(&mut self, cx: &mut Context, standing: QuorumStatus) {
         self.announcements.retain(|lease, (left, not_before)| {
             let Some(&Wanted::Grant { request: number }) = self.wanted.get(lease) else { return false };
             // The lease may be free by the time that the request arrives, and a grant outside the quorum is lost.
-            let due = standing == Standing::InQuorum && cx.now.boot >= *not_before;
+            let due = standing == QuorumStatus::InQuorum && cx.now.boot >= *not_before;
             if let Some(view) = cx.view().filter(|view| due && view.leases.contains(lease)).cloned() {
-                let (owner, wish) = (cx.identity.clone(), Wish::Acquire { lease: lease.clone() });
+                let (owner, wish) = (cx.identity.clone(), RequestKind::Acquire { lease: lease.clone() });
                 cx.send_voters(&view, &Message::Request { owner, number, wish });
                 (*left, *not_before) = (*left - 1, cx.now.boot + cx.settings.ballot_timeout);
             }
@@ -353,13 +355,15 @@ impl Leases {
         });
     }
 
-    fn requests(&self, view: &View, standing: Standing) -> Vec<(u64, Wish)> {
+    fn requests(&self, view: &View, standing: QuorumStatus) -> Vec<(u64, RequestKind)> {
         let leases = self.iter().filter_map(|(lease, wanted)| match wanted {
             // Request only a free lease, and only in quorum: a grant that arrives outside the quorum is lost.
-            Wanted::Grant { request } if standing == Standing::InQuorum && !view.leases.contains(lease) => {
-                Some((request, Wish::Acquire { lease: lease.clone() }))
+            Wanted::Grant { request }
+                if standing == QuorumStatus::InQuorum && !view.leases.contains(lease) =>
+            {
+                Some((request, RequestKind::Acquire { lease: lease.clone() }))
             }
-            Wanted::Return { token, .. } => Some((0, Wish::Release { lease: lease.clone(), token })),
+            Wanted::Return { token, .. } => Some((0, RequestKind::Release { lease: lease.clone(), token })),
             Wanted::Grant { .. } | Wanted::Held { .. } => None,
         });
         // Name the current voter configuration each time, since a request may outlive the one that it began under.
@@ -368,7 +372,7 @@ impl Leases {
     }
 
     /// Chooses the voter that gets requests first: the first that this node trusts and that is not suspended, as in D4.
-    pub(crate) fn choose_first_voter(&mut self, cx: &Context, seen: &dyn Witness) {
+    pub(crate) fn choose_first_voter(&mut self, cx: &Context, seen: &dyn Observations) {
         // Changing the order during an attempt could skip a voter again and again (L3).
         let Some(view) = cx.view().filter(|_| self.tried_since.is_none()) else { return };
         let is_up = |(storage, name): (&StorageId, &NodeId)| {
@@ -385,26 +389,26 @@ impl Leases {
 
 impl PendingRequest {
     fn changes_voters(&self) -> bool {
-        matches!(self.kind, Wish::Change { .. })
+        matches!(self.kind, RequestKind::Change { .. })
     }
 
     fn is_done(&self, own: &Identity, view: &View) -> bool {
         let config = &view.electorate;
         match &self.kind {
-            Wish::Leave => view.is_gone(&own.id, own.incarnation),
-            Wish::SetVouch { length } => match self.kind.raises_to() {
-                Some(version) => view.level() >= version,
+            RequestKind::Leave => view.is_gone(&own.id, own.incarnation),
+            RequestKind::SetVouch { length } => match self.kind.raises_to() {
+                Some(version) => view.cluster_version() >= version,
                 None => view.vouch_for == *length,
             },
-            Wish::Unseal { .. } => config.next.is_none(),
+            RequestKind::Unseal { .. } => config.next.is_none(),
             // The same names may stand for new storage ids, so the ids must have changed. An abort changes neither.
-            Wish::Change { voters, .. } => {
+            RequestKind::Change { voters, .. } => {
                 self.voters.as_ref() != Some(&config.voters)
                     && config.next.is_none()
                     && config.voters.len() == voters.len()
                     && config.voters.iter().all(|(_, name)| voters.contains(name))
             }
-            Wish::Acquire { .. } | Wish::Release { .. } => false,
+            RequestKind::Acquire { .. } | RequestKind::Release { .. } => false,
         }
     }
 }

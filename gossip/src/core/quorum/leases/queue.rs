@@ -6,10 +6,13 @@ use std::time::Duration;
 
 use super::waiters::Waiters;
 use crate::codec::Minor;
-use crate::core::quorum::message::{Message, Recipient, Wish};
-use crate::core::quorum::{catchup::Catchup, context::Context, observations::Witness, reconfig::Reconfig};
+use crate::core::quorum::catchup::Catchup;
+use crate::core::quorum::context::Context;
+use crate::core::quorum::message::{Message, Recipient, RequestKind};
+use crate::core::quorum::observations::Observations;
+use crate::core::quorum::reconfig::Reconfig;
 use crate::core::types::identity::{Identity, NodeId, StorageId};
-use crate::core::types::standing::Denial;
+use crate::core::types::quorum_status::Denial;
 use crate::core::view::{Delta, Inapplicable, Subject, View};
 
 /// The maximum length of the queue. Beyond that a request is dropped, and its sender retries.
@@ -30,7 +33,7 @@ pub(crate) struct RequestQueue {
 pub(crate) struct Request {
     pub(crate) owner: Identity,
     pub(crate) number: u64,
-    pub(crate) kind: Wish,
+    pub(crate) kind: RequestKind,
     pub(crate) from: Recipient,
 }
 
@@ -38,14 +41,14 @@ impl RequestQueue {
     pub(crate) fn on_request(
         &mut self,
         cx: &mut Context,
-        seen: &dyn Witness,
+        seen: &dyn Observations,
         catchup: &mut Catchup,
         reconfig: &mut Reconfig,
         request: Request,
     ) {
         let Some(view) = cx.voting().cloned() else { return };
         let Request { owner, number, kind, from } = &request;
-        let acquires = matches!(kind, Wish::Acquire { .. });
+        let acquires = matches!(kind, RequestKind::Acquire { .. });
         if acquires && !can_follow(owner, &view) {
             return;
         }
@@ -55,7 +58,7 @@ impl RequestQueue {
         let forgotten = passed && seen.identity(&owner.id).as_ref() != Some(owner);
         if forgotten || view.is_gone(&owner.id, owner.incarnation) || view.outranks(owner).is_some() {
             // The sender does not know yet that it needs a new incarnation. The newest view tells it.
-            if Minor::announced(owner.boot).can_be_sent(view.level()) {
+            if Minor::announced(owner.boot).can_be_sent(view.cluster_version()) {
                 catchup.serve(cx, *from, None);
             }
             return;
@@ -66,15 +69,17 @@ impl RequestQueue {
         let refused = match (kind.raises_to(), kind) {
             // The cluster would lose a voter that does not support the version.
             (Some(version), _) => !voters_support(cx, seen, &view, version),
-            (None, Wish::SetVouch { length }) => cx.settings.check_vouch(length.get()).is_err(),
+            (None, RequestKind::SetVouch { length }) => cx.settings.check_vouch(length.get()).is_err(),
             _ => false,
         };
         if refused || kind.is_stale(view.electorate.since) {
             return;
         }
         match kind {
-            Wish::Change { voters, .. } => return reconfig.on_request(cx, &view, (*from, *number), voters),
-            Wish::Acquire { lease } => self.waiters.enqueue(lease, owner, *number, cx.now.boot),
+            RequestKind::Change { voters, .. } => {
+                return reconfig.on_request(cx, &view, (*from, *number), voters);
+            }
+            RequestKind::Acquire { lease } => self.waiters.enqueue(lease, owner, *number, cx.now.boot),
             _ => {}
         }
         let known =
@@ -105,14 +110,14 @@ impl RequestQueue {
     pub(crate) fn next_failover(
         &mut self,
         cx: &mut Context,
-        seen: &dyn Witness,
+        seen: &dyn Observations,
         view: &View,
     ) -> Option<Delta> {
         let is_failover = |lease| self.waiters.was_freed_by_eviction(lease);
         let at = self
             .queue
             .iter()
-            .position(|(r, _)| matches!(&r.kind, Wish::Acquire { lease } if is_failover(lease)))?;
+            .position(|(r, _)| matches!(&r.kind, RequestKind::Acquire { lease } if is_failover(lease)))?;
         self.queue.make_contiguous()[..=at].rotate_right(1);
         // If that request is dropped, the next one keeps its place and the time that it has waited.
         let held_back = self.held_back;
@@ -126,7 +131,7 @@ impl RequestQueue {
     pub(crate) fn next_delta(
         &mut self,
         cx: &mut Context,
-        seen: &dyn Witness,
+        seen: &dyn Observations,
         view: &View,
         urgent: impl Fn(&Context) -> bool,
     ) -> Option<Delta> {
@@ -135,7 +140,7 @@ impl RequestQueue {
             self.prefer_longest_wait();
             let (request, _) = self.queue.front()?;
             let Request { owner, kind, .. } = request;
-            let valid = (can_follow(owner, view) || !matches!(kind, Wish::Acquire { .. }))
+            let valid = (can_follow(owner, view) || !matches!(kind, RequestKind::Acquire { .. }))
                 // A voter may have been downgraded since the request arrived.
                 && kind.raises_to().is_none_or(|version| voters_support(cx, seen, view, version))
                 && !kind.is_stale(view.electorate.since)
@@ -155,7 +160,8 @@ impl RequestQueue {
 
     /// If the first request is for a lease, swaps it with that of the node that has waited longest for this lease.
     fn prefer_longest_wait(&mut self) {
-        let Some((Request { kind: kind @ Wish::Acquire { lease }, .. }, _)) = self.queue.front() else {
+        let Some((Request { kind: kind @ RequestKind::Acquire { lease }, .. }, _)) = self.queue.front()
+        else {
             return;
         };
         let rivals = self.queue.iter().enumerate().filter(|(_, (request, _))| request.kind == *kind);
@@ -211,18 +217,22 @@ impl Request {
     fn delta(&self) -> Option<Delta> {
         let owner = self.owner.clone();
         Some(match &self.kind {
-            Wish::Acquire { lease } => Delta::Acquire { lease: lease.clone(), owner, request: self.number },
-            Wish::Release { lease, token } => Delta::Release { lease: lease.clone(), owner, token: *token },
-            Wish::Leave => Delta::Leave(Subject { id: owner.id, incarnation: owner.incarnation }),
-            Wish::SetVouch { length } => Delta::SetVouch(*length),
-            Wish::Unseal { .. } => Delta::Unseal,
-            Wish::Change { .. } => return None,
+            RequestKind::Acquire { lease } => {
+                Delta::Acquire { lease: lease.clone(), owner, request: self.number }
+            }
+            RequestKind::Release { lease, token } => {
+                Delta::Release { lease: lease.clone(), owner, token: *token }
+            }
+            RequestKind::Leave => Delta::Leave(Subject { id: owner.id, incarnation: owner.incarnation }),
+            RequestKind::SetVouch { length } => Delta::SetVouch(*length),
+            RequestKind::Unseal { .. } => Delta::Unseal,
+            RequestKind::Change { .. } => return None,
         })
     }
 }
 
 /// Whether this voter hears all others with their storage ids, and all support this cluster version.
-fn voters_support(cx: &Context, seen: &dyn Witness, view: &View, version: Minor) -> bool {
+fn voters_support(cx: &Context, seen: &dyn Observations, view: &View, version: Minor) -> bool {
     let supports = |(storage, name): (&StorageId, &NodeId)| {
         let heard = seen.identity(name).filter(|heard| heard.storage == *storage);
         let able = || heard.is_some_and(|heard| Minor::announced(heard.boot) >= version);
@@ -234,7 +244,7 @@ fn voters_support(cx: &Context, seen: &dyn Witness, view: &View, version: Minor)
 /// Whether a process can read the views after this one. Otherwise it would never learn that it owns a lease, and the
 /// lease would be unusable for as long as the process runs.
 fn can_follow(process: &Identity, view: &View) -> bool {
-    Minor::announced(process.boot) >= view.level()
+    Minor::announced(process.boot) >= view.cluster_version()
 }
 
 /// The reply to the requesting node. `None` if a retry may succeed, or if the next view is answer enough.

@@ -113,7 +113,7 @@ impl Waiters {
 mod tests {
     use super::*;
     use crate::core::types::identity::{BootId, StorageId};
-    use crate::core::view::{Delta, Founders, Voters, VouchFor};
+    use crate::core::view::{Delta, InitialVoters, LeaseLength, Voters};
 
     /// A program may use a lease once and never again, for each of its jobs.
     #[test]
@@ -126,7 +126,7 @@ mod tests {
             boot: BootId([1; 16]),
             storage: StorageId([1; 16]),
         };
-        let free = Founders { voters, vouch_for: VouchFor::clamped(Duration::from_secs(1)) }.view();
+        let free = InitialVoters { voters, vouch_for: LeaseLength::clamped(Duration::from_secs(1)) }.view();
         let mut waiters = Waiters::default();
         for job in 0..1_000_u64 {
             let lease = NodeId::new(format!("job-{job}")).expect("a name");

@@ -10,10 +10,10 @@ use std::time::Duration;
 
 use super::context::Context;
 use super::message::{Message, Recipient};
-use super::observations::Witness;
+use super::observations::Observations;
 use crate::codec::Minor;
 use crate::core::types::identity::{Identity, NodeId, StorageId};
-use crate::core::types::standing::Denial;
+use crate::core::types::quorum_status::Denial;
 use crate::core::types::time::Moment;
 use crate::core::view::{Delta, Epoch, Names, View, Voters, majority};
 
@@ -128,7 +128,12 @@ impl Reconfig {
     }
 
     /// The next step of a change, if one is due.
-    pub(super) fn next_delta(&mut self, cx: &mut Context, seen: &dyn Witness, view: &View) -> Option<Delta> {
+    pub(super) fn next_delta(
+        &mut self,
+        cx: &mut Context,
+        seen: &dyn Observations,
+        view: &View,
+    ) -> Option<Delta> {
         let Some(next) = &view.electorate.next else { return self.enter_joint(cx, seen, view) };
         let (now, joint) = (cx.now.boot, view.electorate.since);
         let ago = |intervals: u32| now.saturating_sub(intervals * cx.settings.interval);
@@ -157,14 +162,15 @@ impl Reconfig {
     }
 
     /// The delta that enters the joint configuration, once all candidates have replied.
-    fn enter_joint(&mut self, cx: &mut Context, seen: &dyn Witness, view: &View) -> Option<Delta> {
+    fn enter_joint(&mut self, cx: &mut Context, seen: &dyn Observations, view: &View) -> Option<Delta> {
         self.candidates.take_if(|candidates| cx.now.boot >= candidates.until);
         let Candidates { names, found, requester, .. } = self.candidates.as_mut()?;
         // A reply may be a late duplicate from lost storage, or from before the cluster version was raised. Drop it if
         // the process heard under that name has another storage id, or does not support the version.
         found.retain(|storage, name| {
-            let unfit =
-                |heard: Identity| heard.storage != *storage || Minor::announced(heard.boot) < view.level();
+            let unfit = |heard: Identity| {
+                heard.storage != *storage || Minor::announced(heard.boot) < view.cluster_version()
+            };
             !seen.identity(name).is_some_and(unfit)
         });
         if found.len() < names.len() {

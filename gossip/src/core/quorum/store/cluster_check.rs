@@ -5,7 +5,7 @@
 
 use std::time::Duration;
 
-use crate::core::view::{GenesisId, View};
+use crate::core::view::{ClusterId, View};
 
 /// The longest time for which a node waits for the voters to write a deleted record again.
 const WAIT_MAX: Duration = Duration::from_secs(60);
@@ -13,7 +13,7 @@ const WAIT_MAX: Duration = Duration::from_secs(60);
 #[derive(Debug, Clone, Default)]
 pub(super) struct ClusterCheck {
     /// The cluster id that this process has read in the store, or has drawn and written there.
-    seen: Option<GenesisId>,
+    seen: Option<ClusterId>,
     /// Since when the store is known to lack the cluster id of this node's view.
     lacking_since: Option<Duration>,
 }
@@ -22,9 +22,9 @@ pub(super) struct ClusterCheck {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Mismatch {
     /// The record had this node's cluster id, and now has this one.
-    Replaced(GenesisId),
+    Replaced(ClusterId),
     /// The record has never had the cluster id of this node's view, which is this one.
-    WrongStore(GenesisId),
+    WrongStore(ClusterId),
 }
 
 impl ClusterCheck {

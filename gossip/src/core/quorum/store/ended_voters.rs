@@ -9,7 +9,7 @@ use super::takeover::with_drift;
 use crate::core::quorum::context::Context;
 use crate::core::types::identity::StorageId;
 use crate::core::types::time::Moment;
-use crate::core::view::{Epoch, VouchFor};
+use crate::core::view::{Epoch, LeaseLength};
 
 /// An operator's order expires this long after its wait, so that it cannot take effect unexpectedly.
 const ORDER_TIMEOUT: Duration = Duration::from_secs(30);
@@ -67,7 +67,7 @@ impl EndedVoters {
 
 /// When all vouchers that were given before `ended` have expired.
 fn vouchers_expire(cx: &Context, record: &Record, ended: Moment) -> Moment {
-    let stored = cx.hard_state.stored().vouch_for_max.map(VouchFor::get);
+    let stored = cx.hard_state.stored().vouch_for_max.map(LeaseLength::get);
     let longest = record.longest_lease().max(stored).unwrap_or(cx.settings.vouch_for.get());
     ended.plus(with_drift(longest, cx.settings.rho))
 }

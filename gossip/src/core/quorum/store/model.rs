@@ -16,7 +16,7 @@ use crate::config::Config;
 use crate::core::context::rng::Rng;
 use crate::core::context::tests::{addr, identity};
 use crate::core::paxos::Paxos;
-use crate::core::quorum::{Durable, Quorum, Sighting, Start, Subject, Witness};
+use crate::core::quorum::{Durable, Observation, Observations, Quorum, Start, Subject};
 use crate::core::types::identity::{Identity, Key, NodeId, StorageId};
 use crate::core::types::store::{StoreError, StoreReply, StoreRequest, Version};
 use crate::core::types::time::{Moment, Now};
@@ -97,8 +97,8 @@ struct State {
 /// No process hears another.
 struct Alone;
 
-impl Witness for Alone {
-    fn sight(&self, _: &Subject) -> Option<Sighting> {
+impl Observations for Alone {
+    fn sight(&self, _: &Subject) -> Option<Observation> {
         None
     }
 

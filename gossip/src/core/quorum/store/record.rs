@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::codec::{self, Minor};
 use crate::core::types::identity::{NodeId, StorageId};
-use crate::core::view::{Delta, Epoch, Table, VOTERS_MAX, View, VouchFor, majority};
+use crate::core::view::{Delta, Epoch, LeaseLength, Table, VOTERS_MAX, View, majority};
 
 /// The record of a cluster that has never run. It is ASCII text, and the same for all clusters and settings.
 ///
@@ -121,7 +121,7 @@ impl Record {
             Some((&format, _)) if format > FORMAT => return Err(RecordError::Newer),
             _ => return Err(RecordError::Corrupt),
         };
-        if record.view.as_ref().is_some_and(|view| view.level() > Minor::LEVEL) {
+        if record.view.as_ref().is_some_and(|view| view.cluster_version() > Minor::LEVEL) {
             return Err(RecordError::Newer);
         }
         if record.is_plausible() { Ok(record) } else { Err(RecordError::Corrupt) }
@@ -172,7 +172,7 @@ impl Record {
             }
             // A voter of 0.3.0 has changed the length, and has not noted the earlier one. No voucher outlasts its grace period (K2).
             None if self.decisions.iter().any(|(_, delta)| lease_length_of(delta).is_some()) => {
-                self.longest_grace().min(VouchFor::MAX).max(current)
+                self.longest_grace().min(LeaseLength::MAX).max(current)
             }
             None => current,
         })
@@ -218,7 +218,7 @@ impl Record {
 /// The lease length that this decision sets, if any. The same kind of delta also raises the cluster version, and then sets none.
 fn lease_length_of(delta: &Delta) -> Option<Duration> {
     match delta {
-        Delta::SetVouch(length) if length.level() == Minor::FIRST => Some(length.get()),
+        Delta::SetVouch(length) if length.cluster_version() == Minor::FIRST => Some(length.get()),
         _ => None,
     }
 }

@@ -11,7 +11,7 @@ use crate::core::quorum::context::Context;
 use crate::core::types::identity::NodeId;
 use crate::core::types::store::PendingTakeover;
 use crate::core::types::time::Moment;
-use crate::core::view::{Electorate, Epoch, GenesisId, Table, View, Voters};
+use crate::core::view::{ClusterId, Epoch, Table, View, VoterConfig, Voters};
 
 /// Voters read ten times in a grace period, and at least this often.
 pub(super) const READ_PERIOD_MAX: Duration = Duration::from_secs(6);
@@ -133,14 +133,14 @@ pub(super) fn take_over(
     debug_assert!(fits, "both tables were empty");
     let before = before.cloned().unwrap_or_else(|| {
         // Zero stands for "no cluster id" on the wire.
-        let id = GenesisId(cx.rng.word().max(1));
+        let id = ClusterId(cx.rng.word().max(1));
         View::genesis(id, Voters::default(), cx.settings.vouch_for.at(Minor::LEVEL))
     });
     let clock = wall.map_or(0, |wall| wall.as_millis().min(CLOCK_EPOCH_MAX.into()) as u64);
     let epoch = before.epoch.next().max(Epoch::try_from(clock).unwrap_or_default()).max(Epoch::TAKEOVER_MIN);
     let view = View {
         epoch,
-        electorate: Electorate { since: epoch, voters, next: None },
+        electorate: VoterConfig { since: epoch, voters, next: None },
         suspended: Table::default(),
         leases: Table::default(),
         ..before

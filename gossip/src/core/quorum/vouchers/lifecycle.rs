@@ -4,8 +4,8 @@ use std::hash::{Hash, Hasher};
 
 use crate::core::quorum::context::Context;
 use crate::core::types::identity::{Identity, Incarnation};
-use crate::core::types::standing::Standing;
-use crate::core::view::{Cause, Epoch, Gone, View};
+use crate::core::types::quorum_status::QuorumStatus;
+use crate::core::view::{Cause, Epoch, Tombstone, View};
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Lifecycle {
@@ -28,7 +28,7 @@ impl Lifecycle {
     /// Records whether a view that is about to be written evicts this incarnation. A later view without the tombstone
     /// may replace it before the write.
     pub(super) fn on_learned(&mut self, own: &Identity, view: &View) {
-        let evicts = |gone: &Gone| gone.cause == Cause::Dead && own.incarnation <= gone.incarnation;
+        let evicts = |gone: &Tombstone| gone.cause == Cause::Dead && own.incarnation <= gone.incarnation;
         if view.gone.get(&own.id).is_some_and(evicts) {
             self.evicted_in.get_or_insert(view.epoch);
         }
@@ -58,9 +58,9 @@ impl Lifecycle {
     }
 
     /// Whether this incarnation may wait for the views that lead to a floor which it has not seen yet.
-    pub(crate) fn may_await_floor(&self, standing: Standing) -> bool {
+    pub(crate) fn may_await_floor(&self, standing: QuorumStatus) -> bool {
         let started_above = self.above_floor && !self.ended && !self.below_floor;
-        standing == Standing::InQuorum || (standing == Standing::Unvoted && started_above)
+        standing == QuorumStatus::InQuorum || (standing == QuorumStatus::Unvoted && started_above)
     }
 
     pub(super) fn hash_state(&self, cx: &Context, into: &mut impl Hasher) {

@@ -9,15 +9,17 @@ mod step_down;
 use std::hash::{Hash, Hasher};
 use std::time::Duration;
 
-use self::{given::Vouching, lifecycle::Lifecycle, received::Vouched};
+use self::given::Vouching;
+use self::lifecycle::Lifecycle;
+use self::received::Vouched;
 use super::context::Context;
 use super::leases::holder::Leases;
 use super::settings::lease_of;
 use crate::codec::Minor;
 use crate::core::types::identity::{Identity, StorageId};
-use crate::core::types::standing::Standing;
+use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::time::Moment;
-use crate::core::view::{Epoch, View, VouchFor};
+use crate::core::view::{Epoch, LeaseLength, View};
 
 #[derive(Debug, Clone)]
 pub(crate) struct Vouchers {
@@ -27,7 +29,7 @@ pub(crate) struct Vouchers {
     /// Whether this node always exchanges heartbeats with the voters, not only while it needs a lease.
     renews: bool,
     /// The status at the last update, and since when it has been the same.
-    standing: Standing,
+    standing: QuorumStatus,
     since: Moment,
     /// When to update the status even if there is no input.
     due: Option<Duration>,
@@ -38,11 +40,11 @@ pub(crate) struct Vouchers {
 impl Vouchers {
     pub(super) fn new(cx: &Context) -> Self {
         let mut vouchers = Self {
-            given: Vouching::new(cx.now.into(), cx.hard_state.stored().vouch_for_max.map(VouchFor::get)),
+            given: Vouching::new(cx.now.into(), cx.hard_state.stored().vouch_for_max.map(LeaseLength::get)),
             received: Vouched::default(),
             lifecycle: Lifecycle::default(),
             renews: true,
-            standing: Standing::default(),
+            standing: QuorumStatus::default(),
             since: Moment::default(),
             due: None,
             warned: false,
@@ -72,7 +74,7 @@ impl Vouchers {
         &self.lifecycle
     }
 
-    pub(super) fn standing(&self) -> Standing {
+    pub(super) fn quorum_status(&self) -> QuorumStatus {
         self.standing
     }
 
@@ -89,12 +91,12 @@ impl Vouchers {
     }
 
     pub(super) fn in_quorum_until(&self) -> Moment {
-        if self.standing == Standing::InQuorum { self.received.until() } else { Moment::default() }
+        if self.standing == QuorumStatus::InQuorum { self.received.until() } else { Moment::default() }
     }
 
     /// Whether this node has been in quorum for this long.
     pub(super) fn in_quorum_for(&self, cx: &Context, length: Duration) -> bool {
-        self.standing == Standing::InQuorum && self.since.plus(length).passed_on_both(cx.now.into())
+        self.standing == QuorumStatus::InQuorum && self.since.plus(length).passed_on_both(cx.now.into())
     }
 
     pub(super) fn warns_by(&self, then: Duration) -> bool {
@@ -109,7 +111,12 @@ impl Vouchers {
             && !self.received.counts(voter, view.electorate.since, cx.now.into())
     }
 
-    pub(super) fn give(&mut self, cx: &Context, to: &Identity, receipt: Moment) -> Option<(Epoch, VouchFor)> {
+    pub(super) fn give(
+        &mut self,
+        cx: &Context,
+        to: &Identity,
+        receipt: Moment,
+    ) -> Option<(Epoch, LeaseLength)> {
         let view = cx.view().filter(|_| !cx.hard_state.is_broken() && !cx.duplicate)?;
         if cx.exits.freed_at(to).is_some() {
             return None;
@@ -119,7 +126,14 @@ impl Vouchers {
         given.then_some((view.electorate.since, view.vouch_for.at(Minor::FIRST)))
     }
 
-    pub(super) fn receive(&mut self, cx: &Context, by: StorageId, at: Epoch, length: VouchFor, sent: Moment) {
+    pub(super) fn receive(
+        &mut self,
+        cx: &Context,
+        by: StorageId,
+        at: Epoch,
+        length: LeaseLength,
+        sent: Moment,
+    ) {
         self.received.count(by, at, sent, usable_length(cx, length));
     }
 
@@ -181,6 +195,6 @@ impl Vouchers {
 }
 
 /// How long this node may rely on a voucher of this length.
-fn usable_length(cx: &Context, voucher: VouchFor) -> Duration {
+fn usable_length(cx: &Context, voucher: LeaseLength) -> Duration {
     lease_of(voucher, cx.settings.rho, cx.settings.margin)
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use crate::core::types::identity::StorageId;
 use crate::core::types::time::Moment;
-use crate::core::view::{Electorate, Epoch, VOTERS_MAX, View, Voters};
+use crate::core::view::{Epoch, VOTERS_MAX, View, VoterConfig, Voters};
 
 /// The vouchers that this incarnation has received.
 #[doc(hidden)]
@@ -16,7 +16,7 @@ pub struct Vouched {
     /// voucher under a later configuration does not revoke an earlier one.
     vouchers: BTreeMap<(StorageId, Epoch), Voucher>,
     /// The voter configurations whose vouchers may still count, newest last.
-    electorates: Vec<Electorate>,
+    electorates: Vec<VoterConfig>,
     /// Until when a majority vouches, computed from the other two fields.
     until: Moment,
     /// The length of the shortest voucher in that majority.
@@ -32,7 +32,7 @@ struct Voucher {
 }
 
 /// [`Vouched`] in a handover: the voter configurations, and each voucher's key, expiry on both clocks and length.
-pub(crate) type Exported = (Vec<Electorate>, Vec<((StorageId, Epoch), [Duration; 3])>);
+pub(crate) type Exported = (Vec<VoterConfig>, Vec<((StorageId, Epoch), [Duration; 3])>);
 
 impl Vouched {
     /// The maximum number of configurations kept. The vouchers of earlier ones have expired.
@@ -85,7 +85,7 @@ impl Vouched {
     /// Until when some configuration has a majority of vouchers that are bound to it or to an earlier one (V5). A joint
     /// configuration also needs a majority of the new voters.
     fn compute_until(&self) -> Moment {
-        let of = |electorate: &Electorate| {
+        let of = |electorate: &VoterConfig| {
             let given = self.majority_until(&electorate.voters, electorate.since);
             let next = electorate.next.as_ref().map(|next| self.majority_until(next, electorate.since));
             next.map_or(given, |next| Moment {

@@ -8,8 +8,8 @@ use super::super::upload::REPLY_TARGET;
 use super::super::{Batch, MemberState, Replicator, Status};
 use super::net::{MS, Net, config};
 use super::{Model, Rng, model_of, random_batch, random_bytes};
-use crate::BootId;
 use crate::core::context::tests::identity;
+use crate::core::types::identity::BootId;
 use crate::wire::InstanceId;
 
 const SECOND: Duration = Duration::from_secs(1);

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::voter_contact::InTouch;
 use crate::core::types::identity::Key;
-use crate::core::types::standing::Standing;
+use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::view::Epoch;
 
 /// The estimates as last reported.
@@ -37,7 +37,7 @@ pub(super) struct Inputs {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct SharedInputs {
     pub(super) in_touch: InTouch,
-    pub(super) standing: Standing,
+    pub(super) standing: QuorumStatus,
     /// The epoch at which the voter configuration began.
     pub(super) electorate: Epoch,
     pub(super) full_mesh: bool,
@@ -157,7 +157,7 @@ mod tests {
 
     fn inputs(revision: u64, shared: u64) -> Inputs {
         let epoch = |number: u64| Epoch::try_from(number).expect("small");
-        let (in_touch, standing) = (InTouch::default(), Standing::InQuorum);
+        let (in_touch, standing) = (InTouch::default(), QuorumStatus::InQuorum);
         let shared = SharedInputs { in_touch, standing, electorate: epoch(shared), full_mesh: true };
         Inputs { revision, epoch: epoch(0), shared }
     }

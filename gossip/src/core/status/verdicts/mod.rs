@@ -17,8 +17,8 @@ use crate::core::membership::Membership;
 use crate::core::membership::dirty_set::DirtySet;
 use crate::core::types::identity::{Incarnation, Key, NodeId};
 use crate::core::types::opinion::Opinion;
-use crate::core::types::standing::Standing;
-use crate::core::view::{Cause, Epoch, Gone, View};
+use crate::core::types::quorum_status::QuorumStatus;
+use crate::core::view::{Cause, Epoch, Tombstone, View};
 
 /// A voter is in touch if it was alive at most this long ago (E3). That is enough for the report to pass through several neighbours.
 const IN_TOUCH_INTERVALS: u32 = 20;
@@ -95,7 +95,7 @@ impl Verdicts {
         (membership, detection): (&Membership, &Detection),
         dirty: DirtySet,
         view: &View,
-        standing: Standing,
+        standing: QuorumStatus,
     ) {
         self.estimates.mark_dirty(dirty.keys);
         if dirty.all {
@@ -184,7 +184,7 @@ fn doubted_by(detection: &Detection) -> impl Iterator<Item = Key> {
     detection.peers.iter().filter(|peer| peer.opinion != Opinion::Trust).map(|peer| peer.key)
 }
 
-fn final_verdict(gone: &Gone) -> Verdict {
+fn final_verdict(gone: &Tombstone) -> Verdict {
     match gone.cause {
         Cause::Dead => Verdict::Dead { epoch: gone.epoch },
         Cause::Left => Verdict::Left { epoch: gone.epoch },

@@ -71,7 +71,7 @@ impl<'a> VoterOpinions<'a> {
     }
 }
 
-/// Whether `count` voters are a majority, as in [`Electorate`](crate::core::view::Electorate).
+/// Whether `count` voters are a majority, as in [`VoterConfig`](crate::core::view::VoterConfig).
 pub(super) fn is_majority(count: usize, voters: usize) -> bool {
     2 * count > voters
 }

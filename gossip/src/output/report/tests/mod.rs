@@ -8,7 +8,11 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use super::{Line, Opinion, Report, Verdict};
-use crate::{Ahead, Epoch, Event, Standing, StorageState};
+use crate::Event;
+use crate::core::clock_offset::ClockOffset;
+use crate::core::quorum::StorageState;
+use crate::core::types::quorum_status::QuorumStatus;
+use crate::core::view::Epoch;
 use samples::{addr, id, instance};
 
 /// Written by the `node` example of commit 781e4e6 from the same samples. Never change these lines: scripts read them.
@@ -25,7 +29,7 @@ fn written(report: Report) -> String {
 #[test]
 fn what_the_library_says_is_written_as_released() {
     let own = id("n1");
-    let standing = |epoch, storage| Report::standing(&own, Standing::InQuorum, epoch, storage);
+    let standing = |epoch, storage| Report::standing(&own, QuorumStatus::InQuorum, epoch, storage);
     let mut released = RELEASED.lines();
     let mut check = |report: &dyn Fn(&str) -> Report| {
         let line = released.next().expect("a line for each sample");
@@ -68,7 +72,7 @@ fn read_message(line: &str) -> String {
 #[test]
 fn what_is_said_about_clocks_is_written_as_documented() {
     let own = id("n1");
-    let ahead = Ahead { at_least: -250_100, at_most: -249_900 };
+    let ahead = ClockOffset { at_least: -250_100, at_most: -249_900 };
     let lines = [
         (Event::ClockOff { id: id("n2"), ahead }, json!({ "node": "n2", "ahead": [-0.2501, -0.2499] })),
         (Event::ClockGood { id: id("n2") }, json!({ "node": "n2" })),
@@ -172,6 +176,6 @@ fn what_queries_return_is_written_as_in_a_line() {
 #[test]
 fn words_are_shown_as_they_are_written() {
     assert_eq!(Opinion::Suspect.to_string(), "suspect");
-    assert_eq!(super::Standing::InQuorum.to_string(), "in_quorum");
+    assert_eq!(super::QuorumStatus::InQuorum.to_string(), "in_quorum");
     assert_eq!(super::Storage::Good.to_string(), "ok");
 }

@@ -4,11 +4,17 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::core::quorum::{Delta, Founders, Subject, Subjects, Voters, VouchFor};
+use crate::core::events::counters::Counters;
+use crate::core::events::event::Refusal;
+use crate::core::quorum::{Delta, InitialVoters, LeaseLength, Subject, Subjects, Voters};
+use crate::core::types::identity::{BootId, StorageId, Version};
+use crate::core::types::quorum_status::{Denial, LeaseState, QuorumStatus};
+use crate::core::types::record::Pause;
+use crate::core::view::{Epoch, View};
+use crate::driver::error::StopReason;
+use crate::handle::HeldOpinion;
 use crate::{
-    BootId, Config, Counters, Denial, Epoch, Event, HeldOpinion, Identity, Incarnation, LeaseState, Member,
-    Metadata, NodeId, Opinion, Pause, Record, Refusal, Standing, Status, StopReason, StorageId, Verdict,
-    Version, View,
+    Config, Event, Identity, Incarnation, Member, Metadata, NodeId, Opinion, Record, Status, Verdict,
 };
 
 pub(super) fn id(name: &str) -> NodeId {
@@ -37,9 +43,9 @@ pub(super) fn view() -> View {
         assert!(subjects.insert(id(name), Incarnation::FIRST), "there is room");
         subjects
     };
-    let founders = Founders {
+    let founders = InitialVoters {
         voters: voters(&[(1, "n2"), (2, "n1")]),
-        vouch_for: VouchFor::clamped(Duration::from_secs(1)),
+        vouch_for: LeaseLength::clamped(Duration::from_secs(1)),
     };
     let owner = Identity {
         id: id("n1"),
@@ -110,7 +116,8 @@ pub(super) fn events() -> Vec<Event> {
         Verdict::Undecided,
     ];
     events.extend(verdicts.map(|verdict| Event::Verdict { id: n2.clone(), incarnation, verdict }));
-    let standings = [Standing::Unvoted, Standing::InQuorum, Standing::Isolated, Standing::Evicted];
+    let standings =
+        [QuorumStatus::Unvoted, QuorumStatus::InQuorum, QuorumStatus::Isolated, QuorumStatus::Evicted];
     events.extend(standings.map(|standing| Event::Standing { standing, epoch }));
     let states = [
         LeaseState::Granted,

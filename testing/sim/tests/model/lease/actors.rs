@@ -4,10 +4,12 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
+use gossip::core::Now;
 use gossip::core::quorum::{
-    Durable, Envelope, Founders, GenesisId, Message, Output, Quorum, Recipient, Settings, Start, View,
+    ClusterId, Durable, Envelope, InitialVoters, Message, Output, Quorum, Recipient, Settings, Start, View,
 };
-use gossip::{BootId, Identity, Now, Opinion, StorageId};
+use gossip::member::{BootId, StorageId};
+use gossip::{Identity, Opinion};
 
 use super::bounds::Scope;
 use super::mutants::Mutant;
@@ -23,12 +25,12 @@ pub const SUSPICIOUS: Sees<'static> = Sees { opinion: Some(Opinion::Suspect), ..
 pub struct Leases {
     pub scope: Scope,
     pub identities: Vec<Identity>,
-    pub founders: Founders,
+    pub founders: InitialVoters,
 }
 
 impl Leases {
     pub fn of(scope: Scope) -> Self {
-        let founders = Founders { voters: voters(&scope.voters), vouch_for: length(scope.vouch_for[0]) };
+        let founders = InitialVoters { voters: voters(&scope.voters), vouch_for: length(scope.vouch_for[0]) };
         let mut model = Self { scope, identities: Vec::new(), founders };
         let hosts = model.scope.disks.len() + model.outsiders().count();
         model.identities = (0..hosts as u8).map(|host| model.introduce(host)).collect();
@@ -167,7 +169,7 @@ impl Leases {
                     // Whether the next voters are reachable affects when the change happens, not
                     // whether it is safe. Here all are.
                     Output::Send { to: Recipient::Voter(from), message: Message::Enlist } => {
-                        let genesis = quorum.view().map_or(GenesisId(0), |view| view.genesis);
+                        let genesis = quorum.view().map_or(ClusterId(0), |view| view.genesis);
                         let message = Message::Enlisted { name: name("next") };
                         let envelope = Envelope { genesis, from, message };
                         quorum.handle_message(now, &SUSPICIOUS, Recipient::Voter(from), &envelope);
@@ -187,7 +189,7 @@ impl Leases {
         }
     }
 
-    pub fn tell(&self, state: &mut State, host: u8, genesis: GenesisId, from: StorageId, message: Message) {
+    pub fn tell(&self, state: &mut State, host: u8, genesis: ClusterId, from: StorageId, message: Message) {
         let now = state.hosts[usize::from(host)].now;
         let envelope = Envelope { genesis, from, message };
         self.act(state, host, |quorum| {

@@ -2,8 +2,10 @@
 
 use std::time::Duration;
 
-use gossip::core::quorum::{Voters, VouchFor};
-use gossip::{Incarnation, NodeId, Now, StorageId};
+use gossip::core::Now;
+use gossip::core::quorum::{LeaseLength, Voters};
+use gossip::member::StorageId;
+use gossip::{Incarnation, NodeId};
 
 /// One unit of time. The shortest voucher lasts two units.
 pub const UNIT: Duration = Duration::from_millis(25);
@@ -28,8 +30,8 @@ pub fn voters(of: &[u8]) -> Voters {
     voters
 }
 
-pub fn length(units: u32) -> VouchFor {
-    VouchFor::clamped(units * 2 * UNIT)
+pub fn length(units: u32) -> LeaseLength {
+    LeaseLength::clamped(units * 2 * UNIT)
 }
 
 pub fn later(now: Now, (boot, raw): (u32, u32)) -> Now {

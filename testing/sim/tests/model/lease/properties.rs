@@ -1,6 +1,6 @@
 //! The safety and reachability properties.
 
-use gossip::core::quorum::Standing;
+use gossip::core::quorum::QuorumStatus;
 use stateright::Property;
 
 use super::actors::Leases;
@@ -17,7 +17,7 @@ impl Leases {
                 (0_u8..).zip(&state.hosts).filter(|(host, _)| model.is_holder(*host)).all(|(host, it)| {
                     let own = model.identity(host);
                     let in_quorum =
-                        it.quorum.standing() == Standing::InQuorum && !model.has_ended(state, host);
+                        it.quorum.quorum_status() == QuorumStatus::InQuorum && !model.has_ended(state, host);
                     !tip.is_gone(&own.id, own.incarnation) || !in_quorum
                 })
             }),
@@ -29,7 +29,7 @@ impl Leases {
             }),
             Property::sometimes("a node is in quorum", |model: &Self, state: &State| {
                 let mut holders = (0_u8..).zip(&state.hosts).filter(|(host, _)| model.is_holder(*host));
-                holders.any(|(_, it)| it.quorum.standing() == Standing::InQuorum)
+                holders.any(|(_, it)| it.quorum.quorum_status() == QuorumStatus::InQuorum)
             }),
             Property::sometimes("a node is evicted", |_, state: &State| !state.tip().view.gone.is_empty()),
         ];

@@ -8,8 +8,10 @@
 use std::hash::{Hash, Hasher};
 
 use fencing_gate::{FencingGate, Token};
-use gossip::core::quorum::{Delta, Epoch, GenesisId, Standing, Wanted};
-use gossip::{BootId, Identity, LeaseName, StorageId};
+use gossip::Identity;
+use gossip::core::quorum::{ClusterId, Delta, Epoch, QuorumStatus, Wanted};
+use gossip::lease::LeaseName;
+use gossip::member::{BootId, StorageId};
 use stateright::Property;
 
 use super::actors::Leases;
@@ -41,7 +43,7 @@ fn heir() -> Identity {
 #[derive(Debug, Clone)]
 pub struct Resource {
     gate: FencingGate,
-    genesis: GenesisId,
+    genesis: ClusterId,
     /// The token that the first holder has checked and is about to use.
     pending: Option<Epoch>,
     /// The highest token with which the resource was used, and whether a lower one was used after it.
@@ -60,7 +62,7 @@ impl Hash for Resource {
 
 impl Resource {
     /// A resource that has been used with this token.
-    fn new(genesis: GenesisId, used: Epoch) -> Self {
+    fn new(genesis: ClusterId, used: Epoch) -> Self {
         let gate = FencingGate::new(genesis.0, LEASE).unwrap();
         let mut resource =
             Self { gate, genesis, pending: None, used, overtaken: false, next: None, refused: false };
@@ -120,7 +122,7 @@ impl Leases {
         let quorum = &state.hosts[usize::from(self.first_holder())].quorum;
         match self.wanted(state) {
             Some(Wanted::Return { token, .. }) if self.scope.mutant == Some(Mutant::Revives) => {
-                (quorum.standing() == Standing::InQuorum).then_some(token)
+                (quorum.quorum_status() == QuorumStatus::InQuorum).then_some(token)
             }
             _ => quorum.holds(&lease()),
         }

@@ -5,8 +5,8 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-use gossip::Now;
-use gossip::core::quorum::{Delta, Durable, Epoch, Quorum, Subject, View, VouchFor};
+use gossip::core::Now;
+use gossip::core::quorum::{Delta, Durable, Epoch, LeaseLength, Quorum, Subject, View};
 
 use super::resource::Resource;
 use crate::explore::key;
@@ -47,7 +47,7 @@ pub struct Parcel {
     pub voter: u8,
     pub holder: u8,
     pub electorate: Epoch,
-    pub length: VouchFor,
+    pub length: LeaseLength,
     /// How many ticks ago the holder sent the heartbeat that this voucher answers.
     pub age: u32,
 }
@@ -112,7 +112,7 @@ impl PartialEq for State {
 
 impl fmt::Debug for State {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let at: Vec<_> = self.hosts.iter().map(|host| (host.epoch(), host.quorum.standing())).collect();
+        let at: Vec<_> = self.hosts.iter().map(|host| (host.epoch(), host.quorum.quorum_status())).collect();
         write!(f, "{:?} {at:?} {:?} {:?}", self.tip().view, self.parcels, self.said)
     }
 }

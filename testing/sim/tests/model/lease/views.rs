@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use gossip::StorageId;
-use gossip::core::quorum::{Delta, Durable, Electorate, Message, Subject, Subjects, View};
+use gossip::core::quorum::{Delta, Durable, Message, Subject, Subjects, View, VoterConfig};
+use gossip::member::StorageId;
 use gossip::wire::{Bytes, pack};
 
 use super::actions::Action;
@@ -61,7 +61,7 @@ impl Leases {
         let message = if whole {
             let mut view = (*link.view).clone();
             if one {
-                view.electorate = Electorate { next: None, ..view.electorate };
+                view.electorate = VoterConfig { next: None, ..view.electorate };
             }
             let bytes = pack(&view);
             Message::Snapshot {

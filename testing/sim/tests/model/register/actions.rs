@@ -43,7 +43,7 @@ impl Model for Epochs {
     type Action = Action;
 
     fn init_states(&self) -> Vec<State> {
-        let founders = Self::founders();
+        let founders = Self::initial_voters();
         let found =
             Durable { view: Some(Arc::new(founders.view())), founders: Some(founders), ..Durable::default() };
         let hosts =

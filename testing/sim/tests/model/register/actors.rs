@@ -3,11 +3,13 @@
 use std::time::Duration;
 
 use gossip::core::quorum::{
-    Durable, Envelope, Founders, Message, Quorum, Recipient, RequestKind, Settings, Start, Voters, VouchFor,
+    Durable, Envelope, InitialVoters, LeaseLength, Message, Quorum, Recipient, RequestKind, Settings, Start,
+    Voters,
 };
 use gossip::core::register::{Ballots, Paxos};
+use gossip::member::{BootId, StorageId};
 use gossip::wire::Tag;
-use gossip::{BootId, Identity, Incarnation, StorageId};
+use gossip::{Identity, Incarnation};
 
 use super::bounds::Scope;
 use super::mutants::Mutant;
@@ -18,18 +20,18 @@ use super::state::{Host, State};
 pub struct Epochs(pub Scope);
 
 impl Epochs {
-    pub fn founders() -> Founders {
+    pub fn initial_voters() -> InitialVoters {
         let mut voters = Voters::default();
         for n in 0..VOTERS {
             assert!(voters.insert(StorageId([n + 1; 16]), name(&format!("v{n}"))));
         }
-        Founders { voters, vouch_for: VouchFor::clamped(VouchFor::MIN) }
+        InitialVoters { voters, vouch_for: LeaseLength::clamped(LeaseLength::MIN) }
     }
 
     pub fn start(host: u8, storage: u8, incarnation: u64, found: Durable) -> Quorum<Paxos> {
         let settings = Settings {
             founders: Vec::new(),
-            vouch_for: VouchFor::clamped(VouchFor::MIN),
+            vouch_for: LeaseLength::clamped(LeaseLength::MIN),
             rho: 0.0,
             margin: Duration::ZERO,
             interval: Duration::ZERO,
@@ -53,7 +55,7 @@ impl Epochs {
     pub fn ask(&self, state: &mut State, host: u8, who: &str) {
         let id = name(who);
         let wish = RequestKind::Acquire { lease: name(if self.0.epochs == 1 { "lease" } else { who }) };
-        let genesis = Self::founders().id();
+        let genesis = Self::initial_voters().id();
         let message = Message::Request { owner: owner(id), number: 1, wish };
         let envelope = Envelope { genesis, from: StorageId::default(), message };
         self.act(state, host, |quorum| {

@@ -3,7 +3,8 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use gossip::{BootId, Identity, Incarnation, NodeId, StorageId};
+use gossip::member::{BootId, StorageId};
+use gossip::{Identity, Incarnation, NodeId};
 
 use crate::stubs::{NOTHING, Sees};
 

@@ -1,7 +1,7 @@
 //! The safety and reachability properties.
 
-use gossip::StorageId;
 use gossip::core::quorum::Message;
+use gossip::member::StorageId;
 use stateright::Property;
 
 use super::actors::Epochs;

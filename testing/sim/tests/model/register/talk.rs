@@ -3,9 +3,9 @@
 use std::hash::Hash;
 use std::sync::Arc;
 
-use gossip::StorageId;
 use gossip::core::quorum::{Delta, Envelope, Message, Output, Quorum, Recipient, View};
 use gossip::core::register::{Paxos, RegisterMessage};
+use gossip::member::StorageId;
 
 use super::actors::Epochs;
 use super::mutants::Mutant;

@@ -92,11 +92,11 @@ fn voters(world: &World) -> Vec<String> {
 
 #[test]
 fn the_embedded_engine_grows_its_voters_and_replaces_only_those_that_stay_away() {
-    let config = defaults().founders(["n0"]).auto_voters(true).replace_voter_after(Duration::from_secs(30));
+    let config = defaults().voters(["n0"]).auto_voters(true).replace_voter_after(Duration::from_secs(30));
     let mut world = World::new(config.build().expect("valid"), 5, 1);
     label(&mut world, Metadata::ZONE, &["a", "a", "b", "c", "c"]);
     world.give_disks();
-    world.hosts[3].disk = gossip::StorageId::default();
+    world.hosts[3].disk = gossip::member::StorageId::default();
     world.start_all();
     world.run_for(Duration::from_secs(10));
     assert_eq!(voters(&world), ["n0", "n2", "n4"], "a node without a disk is no candidate");
@@ -131,7 +131,7 @@ fn leave(world: &mut World, host: usize) -> bool {
 #[test]
 fn voters_with_disks_hand_their_votes_over_until_three_are_left() {
     for zones in [["a", "a", "a", "b", "c"], ["a"; 5]] {
-        let config = defaults().founders(["n0", "n1", "n2"]).auto_voters(true);
+        let config = defaults().voters(["n0", "n1", "n2"]).auto_voters(true);
         let mut world = World::new(config.build().expect("valid"), 5, 1);
         label(&mut world, Metadata::ZONE, &zones);
         world.give_disks();
@@ -147,7 +147,7 @@ fn voters_with_disks_hand_their_votes_over_until_three_are_left() {
 
 #[test]
 fn a_leaving_voter_waits_for_a_successor_that_is_briefly_silent() {
-    let config = defaults().founders(["n0", "n1", "n2"]).auto_voters(true);
+    let config = defaults().voters(["n0", "n1", "n2"]).auto_voters(true);
     let mut world = World::new(config.build().expect("valid"), 4, 1);
     world.give_disks();
     world.start_all();

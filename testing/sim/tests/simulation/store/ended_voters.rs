@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use gossip::StorageId;
 use gossip::core::quorum::Delta;
+use gossip::member::StorageId;
 use gossip::store::Record;
 use gossip_sim::pods::Pods;
 use gossip_sim::{Nanos, SECOND};
@@ -23,7 +23,7 @@ fn sole_voter() -> Pods {
 
 /// Shortens the lease length, and makes so many decisions that the record no longer lists that one.
 fn shorten_lease(pods: &mut Pods, later_decisions: usize) {
-    let order = |pods: &mut Pods, order: &dyn Fn(&mut gossip::core::Node, gossip::Now)| {
+    let order = |pods: &mut Pods, order: &dyn Fn(&mut gossip::core::Node, gossip::core::Now)| {
         let now = pods.world.hosts[0].now(pods.world.now);
         order(pods.world.hosts[0].node.as_mut().expect("it runs"), now);
         pods.drain(0);
@@ -31,7 +31,7 @@ fn shorten_lease(pods: &mut Pods, later_decisions: usize) {
     };
     order(pods, &|node, now| node.change_lease_length(now, Duration::from_secs(1)).expect("it is allowed"));
     for number in 0..later_decisions {
-        let lease = gossip::LeaseName::new(format!("job{number}")).expect("a name");
+        let lease = gossip::lease::LeaseName::new(format!("job{number}")).expect("a name");
         order(pods, &|node, now| assert_eq!(node.acquire(now, &lease), Ok(true)));
     }
     let view = pods.store.content.record().and_then(|record| record.view).expect("a view");

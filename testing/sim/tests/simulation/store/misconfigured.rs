@@ -62,7 +62,7 @@ fn a_member_that_joins_just_after_a_deletion_stays() {
 
 /// Three named voters with disks, and a member with a store that has joined them.
 fn named_voters_and_a_member_with_a_store() -> Pods {
-    let mut pods = Pods::new(defaults().founders(["n0", "n1", "n2"]).build().expect("valid"), 4, 1);
+    let mut pods = Pods::new(defaults().voters(["n0", "n1", "n2"]).build().expect("valid"), 4, 1);
     pods.world.give_disks();
     for host in 0..3 {
         pods.world.hosts[host].has_store = false;
@@ -108,7 +108,7 @@ fn named_voters_adopt_no_view_of_a_takeover() {
 #[test]
 fn named_voters_that_await_their_bootstrap_adopt_no_view_of_a_takeover() {
     let mut pods = cluster(with_grace(GRACE), 1, 3, 1);
-    let named = defaults().founders(["n0", "n1", "n2"]).build().expect("valid");
+    let named = defaults().voters(["n0", "n1", "n2"]).build().expect("valid");
     pods.world.give_disks();
     for host in [1, 2] {
         pods.world.own_configs.insert(host, named.clone());

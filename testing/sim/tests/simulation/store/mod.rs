@@ -65,7 +65,7 @@ fn node(pods: &Pods, host: usize) -> &gossip::core::Node {
     pods.world.hosts[host].node.as_ref().expect("it runs")
 }
 
-fn force_takeover(pods: &mut Pods, host: usize) -> Result<(), gossip::CommandError> {
+fn force_takeover(pods: &mut Pods, host: usize) -> Result<(), gossip::error::CommandError> {
     let now = pods.world.hosts[host].now(pods.world.now);
     let outcome = pods.world.hosts[host].node.as_mut().expect("it runs").force_takeover(now);
     pods.drain(host);

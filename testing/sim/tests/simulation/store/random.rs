@@ -37,7 +37,7 @@ fn misconfigure(pods: &mut Pods, rng: &mut Rng) {
     pods.world.hosts[ODD_ONE].has_store = mistake != 0;
     pods.misconfigured.clear();
     match mistake {
-        0 => config = config.founders(["n6"]),
+        0 => config = config.voters(["n6"]),
         1 => _ = pods.misconfigured.insert(ODD_ONE),
         _ => config = config.lease(Duration::from_secs(2)).store_grace(Duration::from_secs(25)),
     }

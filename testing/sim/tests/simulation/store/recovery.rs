@@ -1,8 +1,9 @@
 //! Records that are deleted, restored or unusable, long outages, and takeovers by an operator.
 
 use gossip::core::End;
+use gossip::error::CommandError;
 use gossip::store::{INITIAL_RECORD, Record};
-use gossip::{CommandError, Metadata, NodeId};
+use gossip::{Metadata, NodeId};
 use gossip_sim::pods::Pods;
 use gossip_sim::pods::store::Access;
 use gossip_sim::{Nanos, SECOND};
@@ -256,8 +257,9 @@ fn pods_that_were_shut_out_are_in_quorum_soon_after_udp_passes() {
         let holder = pods.holder().expect("one pod has taken over");
         assert!((0..3).all(|host| status(&pods, host).voters_unheard == (host != holder)));
         pods.world.network.rules.clear();
-        let in_quorum =
-            |pods: &Pods, host| node(pods, host).quorum().standing() == gossip::Standing::InQuorum;
+        let in_quorum = |pods: &Pods, host| {
+            node(pods, host).quorum().quorum_status() == gossip::voters::QuorumStatus::InQuorum
+        };
         within(&mut pods, 10 * SECOND, "all are in quorum", |pods| (0..3).all(|host| in_quorum(pods, host)));
     }
 }
@@ -273,7 +275,7 @@ fn a_takeover_uses_an_earlier_reading_of_the_wall_clock() {
         .node
         .as_mut()
         .expect("it runs")
-        .handle_store(gossip::Now { wall: None, ..now }, reply);
+        .handle_store(gossip::core::Now { wall: None, ..now }, reply);
     pods.access.clear();
     pods.drain(0);
     has_holder_within(&mut pods, 2 * SECOND);

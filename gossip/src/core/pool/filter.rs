@@ -1,6 +1,7 @@
 //! Which members belong in a pool.
 
-use crate::{Member, Metadata, MetadataError};
+use crate::input_error::MetadataError;
+use crate::{Member, Metadata};
 
 /// Conditions on a member's metadata, all of which must hold. The default accepts every member that is ready and not draining.
 ///
@@ -14,7 +15,7 @@ use crate::{Member, Metadata, MetadataError};
 /// assert!(caches.matches(&metadata));
 /// metadata.set(Metadata::DRAINING, "true")?;
 /// assert!(!caches.matches(&metadata));
-/// # Ok::<(), gossip::MetadataError>(())
+/// # Ok::<(), gossip::error::MetadataError>(())
 /// ```
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[must_use]

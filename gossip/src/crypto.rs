@@ -40,18 +40,6 @@
 //! a specific receiver, because a machine restored from a snapshot reuses its counts. After a handover, the next process may
 //! also accept a datagram with key/value state once more, which at most makes it repeat a reply to that neighbour.
 
-mod entry;
-mod frame;
-mod key;
-mod keys;
-mod parse;
-mod peers;
-mod sealer;
-mod window;
-
-pub use entry::Entry;
-pub use keys::Keys;
-pub use parse::KeysError;
+pub use crate::core::crypto::{Entry, Keys, KeysError, Sealer};
 #[cfg(feature = "tokio")]
-pub(crate) use sealer::Counts;
-pub use sealer::Sealer;
+pub use crate::driver::command::KeysInUse;

@@ -59,7 +59,7 @@
 //! language gets the same order from this:
 //!
 //! ```python
-#![doc = include_str!("placement.py")]
+#![doc = include_str!("core/pool/placement.py")]
 //! ```
 //!
 //! The hash is not keyed: a client that chooses its keys can make them all land on one member.
@@ -68,17 +68,10 @@
 //!
 //! [`Tracker`] is the pool as a state machine, for programs that drive a [`core::Node`](crate::core::Node) themselves.
 
-mod filter;
-mod peer;
-mod placement;
-mod snapshot;
-mod tracker;
-
-pub use filter::Filter;
-pub use peer::Peer;
-pub use snapshot::{Change, Snapshot};
-pub use tracker::{HOLD_DEFAULT, Tracker};
-
-#[cfg(test)]
-#[allow(clippy::expect_used, reason = "helpers of tests are tests")]
-mod tests;
+pub use crate::core::pool::{Change, Filter, HOLD_DEFAULT, Peer, Snapshot, Tracker};
+#[cfg(feature = "stream")]
+pub use crate::handle::ChangeStream;
+#[cfg(feature = "tower")]
+pub use crate::handle::Discover;
+#[cfg(feature = "tokio")]
+pub use crate::handle::{Changes, PoolBuilder};

@@ -36,10 +36,10 @@ use core::time::Duration;
 ///
 /// ```
 /// use core::time::Duration;
-/// use phi_detector::{AskingDetector, Config};
+/// use phi_detector::{ProbingDetector, Config};
 ///
 /// let (second, ms) = (Duration::from_secs(1), Duration::from_millis(1));
-/// let mut detector = AskingDetector::new(Config::new(second), 50 * ms)?;
+/// let mut detector = ProbingDetector::new(Config::new(second), 50 * ms)?;
 /// let mut now = Duration::ZERO;
 /// for seq in 0..2_000_u32 {
 ///     now = second * seq;
@@ -61,8 +61,7 @@ use core::time::Duration;
 /// # Ok::<(), phi_detector::ConfigError>(())
 /// ```
 #[derive(Debug, Clone)]
-#[doc(alias = "ProbingDetector")]
-pub struct AskingDetector {
+pub struct ProbingDetector {
     heartbeats: PhiDetector,
     answers: ResponseTimes,
     /// The newest reply since the newest heartbeat.
@@ -90,7 +89,7 @@ const UPDATE_EVERY_HEARTBEATS: u8 = 16;
 /// Only arrivals above this level count as exceedances in [`Calibration`].
 const CALIBRATED_FROM: f64 = 1.0;
 
-impl AskingDetector {
+impl ProbingDetector {
     /// Creates a detector that has received no heartbeat yet.
     ///
     /// `first_answer` is how long a reply may take without suspicion until the detector has data: allow a few round trips plus
@@ -321,7 +320,7 @@ impl AskingDetector {
     }
 }
 
-impl AccrualDetector for AskingDetector {
+impl AccrualDetector for ProbingDetector {
     fn heartbeat(&mut self, seq: u64, now: Duration) -> Arrival {
         Self::heartbeat(self, seq, now)
     }
@@ -341,6 +340,6 @@ mod tests {
 
     #[test]
     fn it_fits_into_1300_bytes() {
-        assert!(size_of::<AskingDetector>() <= 1_300, "{}", size_of::<AskingDetector>());
+        assert!(size_of::<ProbingDetector>() <= 1_300, "{}", size_of::<ProbingDetector>());
     }
 }

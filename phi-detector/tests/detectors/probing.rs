@@ -1,15 +1,15 @@
-//! The guarantees of `AskingDetector`, the detector that also uses probes.
+//! The guarantees of `ProbingDetector`, the detector that also uses probes.
 
 use crate::contract;
 
-use phi_detector::{AccrualDetector, Arrival, AskingDetector, Config, ConfigError, PhiDetector};
+use phi_detector::{AccrualDetector, Arrival, Config, ConfigError, PhiDetector, ProbingDetector};
 use std::time::Duration;
 
 const SECOND: Duration = Duration::from_secs(1);
 const MS: Duration = Duration::from_millis(1);
 
-fn detector() -> AskingDetector {
-    AskingDetector::new(Config::new(SECOND), 50 * MS).unwrap()
+fn detector() -> ProbingDetector {
+    ProbingDetector::new(Config::new(SECOND), 50 * MS).unwrap()
 }
 
 /// A deterministic random number generator: splitmix64.
@@ -27,7 +27,7 @@ impl Noise {
 
 /// An observer that probes this long after each heartbeat, and immediately gets this many replies.
 #[derive(Clone)]
-struct Prober(AskingDetector, Duration, u32);
+struct Prober(ProbingDetector, Duration, u32);
 
 impl AccrualDetector for Prober {
     fn heartbeat(&mut self, seq: u64, now: Duration) -> Arrival {
@@ -59,7 +59,7 @@ fn it_keeps_the_contract_with_any_probes_and_replies() {
             contract::check(|| Prober(detector(), ask_after, answers)).unwrap();
         }
     }
-    let learning = || AskingDetector::new(Config::learning(), 50 * MS).unwrap();
+    let learning = || ProbingDetector::new(Config::learning(), 50 * MS).unwrap();
     contract::check(|| Prober(learning(), SECOND, 1)).unwrap();
 }
 
@@ -113,7 +113,7 @@ impl Link {
 
 /// Simulates this many heartbeats of a live peer, probing every 30 ms once a heartbeat is late. Returns the level at which each
 /// heartbeat or reply arrived.
-fn simulate(detector: &mut AskingDetector, link: &mut Link, heartbeats: u64) -> Vec<f64> {
+fn simulate(detector: &mut ProbingDetector, link: &mut Link, heartbeats: u64) -> Vec<f64> {
     let mut levels = Vec::new();
     let mut newest = Duration::ZERO;
     for seq in 0..heartbeats {
@@ -191,7 +191,7 @@ fn a_stable_period_counts_once_and_builds_a_reserve() {
 /// The reference computes the formulas of `docs/detector.md` in double precision, without any of this code.
 #[test]
 fn the_level_of_an_unanswered_probe_matches_the_golden_values() {
-    let mut detector = AskingDetector::new(Config::new(SECOND * 86_400), 64 * MS).unwrap();
+    let mut detector = ProbingDetector::new(Config::new(SECOND * 86_400), 64 * MS).unwrap();
     let mut now = SECOND;
     detector.heartbeat(0, now);
     // As in golden/asking_phi.py.
@@ -254,11 +254,11 @@ fn learnt_state_carries_over_to_another_detector() {
     simulate(&mut detector, &mut Link::new(0.05), 20_000);
     let (heartbeats, answers) = (detector.heartbeats().learnt(), detector.learnt_answers());
     let config = Config::new(SECOND);
-    let mut restored = AskingDetector::restore(config, 50 * MS, &heartbeats, &answers).unwrap();
-    let mut newcomer = AskingDetector::with_prior(config, 50 * MS, &heartbeats, &answers).unwrap();
+    let mut restored = ProbingDetector::restore(config, 50 * MS, &heartbeats, &answers).unwrap();
+    let mut newcomer = ProbingDetector::with_prior(config, 50 * MS, &heartbeats, &answers).unwrap();
     let mut stranger = self::detector();
     assert_eq!((restored.learnt_answers(), restored.calibration()), (answers, detector.calibration()));
-    let after = |detector: &mut AskingDetector| {
+    let after = |detector: &mut ProbingDetector| {
         detector.heartbeat(20_000, SECOND * 20_000);
         detector.asked(SECOND * 20_001 + 100 * MS);
         detector.deadline(3.0) - SECOND * 20_000
@@ -267,9 +267,9 @@ fn learnt_state_carries_over_to_another_detector() {
     assert!(same.abs_diff(old) < 50 * MS, "{same:?} {old:?}");
     assert!(new < after(&mut stranger));
 
-    let refused = AskingDetector::restore(config, SECOND, &heartbeats, &answers).unwrap_err();
+    let refused = ProbingDetector::restore(config, SECOND, &heartbeats, &answers).unwrap_err();
     assert!(matches!(refused, ConfigError::Duration { field: "first_answer", .. }), "{refused}");
-    let refused = AskingDetector::new(config, Duration::ZERO).unwrap_err();
+    let refused = ProbingDetector::new(config, Duration::ZERO).unwrap_err();
     assert!(matches!(refused, ConfigError::Duration { field: "first_answer", .. }), "{refused}");
 }
 
@@ -285,7 +285,7 @@ fn pooled_answers_count_together() {
     both.pool(&other);
     let deadline = |answers| {
         let mut detector =
-            AskingDetector::with_prior(Config::new(SECOND), 50 * MS, &heartbeats, answers).unwrap();
+            ProbingDetector::with_prior(Config::new(SECOND), 50 * MS, &heartbeats, answers).unwrap();
         detector.heartbeat(0, SECOND);
         detector.asked(SECOND);
         detector.deadline(2.0)
@@ -317,7 +317,7 @@ mod saved {
         saved["whole"] = serde_json::to_value([-0.25; 12]).unwrap();
         let (heartbeats, answers) =
             (detector().heartbeats().learnt(), serde_json::from_value(saved).unwrap());
-        let restored = AskingDetector::restore(Config::new(SECOND), 50 * MS, &heartbeats, &answers).unwrap();
+        let restored = ProbingDetector::restore(Config::new(SECOND), 50 * MS, &heartbeats, &answers).unwrap();
         assert_eq!(restored.learnt_answers(), detector().learnt_answers());
     }
 

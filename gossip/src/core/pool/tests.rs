@@ -5,10 +5,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::*;
-use crate::{
-    BootId, Epoch, Identity, Incarnation, Link, Member, Metadata, NodeId, Opinion, Pause, Record, Status,
-    StorageId, Verdict, Version, hash,
-};
+use crate::core::Link;
+use crate::core::types::identity::{BootId, StorageId, Version};
+use crate::core::types::record::Pause;
+use crate::core::view::Epoch;
+use crate::{Identity, Incarnation, Member, Metadata, NodeId, Opinion, Record, Status, Verdict, hash};
 
 const MS: Duration = Duration::from_millis(1);
 

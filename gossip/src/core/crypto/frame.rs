@@ -2,8 +2,7 @@
 
 use super::entry::Entry;
 use super::key::{HEADER_LEN, Key, TAG_LEN};
-use crate::DATAGRAM_MAX;
-use crate::codec::limits::SEAL_LEN;
+use crate::codec::limits::{DATAGRAM_MAX, SEAL_LEN};
 use crate::config::Cluster;
 use crate::core::types::identity::InstanceId;
 use crate::wire::frame::{NAMES, SEALED, TRAILER_LEN, checksum};

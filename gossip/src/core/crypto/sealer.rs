@@ -7,10 +7,11 @@ use super::frame::{self, COUNT_MAX, Header};
 use super::keys::{Keys, Listed};
 use super::peers::{KeyOffer, Peers, by_tag};
 use super::window::BULK_FROM;
+use crate::Identity;
+use crate::codec::limits::DATAGRAM_MAX;
 use crate::config::{Cluster, Config};
 use crate::core::types::identity::InstanceId;
 use crate::wire::{self, Minor, Reject, Tag};
-use crate::{DATAGRAM_MAX, Identity};
 
 /// Encrypts the datagrams that one node sends, and decrypts those that it receives. The [module](super) has the rules.
 ///
@@ -19,11 +20,13 @@ use crate::{DATAGRAM_MAX, Identity};
 /// ```
 /// use gossip::crypto::{Keys, Sealer};
 /// use gossip::wire::{Encoder, Head};
-/// use gossip::{BootId, Config, DATAGRAM_MAX, Identity, Incarnation, NodeId, StorageId};
+/// use gossip::core::DATAGRAM_MAX;
+/// use gossip::member::{BootId, StorageId};
+/// use gossip::{Config, Identity, Incarnation, NodeId};
 ///
 /// let config = Config::builder("golden").sealed(true).build()?;
 /// let keys = Keys::parse(b"key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=", config.cluster())?;
-/// let node = |name| Ok::<_, gossip::IdError>(Identity {
+/// let node = |name| Ok::<_, gossip::error::IdError>(Identity {
 ///     id: NodeId::new(name)?,
 ///     storage: StorageId::default(),
 ///     incarnation: Incarnation::FIRST,

@@ -6,7 +6,7 @@ use zeroize::Zeroizing;
 use super::key::Key;
 use super::keys::{Keys, Listed};
 use crate::core::types::identity::NodeId;
-use crate::error::IdError;
+use crate::input_error::IdError;
 
 /// Why a key list is invalid. No message contains a key, or any text that might be one.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use crate::core::types::identity::NodeId;
-use crate::core::view::GenesisId;
+use crate::core::view::ClusterId;
 
 /// The health of one voter.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -22,14 +22,14 @@ pub enum VoterCondition {
 /// The health of the voters, as this node sees it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Votes {
+pub struct VoterHealth {
     /// The cluster id.
-    pub genesis: GenesisId,
+    pub genesis: ClusterId,
     /// All voters, sorted by name.
     pub voters: Vec<(NodeId, VoterCondition)>,
 }
 
-impl Votes {
+impl VoterHealth {
     /// How many more voters may fail without losing the majority. `None` if the majority is already lost.
     pub fn may_fail(&self) -> Option<usize> {
         self.count(VoterCondition::Well).checked_sub(self.voters.len() / 2 + 1)
@@ -57,7 +57,7 @@ impl Votes {
 }
 
 /// Describes each fault and its remedy.
-impl fmt::Display for Votes {
+impl fmt::Display for VoterHealth {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         use VoterCondition::{DiskFailed, DiskLost, Silent};
         if self.all_well() {
@@ -107,7 +107,7 @@ mod tests {
                 (NodeId::new(format!("n{at}")).expect("a name"), *condition)
             };
             let voters = conditions.iter().enumerate().map(named).collect();
-            Votes { genesis: GenesisId(7), voters }.to_string()
+            VoterHealth { genesis: ClusterId(7), voters }.to_string()
         };
         assert_eq!(text(&[Well, Well, Well]), "all voters are well");
         assert_eq!(text(&[Well, Well, Silent]), "n2: not heard; no other voter may fail");

@@ -3,8 +3,10 @@
 use std::fmt;
 
 use crate::core::Node as Core;
-use crate::pool::Peer;
-use crate::{Epoch, GenesisId, Identity, LeaseName, NodeId, Now};
+use crate::core::pool::Peer;
+use crate::core::types::time::Now;
+use crate::core::view::{ClusterId, Epoch, LeaseName};
+use crate::{Identity, NodeId};
 
 /// The holder of a lease, according to the newest view that the local node has.
 ///
@@ -18,7 +20,7 @@ pub struct Holder {
     /// The fencing token of the grant.
     pub token: Epoch,
     /// The cluster id, within which tokens can be compared.
-    pub genesis: GenesisId,
+    pub genesis: ClusterId,
     /// The holder's address and metadata. `None` if the local node does not know this incarnation of it.
     pub peer: Option<Peer>,
 }
@@ -92,7 +94,7 @@ impl Core {
     /// Why a request of this node for a lease has to wait at `now`. `None` if this node holds the lease or knows of no obstacle.
     pub fn why_waiting(&self, now: Now, lease: &LeaseName) -> Option<LeaseWait> {
         if self.quorum().view().is_none() {
-            return Some(match self.config().founders() {
+            return Some(match self.config().voters() {
                 _ if self.quorum().store().is_some() => LeaseWait::Store,
                 _ if !self.is_ready() => LeaseWait::Joining,
                 [] => LeaseWait::NoVoters,

@@ -8,7 +8,7 @@ use super::verdicts::InTouch;
 use crate::core::context::Context;
 use crate::core::detection::Detection;
 use crate::core::events::event::Event;
-use crate::core::events::votes::{VoterCondition, Votes};
+use crate::core::events::voter_health::{VoterCondition, VoterHealth};
 use crate::core::membership::Membership;
 use crate::core::quorum::{Names, Quorum};
 use crate::core::types::identity::{NodeId, StorageId};
@@ -30,7 +30,7 @@ struct State {
 
 /// What has been reported about the voters.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct VoterHealth {
+pub(crate) struct VoterMonitor {
     reported: Option<State>,
     reported_at: Duration,
     /// The current state if it is not reported yet, and when it began.
@@ -41,14 +41,14 @@ pub(crate) struct VoterHealth {
     awaited: Vec<NodeId>,
 }
 
-impl VoterHealth {
+impl VoterMonitor {
     /// Reports and returns the voters' health once a change has lasted. Called once per interval; allocates only to report.
     pub(crate) fn update(
         &mut self,
         cx: &mut Context,
         view: &View,
         from: &HealthSources<'_>,
-    ) -> Option<Arc<Votes>> {
+    ) -> Option<Arc<VoterHealth>> {
         let (now, inputs) = (cx.now.boot, (cx.revision, view.epoch, from.in_touch));
         if self.pending.is_none() && self.checked.is_some_and(|(known, due)| known == inputs && now < due) {
             return None;
@@ -92,7 +92,8 @@ impl VoterHealth {
         let diskless = |(id, _): &(NodeId, _)| {
             let record = membership.members.record(id.key());
             record.is_some_and(|record| {
-                record.identity.storage == StorageId::default() || !reads(&record.identity, view.level())
+                record.identity.storage == StorageId::default()
+                    || !reads(&record.identity, view.cluster_version())
             })
         };
         if votes.voters.iter().any(diskless) {
@@ -152,7 +153,7 @@ impl HealthSources<'_> {
         State { electorate: view.electorate.since, conditions }
     }
 
-    pub(crate) fn votes(&self, cx: &Context, view: &View) -> Votes {
+    pub(crate) fn votes(&self, cx: &Context, view: &View) -> VoterHealth {
         self.state(cx, view).votes(view)
     }
 
@@ -176,7 +177,9 @@ impl HealthSources<'_> {
             }
             () if *storage == cx.identity.storage => VoterCondition::Well,
             // An outdated release cannot vote, whatever its storage.
-            () if identity.is_some_and(|identity| !reads(identity, view.level())) => VoterCondition::Silent,
+            () if identity.is_some_and(|identity| !reads(identity, view.cluster_version())) => {
+                VoterCondition::Silent
+            }
             // With a store there are no disks: another storage id is another process.
             () if actual.is_some_and(|actual| actual != *storage) => match self.quorum.store() {
                 Some(_) => VoterCondition::Silent,
@@ -197,10 +200,10 @@ impl HealthSources<'_> {
 }
 
 impl State {
-    fn votes(&self, view: &View) -> Votes {
+    fn votes(&self, view: &View) -> VoterHealth {
         let names = view.electorate.voters.iter().map(|(_, name)| name.clone());
         let mut voters: Vec<_> = names.zip(self.conditions).collect();
         voters.sort_unstable_by(|(a, _), (b, _)| a.cmp(b));
-        Votes { genesis: view.genesis, voters }
+        VoterHealth { genesis: view.genesis, voters }
     }
 }

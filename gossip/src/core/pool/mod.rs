@@ -1,0 +1,16 @@
+//! Pools as state machines: which members are in one, and which of them owns a key. See [`crate::pool`].
+
+mod filter;
+mod peer;
+mod placement;
+mod snapshot;
+mod tracker;
+
+pub use filter::Filter;
+pub use peer::Peer;
+pub use snapshot::{Change, Snapshot};
+pub use tracker::{HOLD_DEFAULT, Tracker};
+
+#[cfg(test)]
+#[allow(clippy::expect_used, reason = "helpers of tests are tests")]
+mod tests;
