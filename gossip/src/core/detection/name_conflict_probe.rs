@@ -60,6 +60,7 @@ impl Detection {
         }
         if self.name_probes.0.len() < NameProbes::MAX {
             self.name_probes.0.push(NameProbe { instance, addr, since: now, answered: false, claimed: now });
+            cx.counters.probes += 1;
             cx.send(addr, instance.tag(), &Head::Ping { nonce: Tag::default(), origin: cx.key }, &[]);
         }
         Liveness::Unknown
@@ -72,6 +73,7 @@ impl Detection {
         for probe in &self.name_probes.0 {
             if now < probe.since + TIMEOUT_INTERVALS * interval {
                 let ping = Head::Ping { nonce: Tag::default(), origin: cx.key };
+                cx.counters.probes += 1;
                 cx.send(probe.addr, probe.instance.tag(), &ping, &[]);
             }
         }

@@ -307,6 +307,7 @@ pub(crate) fn ping(cx: &mut Context, members: &Members, key: Key) -> Option<Inst
     let record = &members.of(key)?.record;
     let (instance, ping) =
         (record.identity.instance_id(), Head::Ping { nonce: Tag::default(), origin: cx.key });
+    cx.counters.probes += 1;
     cx.send(record.addr, instance.tag(), &ping, &[]);
     Some(instance)
 }

@@ -30,7 +30,7 @@ pub struct Counters {
     pub conflicts: u64,
     /// Anti-entropy exchanges that this node started.
     pub syncs: u64,
-    /// Rounds of direct or indirect probes of a silent neighbour.
+    /// Direct probes that this node sent, for any purpose. The indirect probes of the same round do not count.
     pub probes: u64,
     /// Local pauses that the node detected and subtracted from its peers' silence.
     pub pauses: u64,

@@ -171,6 +171,7 @@ impl Node {
     fn ping_member(&mut self, key: Key, nonce: u32) {
         if let Some(record) = self.membership.members.record(key) {
             let ping = Head::Ping { nonce: Tag(nonce), origin: self.cx.key };
+            self.cx.counters.probes += 1;
             self.cx.send(record.addr, record.identity.instance_id().tag(), &ping, &[]);
         } else {
             self.quorum.handle_address_unknown(nonce);
