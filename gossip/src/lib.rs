@@ -1,20 +1,23 @@
-//! Cluster membership and failure detection over UDP, with optional majority verdicts and leases.
+//! Cluster membership and failure detection over UDP.
 //!
 //! Membership follows SWIM: nodes probe each other directly and indirectly, and piggyback updates on heartbeats. Instead of a
-//! fixed timeout, each link has a φ accrual failure detector. None of this needs voters or disks. If you name a few *voters*, they
-//! use Paxos to decide which nodes are dead and who holds which lease, in numbered [views](View) that are the same on all nodes.
+//! fixed timeout, each link has a φ accrual failure detector. It needs no coordinator and no disk.
+//!
+//! A [`Builder`] starts a [`Node`], which lists each [`Member`] of the cluster and reports each change as an [`Event`]. A [`Pool`]
+//! holds the members that can take work, and places keys on them.
 //!
 //! ```
-//! use gossip::{Event, Node, NodeId};
-//!
+//! # #[cfg(feature = "tokio")]
 //! # #[tokio::main(flavor = "current_thread")]
 //! # async fn main() -> Result<(), Box<dyn std::error::Error>> {
+//! use gossip::{Event, Node};
+//!
 //! // The first node has no seeds. By default, a node listens on a free loopback port.
 //! let one = Node::builder("demo", "one").start_on_thread().await?;
 //!
 //! // Every other node joins through a seed.
-//! let two = Node::builder("demo", "two").seed(one.addr().to_string()).metadata("role", "worker");
-//! let two = two.start_on_thread().await?;
+//! let two = Node::builder("demo", "two").seed(one.addr().to_string());
+//! let two = two.metadata("role", "cache").start_on_thread().await?;
 //!
 //! let mut events = one.events();
 //! while let Some(event) = events.next().await {
@@ -23,24 +26,37 @@
 //!         break;
 //!     }
 //! }
-//!
-//! // The members with their metadata, and each observer's opinion of one of them.
 //! for member in one.members().await? {
 //!     println!("{member}");
 //! }
-//! for opinion in one.suspicion(&NodeId::new("two")?).await? {
-//!     println!("{opinion}");
-//! }
+//!
+//! // The live members with that role, and the one that owns a key.
+//! let pool = one.pool().with("role", "cache").build().await?;
+//! let caches = pool.wait_for(|caches| !caches.is_empty()).await?;
+//! assert_eq!(caches.owner("user/7").map(|owner| owner.id()), Some(two.id()));
 //!
 //! two.leave().await?; // a graceful leave, which is not reported as a failure
 //! one.shutdown().await;
 //! # Ok(())
 //! # }
+//! # #[cfg(not(feature = "tokio"))]
+//! # fn main() {}
 //! ```
 //!
-//! To route work to members or place keys on them, use a [`pool`], which needs no voters. To elect a leader, see [`Node::acquire`].
-//! With etcd or Kubernetes as a [`store`], leases need neither disks nor named voters.
-//! To share more than a few hundred bytes for each member, use [`state`].
+//! # Where to go next
+//!
+//! | to | see |
+//! | --- | --- |
+//! | route work to members, or place keys on them | [`pool`] |
+//! | share more than a few hundred bytes for each member | [`state`] |
+//! | elect a leader, or let only one node act | [`lease`] |
+//! | have all nodes agree on which members are dead | [`voters`] |
+//! | use etcd or Kubernetes instead of disks and named voters | [`store`] |
+//! | report at once that a process has ended | [`exit`] |
+//! | compare the hosts' clocks | [`clock`] |
+//! | encrypt and authenticate datagrams | [`Builder::key_file`], [`crypto`] |
+//! | export metrics or JSON | [`metrics`], [`report`] |
+//! | drive the sans-I/O protocol without tokio, or in a simulator | [`core`] |
 //!
 //! # How it works
 //!
@@ -52,57 +68,33 @@
 //! - **Suspicion** is a level φ = −log₁₀ P(a live node is silent this long), computed from heartbeats and replies to probes. As
 //!   it rises, the observer probes the node directly and indirectly, and failed probes raise it further. At the threshold, the
 //!   observer publishes a versioned *opinion*: [`Opinion::Suspect`], or [`Opinion::Unsure`] if others have just reached the node.
+//!   [`Node::suspicion`] returns each observer's opinion.
 //! - **Local pauses** are subtracted from every peer's silence, and a node that hears no peer is unsure instead of suspicious.
-//! - **Verdicts** are decided by the voters ([`ConfigBuilder::voters`]). A view first suspends the node, which stops the voters
-//!   from giving it *vouchers* (short liveness leases). Once a majority certifies that its vouchers have expired, a view declares
-//!   that incarnation dead, which is final. See [`Verdict`], [`Event::Verdict`], and `docs/protocol.md` in the repository.
-//! - **Leases** are granted in views ([`Node::acquire`]), and the view's number is the fencing token. A lease is valid while its
-//!   holder has vouchers from a majority, by the holder's own clock, which [`Lease::check`] reads at the moment of use.
-//! - **Unreachable members** are retried, so a partition of any length heals. With voters, they stay listed until they are
-//!   declared dead. Without voters, they are forgotten after [`ConfigBuilder::forget_after`], and their tombstones are retried.
-//!
-//! # Runtimes
+//! - **Unreachable members** are retried, so a partition of any length heals. In a cluster without [`voters`], they are forgotten
+//!   after [`ConfigBuilder::forget_after`], and their tombstones are retried.
 //!
 //! [`Node`] is a handle to a tokio task that owns the socket and the state file. The task runs on a dedicated thread
 //! ([`Builder::start_on_thread`]), or on your runtime ([`Builder::start`]), where it stalls while anything blocks that runtime.
-//! Disk writes and DNS lookups have their own threads. All protocol logic is in [`core::Node`], a sans-I/O state machine that
-//! other runtimes and simulators can drive with this loop:
-//!
-//! 1. Wait for a datagram, a command, or the deadline from [`core::Node::poll_timeout`].
-//! 2. Pass all pending datagrams to [`core::Node::handle_datagram`], with a clock reading taken after receiving them.
-//! 3. Run the command, if any.
-//! 4. Call [`core::Node::handle_timeout`] if the deadline has passed.
-//! 5. Persist what [`core::Node::poll_write`] returns, and report the result to [`core::Node::handle_written`]. Until then the
-//!    node holds back everything that depends on it. Pass the last state written as [`core::Setup::durable`] at the next start.
-//! 6. Drain [`core::Node::poll_transmit`], and send the datagrams.
-//! 7. Drain [`core::Node::poll_event`].
-//! 8. Check whether the node has stopped permanently ([`core::Node::end`]) or needs a new incarnation ([`core::Node::must_rejoin`]).
-//!    Events report both too, but may be dropped.
+//! Disk writes and DNS lookups have their own threads. All protocol logic is in the state machine [`core::Node`].
 //!
 //! # Features
 //!
 //! - `tokio` (default): [`Node`] and its driver. Without it there are only the state machines [`core`] and [`pool`].
-//! - `seal` (part of `tokio`): authenticated encryption of datagrams ([`seal`]), also for other runtimes.
-//! - `stream`: [`Events::stream`], [`Watch::stream`] and [`Changes::stream`], for the combinators of `futures`.
+//! - `seal` (part of `tokio`): authenticated encryption of datagrams ([`crypto`]), also for other runtimes.
+//! - `stream`: [`Events::stream`], [`Watch::stream`] and [`pool::Changes::stream`], for the combinators of `futures`.
 //! - `tower`: [`Pool::discover`], which feeds a tower load balancer.
 //! - `fencing`: converts a lease's token to that of the crate `fencing-gate`.
 //! - `faults`: injects loss, delay and partitions between a node and its socket, for tests.
 //! - `faulty-links`: only the link emulator of `faults`, without I/O, for programs that relay datagrams.
 //!
-//! # Platforms
-//!
-//! On Linux a lease expires by the earlier of two clocks: one keeps running while the host sleeps, and the other is never slewed.
-//! Other systems use [`std::time::Instant`] for both. Where that stops during sleep, as on macOS, **a holder that wakes up still
-//! considers its leases valid**, and only the resource's token check (the crate `fencing-gate`) protects the resource.
-//!
-//! The library has run only on Linux. The code for other systems follows their documentation: on Windows a node sets
-//! `SO_EXCLUSIVEADDRUSE` and tolerates errors about oversized or undelivered datagrams, and on FreeBSD and macOS it falls back
-//! to smaller socket buffers.
-//!
 //! # Limits
 //!
 //! Nodes are assumed to be honest. A corrupt datagram, or one from another cluster, is counted and ignored. A forged one is
-//! accepted unless the cluster has keys ([`seal`]). Constants or [`Config`] bound all names, metadata, members and queues.
+//! accepted unless the cluster has keys ([`crypto`]). Constants or [`Config`] bound all names, metadata, members and queues.
+//!
+//! The library has run only on Linux. The code for other systems follows their documentation: on Windows a node sets
+//! `SO_EXCLUSIVEADDRUSE` and tolerates errors about oversized or undelivered datagrams, and on FreeBSD and macOS it falls back
+//! to smaller socket buffers. Leases have [a weaker guarantee](lease#platforms) on some of these systems.
 
 pub mod clock;
 mod codec;
@@ -138,7 +130,9 @@ pub mod wire;
 mod earlier_names;
 
 pub use config::{Config, ConfigBuilder};
+// Without `no_inline`, rustdoc expands the glob and lists its items, although it is hidden.
 #[doc(hidden)]
+#[doc(no_inline)]
 pub use earlier_names::*;
 #[cfg(feature = "tokio")]
 pub use handle::{Builder, Events, LeaveOutcome, Node, Pool, Watch};

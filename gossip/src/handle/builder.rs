@@ -4,18 +4,35 @@ use std::net::{Ipv4Addr, SocketAddr};
 use std::path::PathBuf;
 use std::time::Duration;
 
+use super::metadata::{ready_value, weight_value};
 use crate::driver::exit::options::ExitOptions;
 use crate::driver::net::socket::SocketOptions;
 use crate::driver::store_thread::SharedStore;
 use crate::driver::{OnEviction, OnWrongClock};
 use crate::store::Store;
-use crate::{Config, ConfigBuilder};
+use crate::{Config, ConfigBuilder, Metadata};
 
-/// The default and the maximum length of a subscriber's event queue.
+/// The default length of a subscriber's event queue. A round figure: with less, a subscriber loses events in smaller bursts, and
+/// more costs memory from the start.
 const EVENT_BUFFER_DEFAULT: usize = 1024;
+/// The longest event queue. It is allocated at the start, so an unlimited length could exhaust the memory.
 const EVENT_BUFFER_MAX: usize = 1 << 20;
+/// The default size of the socket buffers. A round figure: smaller buffers drop datagrams during a shorter pause of the process.
+const SOCKET_BUFFER_DEFAULT: usize = 4 << 20;
+/// The DSCP field has six bits.
+const DSCP_MAX: u8 = 63;
 
 /// Configures and starts a node. Created by [`Node::builder`](crate::Node::builder). Options are validated at the start.
+///
+/// | subject | most used |
+/// | --- | --- |
+/// | [Starting](#starting) | [`start_on_thread`](Self::start_on_thread), [`start`](Self::start) |
+/// | [Addresses and seeds](#addresses-and-seeds) | [`bind`](Self::bind), [`advertise`](Self::advertise), [`seeds`](Self::seeds) |
+/// | [Metadata and readiness](#metadata-and-readiness) | [`metadata`](Self::metadata), [`ready`](Self::ready), [`zone`](Self::zone) |
+/// | [Encryption](#encryption) | [`key_file`](Self::key_file), [`insecure`](Self::insecure) |
+/// | [Voters and leases](#voters-and-leases) | [`voters`](Self::voters), [`data_dir`](Self::data_dir), [`store`](Self::store), [`lease`](Self::lease) |
+/// | [Exit notices](#exit-notices) | [`release_on_exit`](Self::release_on_exit) |
+/// | [Tuning and testing](#tuning-and-testing) | [`configure`](Self::configure), [`event_buffer`](Self::event_buffer) |
 #[derive(Debug, Clone)]
 #[must_use]
 pub struct Builder {
@@ -44,7 +61,7 @@ impl Builder {
             name,
             socket: SocketOptions {
                 bind: (Ipv4Addr::LOCALHOST, 0).into(),
-                buffer: 4 << 20,
+                buffer: SOCKET_BUFFER_DEFAULT,
                 dscp: None,
                 insecure: false,
             },
@@ -63,22 +80,10 @@ impl Builder {
             faults: None,
         }
     }
+}
 
-    /// Changes the node's intervals, thresholds and limits.
-    ///
-    /// ```
-    /// use std::time::Duration;
-    /// use gossip::Node;
-    ///
-    /// let node = Node::builder("demo", "n1")
-    ///     .configure(|c| c.interval(Duration::from_millis(200)).threshold(8.0));
-    /// # drop(node);
-    /// ```
-    pub fn configure(mut self, choose: impl FnOnce(ConfigBuilder) -> ConfigBuilder) -> Self {
-        self.config = choose(self.config);
-        self
-    }
-
+/// # Addresses and seeds
+impl Builder {
     /// Sets the address to listen on. Default: 127.0.0.1, with a port that the OS chooses.
     ///
     /// A node uses one address family: if it listens on an IPv6 address, it reaches only IPv6 members.
@@ -113,17 +118,90 @@ impl Builder {
         self.seeds.extend(seeds.into_iter().map(Into::into));
         self
     }
+}
 
+/// # Metadata and readiness
+///
+/// Readiness, zone, host and weight are reserved [`Metadata`] entries, which take no room while they have their defaults.
+impl Builder {
+    /// Adds an entry to the node's initial metadata.
+    pub fn metadata(mut self, key: impl Into<String>, value: impl Into<String>) -> Self {
+        self.metadata.push((key.into(), value.into()));
+        self
+    }
+
+    /// Sets whether the node starts ready for work. Default true. A node that has to load data first starts with false, and
+    /// calls [`Node::set_ready`](crate::Node::set_ready) later.
+    pub fn ready(self, ready: bool) -> Self {
+        self.reserved(Metadata::READY, ready_value(ready))
+    }
+
+    /// Sets the node's failure domain, such as an availability zone or a rack. Default: none.
+    ///
+    /// See [`Snapshot::replicas_across_zones`](crate::pool::Snapshot::replicas_across_zones) and
+    /// [`PoolBuilder::in_zone`](crate::pool::PoolBuilder::in_zone).
+    pub fn zone(self, zone: impl Into<String>) -> Self {
+        self.reserved(Metadata::ZONE, non_empty(zone.into()))
+    }
+
+    /// Sets the machine that the node runs on, so that [automatically chosen](crate::ConfigBuilder::auto_voters) voters do not
+    /// share one. Default: none, and the node counts as alone on its host.
+    pub fn host(self, host: impl Into<String>) -> Self {
+        self.reserved(Metadata::HOST, non_empty(host.into()))
+    }
+
+    /// Sets the node's share of the keys, relative to other members. Default 1. With 0, it is in pools but gets no keys.
+    pub fn weight(self, weight: u32) -> Self {
+        self.reserved(Metadata::WEIGHT, weight_value(weight))
+    }
+
+    /// Replaces a reserved entry, or removes it if `value` is `None`.
+    fn reserved(mut self, key: &str, value: Option<String>) -> Self {
+        self.metadata.retain(|(other, _)| other != key);
+        if let Some(value) = value {
+            self.metadata.push((key.to_owned(), value));
+        }
+        self
+    }
+}
+
+/// # Encryption
+impl Builder {
+    /// Sets the file with the cluster's keys. Only nodes that have one of the keys can then join, read the traffic or send valid
+    /// datagrams. Default: none, so datagrams are neither encrypted nor authenticated.
+    ///
+    /// The file lists up to eight entries, one per line, newest first:
+    ///
+    /// ```text
+    /// # newest first
+    /// key 7Qn…
+    /// plain        # only while a running cluster moves to encryption
+    /// ```
+    ///
+    /// A key is 32 bytes in base64, as printed by `openssl rand -base64 32`. A `#` starts a comment.
+    ///
+    /// The node accepts every listed entry, and sends to each member with the newest entry that both have. It rereads the file
+    /// every ten seconds and on [`reload_keys`](crate::Node::reload_keys). To rotate keys without downtime, add the new key at
+    /// the top of each file, wait until no member uses the old one ([`keys`](crate::Node::keys)), and remove the old one.
+    pub fn key_file(mut self, path: impl Into<PathBuf>) -> Self {
+        self.key_file = Some(path.into());
+        self
+    }
+
+    /// Allows the node to listen on a non-loopback address without authentication. Default: false. Not needed with a
+    /// [`key_file`](Self::key_file) that does not list `plain`.
+    pub fn insecure(mut self, allowed: bool) -> Self {
+        self.socket.insecure = allowed;
+        self
+    }
+}
+
+/// # Voters and leases
+impl Builder {
     /// Names the initial voters, which bootstrap the cluster. Each of them needs the same list and a
     /// [`data_dir`](Self::data_dir). See [`ConfigBuilder::voters`].
     pub fn voters(mut self, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
         self.config = self.config.voters(names);
-        self
-    }
-
-    /// Sets the lease length: how long a voter's voucher for a node lasts. See [`ConfigBuilder::lease`].
-    pub fn lease(mut self, length: Duration) -> Self {
-        self.config = self.config.lease(length);
         self
     }
 
@@ -152,37 +230,88 @@ impl Builder {
         self
     }
 
-    /// Adds an entry to the node's initial metadata.
-    pub fn metadata(mut self, key: impl Into<String>, value: impl Into<String>) -> Self {
-        self.metadata.push((key.into(), value.into()));
+    /// Sets the lease length: how long a voter's voucher for a node lasts. See [`ConfigBuilder::lease`].
+    pub fn lease(mut self, length: Duration) -> Self {
+        self.config = self.config.lease(length);
         self
     }
 
-    /// Sets the file with the cluster's keys. Only nodes that have one of the keys can then join, read the traffic or send valid
-    /// datagrams. Default: none, so datagrams are neither encrypted nor authenticated.
+    /// Sets what the node does after the voters have declared it dead. Default: it rejoins with a higher incarnation.
+    pub fn on_eviction(mut self, what: OnEviction) -> Self {
+        self.on_eviction = what;
+        self
+    }
+
+    /// Sets what the node does with its leases while its wall clock is known to be wrong. Default: it keeps them.
+    pub fn on_wrong_clock(mut self, what: OnWrongClock) -> Self {
+        self.on_wrong_clock = what;
+        self
+    }
+
+    /// Aborts a bootstrap that can never complete, by giving the data directory a new storage id. Default: false.
     ///
-    /// The file lists up to eight entries, one per line, newest first:
+    /// A bootstrap is stuck if an initial voter lost its storage before all had agreed, or if the initial voters stored different
+    /// lists ([`Event::FoundersDiffer`](crate::Event::FoundersDiffer)). Set this on every initial voter, for one start. The start
+    /// fails if the bootstrap has already completed.
+    pub fn abandon_founding(mut self, abandon: bool) -> Self {
+        self.abandon_founding = abandon;
+        self
+    }
+}
+
+/// # Exit notices
+impl Builder {
+    /// Declares that all work under this node's leases ends with this process. Default: false.
     ///
-    /// ```text
-    /// # newest first
-    /// key 7Qn…
-    /// plain        # only while a running cluster moves to encryption
+    /// If its host then [reports the exit](crate::exit), the voters free the leases at once, however long they are. The node's next
+    /// start from the same [`data_dir`](Self::data_dir) reports it too. Without this, a report only raises suspicion.
+    ///
+    /// **Child processes and requests in flight outlive a process, and the next holder may start milliseconds later.** Opt in only if
+    /// there are none, or if the resource checks fencing tokens. See also [`Node::begin_external_work`](crate::Node::begin_external_work). The program must not close
+    /// file descriptors that it does not own, because a file lock shows that it runs.
+    ///
+    /// This has no effect on a node that [continues another process](Self::start_from), or on systems other than Linux.
+    pub fn release_on_exit(mut self, release: bool) -> Self {
+        self.exit.release = release;
+        self
+    }
+
+    /// Sets a directory in which the node keeps a file from which a supervisor can [report its exit](crate::exit). Default: the
+    /// environment variable `GOSSIP_EXIT_DIR`, or else none.
+    ///
+    /// The directory need not survive a reboot, and nodes may share it. If the file cannot be created, the node logs
+    /// `gossip.exit_file_unusable` and runs without it.
+    pub fn exit_dir(mut self, dir: impl Into<PathBuf>) -> Self {
+        self.exit.dir = Some(dir.into());
+        self
+    }
+}
+
+/// # Tuning and testing
+impl Builder {
+    /// Changes the node's intervals, thresholds and limits.
+    ///
     /// ```
+    /// use std::time::Duration;
+    /// use gossip::Node;
     ///
-    /// A key is 32 bytes in base64, as printed by `openssl rand -base64 32`. A `#` starts a comment.
-    ///
-    /// The node accepts every listed entry, and sends to each member with the newest entry that both have. It rereads the file
-    /// every ten seconds and on [`reload_keys`](crate::Node::reload_keys). To rotate keys without downtime, add the new key at
-    /// the top of each file, wait until no member uses the old one ([`keys`](crate::Node::keys)), and remove the old one.
-    pub fn key_file(mut self, path: impl Into<PathBuf>) -> Self {
-        self.key_file = Some(path.into());
+    /// let node = Node::builder("demo", "n1")
+    ///     .configure(|c| c.interval(Duration::from_millis(200)).threshold(8.0));
+    /// # drop(node);
+    /// ```
+    pub fn configure(mut self, choose: impl FnOnce(ConfigBuilder) -> ConfigBuilder) -> Self {
+        self.config = choose(self.config);
         self
     }
 
-    /// Allows the node to listen on a non-loopback address without authentication. Default: false. Not needed with a
-    /// [`key_file`](Self::key_file) that does not list `plain`.
-    pub fn insecure(mut self, allowed: bool) -> Self {
-        self.socket.insecure = allowed;
+    /// Sets how many events are queued for each subscriber before the oldest are dropped. Default: 1024.
+    ///
+    /// The value is clamped to 1..=1,048,576 and rounded up to a power of two. The node allocates the queue when it starts.
+    ///
+    /// Above about a thousand members, the node may emit up to [`events_max`](ConfigBuilder::events_max) events at once. With a
+    /// buffer of that size, a subscriber that reads promptly loses none.
+    pub fn event_buffer(mut self, events: usize) -> Self {
+        self.event_buffer = events.clamp(1, EVENT_BUFFER_MAX);
         self
     }
 
@@ -199,40 +328,7 @@ impl Builder {
     ///
     /// Heartbeats are small and sensitive to delay, so 46 (expedited forwarding) suits them if the network honours it.
     pub fn dscp(mut self, code_point: u8) -> Self {
-        self.socket.dscp = Some(code_point.min(63));
-        self
-    }
-
-    /// Sets how many events are queued for each subscriber before the oldest are dropped. Default: 1024.
-    ///
-    /// The value is clamped to 1..=1,048,576 and rounded up to a power of two. The node allocates the queue when it starts.
-    ///
-    /// Above about a thousand members, the node may emit up to [`events_max`](ConfigBuilder::events_max) events at once. With a
-    /// buffer of that size, a subscriber that reads promptly loses none.
-    pub fn event_buffer(mut self, events: usize) -> Self {
-        self.event_buffer = events.clamp(1, EVENT_BUFFER_MAX);
-        self
-    }
-
-    /// Aborts a bootstrap that can never complete, by giving the data directory a new storage id. Default: false.
-    ///
-    /// A bootstrap is stuck if an initial voter lost its storage before all had agreed, or if the initial voters stored different
-    /// lists ([`Event::FoundersDiffer`](crate::Event::FoundersDiffer)). Set this on every initial voter, for one start. The start
-    /// fails if the bootstrap has already completed.
-    pub fn abandon_founding(mut self, abandon: bool) -> Self {
-        self.abandon_founding = abandon;
-        self
-    }
-
-    /// Sets what the node does after the voters have declared it dead. Default: it rejoins with a higher incarnation.
-    pub fn on_eviction(mut self, what: OnEviction) -> Self {
-        self.on_eviction = what;
-        self
-    }
-
-    /// Sets what the node does with its leases while its wall clock is known to be wrong. Default: it keeps them.
-    pub fn on_wrong_clock(mut self, what: OnWrongClock) -> Self {
-        self.on_wrong_clock = what;
+        self.socket.dscp = Some(code_point.min(DSCP_MAX));
         self
     }
 
@@ -242,4 +338,8 @@ impl Builder {
         self.faults = Some(faults);
         self
     }
+}
+
+fn non_empty(value: String) -> Option<String> {
+    if value.is_empty() { None } else { Some(value) }
 }

@@ -6,7 +6,8 @@ use super::Node;
 use crate::core::clock_offset::{Bounds, ClockOffset, MemberClock};
 use crate::driver::error::Stopped;
 
-/// Reads the cluster time and clock offsets. Created by [`Node::clock`], and holds a handle to the node.
+/// Reads the cluster time and clock offsets. Created by [`Node::clock`], and holds a handle to the node. The module
+/// [`clock`](crate::clock) has an example.
 ///
 /// Cluster time is the median of the voters' wall clocks, and need not be close to UTC. Each node knows only bounds on it. The
 /// bounds of all nodes at one instant overlap, so they can order events with certainty: see [`Bounds::order`].
@@ -18,35 +19,20 @@ pub struct Clock {
     node: Node,
 }
 
+/// # Clocks
 impl Node {
-    /// Returns a reader of the cluster time and clock offsets.
-    ///
-    /// ```
-    /// use gossip::Node;
-    ///
-    /// # #[tokio::main(flavor = "current_thread")]
-    /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
-    /// # let disk = tempfile::tempdir()?;
-    /// // A cluster of one, which is its own majority.
-    /// let node = Node::builder("demo", "n1").voters(["n1"]).data_dir(disk.path()).start_on_thread().await?;
-    /// node.cluster_id().await?;
-    /// let clock = node.clock();
-    /// # while clock.now().is_none() { tokio::time::sleep(std::time::Duration::from_millis(5)).await; }
-    /// let first = clock.now().ok_or("most of the voters are not heard")?;
-    /// clock.wait_past(first).await?;
-    /// let second = clock.now().ok_or("most of the voters are not heard")?;
-    /// assert!(second.latest > first.latest);
-    /// # Ok(())
-    /// # }
-    /// ```
+    /// Returns a reader of the [cluster time and clock offsets](crate::clock).
     pub fn clock(&self) -> Clock {
         Clock { node: self.clone() }
     }
 }
 
 impl Clock {
-    /// How often `wait_past` polls while the cluster time is unknown.
+    /// How often `wait_past` polls while the cluster time is unknown. A round figure: a shorter time wakes the caller more often
+    /// for nothing, and a longer one delays it after the time has become known.
     const RETRY_INTERVAL: Duration = Duration::from_millis(20);
+    /// The longest that `wait_past` sleeps at once, and so how late it notices that a voter's clock was set. A round figure.
+    const SLEEP_MAX: Duration = Duration::from_secs(1);
 
     /// Bounds on the cluster time, without waiting. `None` unless this node knows the clocks of a majority of the voters.
     pub fn now(&self) -> Option<Bounds> {
@@ -75,11 +61,11 @@ impl Clock {
         loop {
             let left = match self.now() {
                 Some(now) if now.earliest > moment.latest => return Ok(()),
+                // Equal bounds do not prove an order, so wait one microsecond more.
                 Some(now) => moment.latest - now.earliest + Duration::from_micros(1),
                 None => Self::RETRY_INTERVAL,
             };
-            // Check again at least every second, because a voter's clock may be set meanwhile.
-            let left = left.min(Duration::from_secs(1));
+            let left = left.min(Self::SLEEP_MAX);
             if let Ok(reason) = self.node.shared.shared_status.wait(left, self.node.stopped()).await {
                 return Err(Stopped(reason));
             }

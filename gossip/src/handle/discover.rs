@@ -65,6 +65,7 @@ impl<S, F: FnMut(&Peer) -> S> Stream for Discover<F> {
                 Some(Ok(discover::Change::Insert(peer.id().clone(), (self.connect)(&peer))))
             }
             Some(Change::Removed(peer)) => Some(Ok(discover::Change::Remove(peer.id().clone()))),
+            // A balancer takes the end of the stream for a pool that no longer changes, so return an error first.
             None => self.node.take().map(|node| Err(node.why_stopped())),
         })
     }

@@ -2,14 +2,14 @@
 
 use std::time::Duration;
 
-use super::{Builder, Lease, Node};
-use crate::driver::error::{StartError, Stopped};
-use crate::driver::handover::Handover;
-use crate::driver::{Command, ask};
+use super::{Lease, Node};
+use crate::driver::Command;
+use crate::error::Stopped;
+use crate::exit::Handover;
 
-/// Handing over to another process.
+/// # Handover
 impl Node {
-    /// Stops the node so that another process on this host can [continue it](Builder::start_from), with the same incarnation, leases
+    /// Stops the node so that another process on this host can [continue it](crate::Builder::start_from), with the same incarnation, leases
     /// and tokens. Use it to replace a program or its settings while something else works under its leases.
     ///
     /// The other nodes see a pause, which is [announced](Self::announce_pause) as lasting at most `pause`. No lease is extended: unless
@@ -48,40 +48,21 @@ impl Node {
     ///
     /// If you drop the future, the node may stop as if it had crashed.
     pub async fn hand_over(&self, pause: Duration) -> Result<Option<Handover>, Stopped> {
-        match ask(&self.shared.commands, |answer| Command::HandOver(pause, answer)).await {
-            Some(None) => Ok(None),
-            answer => {
-                let reason = self.stopped().await;
-                answer.ok_or(Stopped(reason))
-            }
+        let handover = self.request(|answer| Command::HandOver(pause, answer)).await?;
+        if handover.is_some() {
+            // The next process needs the socket and the lock on the data directory.
+            self.stopped().await;
         }
+        Ok(handover)
     }
 
-    /// Returns the leases that this node has [taken over](Builder::start_from). It keeps them until this call; later calls return none.
+    /// Returns the leases that this node has [taken over](crate::Builder::start_from). It keeps them until this call; later calls return none.
     ///
     /// # Cancel safety
     ///
     /// If you drop the future, the leases may be released.
     pub async fn inherited_leases(&self) -> Result<Vec<Lease>, Stopped> {
-        match ask(&self.shared.commands, Command::Inherited).await {
-            Some(owned) => Ok(owned.into_iter().map(Lease::new).collect()),
-            None => Err(Stopped(self.stopped().await)),
-        }
-    }
-}
-
-impl Builder {
-    /// Starts the node on a thread of its own, like [`start_on_thread`](Self::start_on_thread), and continues the incarnation that
-    /// [`Node::hand_over`] has stopped. Fetch its leases with [`Node::inherited_leases`].
-    ///
-    /// Settings may differ from those of the previous process. The node starts a new incarnation without leases, and logs
-    /// `gossip.handover_unused` with the reason, if cluster, name or data directory differ, if the leases have run out, or if the host
-    /// was rebooted.
-    ///
-    /// # Errors
-    ///
-    /// [`StartError`], as for [`start_on_thread`](Self::start_on_thread).
-    pub async fn start_from(self, handover: Handover) -> Result<Node, StartError> {
-        self.spawn(Some(handover)).await
+        let owned = self.request(Command::Inherited).await?;
+        Ok(owned.into_iter().map(Lease::new).collect())
     }
 }

@@ -1,20 +1,164 @@
-//! Holding a lease.
+//! Acquiring, holding and releasing a lease.
 
 use std::fmt;
 use std::time::Duration;
 
-use crate::core::view::{ClusterId, Epoch, LeaseName};
-use crate::driver::command::OwnedLease;
+use super::{HolderWatch, Node, NodeError};
+use crate::core::quorum::LEASES_MAX;
+use crate::driver::Command;
+use crate::driver::command::{AcquireError, OwnedLease};
+use crate::driver::feeds::Request;
 use crate::driver::shared_status::LeaseCell;
+use crate::lease::{ClusterId, Epoch, Holder, LeaseName, LeaseWait};
 
-/// A lease that a majority of the voters has granted to this process. Created by [`Node::acquire`](crate::Node::acquire).
+/// # Leases
+///
+/// Leases need voters or a store. The module [`lease`](crate::lease) explains them.
+impl Node {
+    /// Requests a lease, and waits until a majority of the voters has granted it. Use a timeout, because the call waits while
+    ///
+    /// - another node holds the lease (see [`holder`](Self::holder));
+    /// - no majority of the voters is reachable (see [`quorum_status`](Self::quorum_status));
+    /// - there are no voters, because no [`voters`](crate::ConfigBuilder::voters) are configured or not all have started.
+    ///   There is then no [`view`](Self::view), and [`Event::FoundersMissing`](crate::Event::FoundersMissing) names the missing
+    ///   ones after about ten seconds.
+    ///
+    /// [`why_waiting`](Self::why_waiting) tells which case applies. A node that knows of neither voters nor initial voters also
+    /// logs `gossip.lease_needs_voters` after ten heartbeat intervals.
+    ///
+    /// Any node can hold leases, voter or not. A lease name has 1 to 64 bytes, and a node has at most one handle per lease. If
+    /// the node is evicted and rejoins, it repeats the request.
+    ///
+    /// ```
+    /// use gossip::Node;
+    ///
+    /// # #[tokio::main(flavor = "current_thread")]
+    /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
+    /// # let disk = tempfile::tempdir()?;
+    /// // A cluster of one, which is its own majority.
+    /// let node = Node::builder("demo", "n1").voters(["n1"]).data_dir(disk.path()).start_on_thread().await?;
+    /// let lease = node.acquire("orders/leader").await?;
+    /// let permit = lease.check()?;
+    /// println!("{permit}");
+    ///
+    /// let token = lease.token();
+    /// lease.release().await;
+    /// assert!(node.acquire("orders/leader").await?.token() > token);
+    /// # Ok(())
+    /// # }
+    /// ```
+    ///
+    /// # Errors
+    ///
+    /// [`NodeError`] if the name is invalid, if this node already holds or requests the lease or has too many leases, if the
+    /// lease was denied or released by name, or if the node is leaving or has stopped.
+    ///
+    /// # Cancel safety
+    ///
+    /// Dropping the future withdraws the request, and releases the lease if it was granted in the meantime.
+    pub async fn acquire(&self, name: impl AsRef<str>) -> Result<Lease, NodeError> {
+        let lease = LeaseName::new(name)?;
+        match self.request(|answer| Command::Acquire(lease.clone(), answer)).await? {
+            Ok(owned) => Ok(Lease::new(owned)),
+            Err(error) => Err(acquire_error(lease, error)),
+        }
+    }
+
+    /// Releases a lease by name, or withdraws the request for it. Returns whether there was either.
+    ///
+    /// Finish all work under the lease first, because the next holder may start a few milliseconds later. The [`Lease`] becomes
+    /// invalid before any other node is told, and a pending [`acquire`](Self::acquire) fails with [`NodeError::Released`].
+    ///
+    /// # Errors
+    ///
+    /// [`NodeError`] if the name is invalid, or if the node is leaving or has stopped, in which case the lease has already ended.
+    pub async fn release(&self, name: impl AsRef<str>) -> Result<bool, NodeError> {
+        let lease = LeaseName::new(name)?;
+        Ok(self.request(|answer| Command::Release(lease, answer)).await??)
+    }
+
+    /// Why [`acquire`](Self::acquire) waits for this lease, or would. `None` if this node holds it or knows of no obstacle.
+    ///
+    /// A wait that [`on_wrong_clock`](crate::Builder::on_wrong_clock) imposes is reported by [`Event::ClockOff`](crate::Event::ClockOff).
+    ///
+    /// ```
+    /// use gossip::lease::LeaseWait;
+    /// use gossip::Node;
+    ///
+    /// # #[tokio::main(flavor = "current_thread")]
+    /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
+    /// let node = Node::builder("demo", "n1").start_on_thread().await?; // no voters
+    /// assert_eq!(node.why_waiting("leader").await?, Some(LeaseWait::NoVoters));
+    /// # Ok(())
+    /// # }
+    /// ```
+    ///
+    /// # Errors
+    ///
+    /// [`NodeError`] if the name cannot be used, or if the node no longer runs.
+    pub async fn why_waiting(&self, name: impl AsRef<str>) -> Result<Option<LeaseWait>, NodeError> {
+        let lease = LeaseName::new(name)?;
+        Ok(self.ask(move |core, now| core.why_waiting(now, &lease)).await?)
+    }
+
+    /// Who holds a lease. `None` if it is free, or if this node has no [`view`](Self::view).
+    ///
+    /// # Errors
+    ///
+    /// [`NodeError`] if the name cannot be used, or if the node no longer runs.
+    pub async fn holder(&self, name: impl AsRef<str>) -> Result<Option<Holder>, NodeError> {
+        let lease = LeaseName::new(name)?;
+        Ok(self.ask(move |core, _| core.holder(&lease)).await?)
+    }
+
+    /// Follows who holds a lease, for example to forward requests to a leader.
+    ///
+    /// ```
+    /// use gossip::Node;
+    ///
+    /// # #[tokio::main(flavor = "current_thread")]
+    /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
+    /// # let disk = tempfile::tempdir()?;
+    /// let node = Node::builder("demo", "n1").voters(["n1"]).data_dir(disk.path()).start_on_thread().await?;
+    /// let mut leader = node.watch_holder("leader").await?;
+    /// assert_eq!(leader.next().await?, None);
+    ///
+    /// let lease = node.acquire("leader").await?;
+    /// let holder = leader.next().await?.ok_or("the lease is free")?;
+    /// assert_eq!((holder.id(), holder.token), (node.id(), lease.token()));
+    /// assert_eq!(leader.current(), Some(holder)); // no `await`
+    /// # Ok(())
+    /// # }
+    /// ```
+    ///
+    /// # Errors
+    ///
+    /// [`NodeError`] if the name cannot be used, or if the node no longer runs.
+    pub async fn watch_holder(&self, name: impl AsRef<str>) -> Result<HolderWatch, NodeError> {
+        let lease = LeaseName::new(name)?;
+        let holders = self.request(|answer| Command::Feeds(Request::Holder(lease, answer))).await?;
+        Ok(HolderWatch::new(self.clone(), holders))
+    }
+}
+
+fn acquire_error(lease: LeaseName, error: AcquireError) -> NodeError {
+    match error {
+        AcquireError::Busy => NodeError::Held { lease },
+        AcquireError::TooMany => NodeError::Leases { max: LEASES_MAX },
+        AcquireError::Denied(reason) => NodeError::Denied { lease, reason },
+        AcquireError::Released => NodeError::Released { lease },
+        AcquireError::Command(error) => error.into(),
+    }
+}
+
+/// A lease that a majority of the voters has granted to this process. Created by [`Node::acquire`].
 ///
 /// The lease expires as soon as this node's own clocks show that it no longer has vouchers from a majority. Expiry is final:
 /// [`acquire`](crate::Node::acquire) the lease again to get a higher token.
 ///
 /// A process may be paused for any time between a check and an action. So **check the lease at the moment of use, and have the
 /// resource check the token too**, for example with the crate `fencing-gate`. Where clocks stop while the host sleeps, the token
-/// check is the only protection ([platforms](crate#platforms)).
+/// check is the only protection ([platforms](crate::lease#platforms)).
 ///
 /// Dropping the lease releases it in the background. A lease does not keep the node running.
 ///
@@ -74,7 +218,10 @@ impl Lease {
     /// [`Expired`] once the lease has ended, for any reason, and on every later call.
     pub fn check(&self) -> Result<Permit<'_>, Expired> {
         let cell = self.owned.cell();
-        cell.check().map(|good_for| Permit { cell, good_for }).ok_or_else(|| self.expired_error())
+        match cell.check() {
+            Some(good_for) => Ok(Permit { cell, good_for }),
+            None => Err(self.expired_error()),
+        }
     }
 
     /// From now on, releases the lease if [`check`](Self::check) is not called at least once every `within`.

@@ -7,19 +7,9 @@ use tokio::sync::watch;
 
 use super::{Node, NodeError};
 use crate::core::pool::{Change, Filter, HOLD_DEFAULT, Snapshot, Tracker};
+use crate::driver::Command;
 use crate::driver::error::Stopped;
 use crate::driver::feeds::Request;
-
-/// Pools.
-impl Node {
-    /// Describes a [pool](crate::pool): the members that can take work, this node included.
-    ///
-    /// A node that has not joined its cluster yet is alone in its pool, and owns every key. Wait for [`ready`](Self::ready), or for
-    /// enough members with [`Pool::wait_for`].
-    pub fn pool(&self) -> PoolBuilder {
-        PoolBuilder { node: self.clone(), filter: Filter::default(), hold: HOLD_DEFAULT }
-    }
-}
 
 /// Describes a [`Pool`]. Created by [`Node::pool`]. A member must meet all conditions.
 #[derive(Debug, Clone)]
@@ -31,6 +21,10 @@ pub struct PoolBuilder {
 }
 
 impl PoolBuilder {
+    pub(super) fn new(node: Node) -> Self {
+        Self { node, filter: Filter::default(), hold: HOLD_DEFAULT }
+    }
+
     /// Requires that the metadata entry `key` has this value.
     pub fn with(self, key: impl Into<String>, value: impl Into<String>) -> Self {
         Self { filter: self.filter.with(key, value), ..self }
@@ -75,7 +69,7 @@ impl PoolBuilder {
         let Self { node, filter, hold } = self;
         filter.check()?;
         let tracker = Box::new(Tracker::new(node.id().clone(), filter, hold));
-        let snapshots = node.ask_feeds(|answer| Request::Pool(tracker, answer)).await?;
+        let snapshots = node.request(|answer| Command::Feeds(Request::Pool(tracker, answer))).await?;
         Ok(Pool { node, snapshots })
     }
 }
@@ -171,7 +165,11 @@ impl Changes {
             let latest = self.pool.snapshots.borrow_and_update().clone();
             self.pending = self.reported.changes_to(&latest).into_iter();
             self.reported = latest;
-            if self.pending.as_slice().is_empty() && self.pool.snapshots.changed().await.is_err() {
+            if !self.pending.as_slice().is_empty() {
+                continue;
+            }
+            if self.pool.snapshots.changed().await.is_err() {
+                // The channel closes before the node has stopped. Wait, so that the caller can get the reason at once.
                 self.pool.node.stopped().await;
                 return None;
             }

@@ -15,7 +15,6 @@ use tokio::task::JoinHandle;
 use super::{Builder, Node, Shared};
 use crate::core::crypto::Keys;
 use crate::core::types::identity::StorageId;
-use crate::core::view::ClusterId;
 use crate::driver::clock::Clocks;
 use crate::driver::disk_thread::Worker;
 use crate::driver::error::StartError;
@@ -33,13 +32,15 @@ use crate::driver::{self, Handles, Launch, Status};
 use crate::wire::Minor;
 use crate::{Config, Identity, Incarnation, Metadata, NodeId};
 
-/// The capacity of the command queue. Callers wait while it is full.
+/// The capacity of the command queue. Callers wait while it is full, so any round figure works.
 const COMMANDS_MAX: usize = 64;
-/// How often, and with which delay, binding is retried while the address is in use.
+/// How often binding is retried while the address is in use. The retries take about a second in all: with less, a restart on a
+/// busy host may fail, and with more, a real conflict is reported later.
 const BIND_RETRIES: u32 = 100;
+/// The delay before each retry. It is short, because the address is usually free as soon as a child process has called exec.
 const BIND_RETRY_DELAY: Duration = Duration::from_millis(10);
 
-/// Starting.
+/// # Starting
 impl Builder {
     /// Starts the node on the current tokio runtime.
     ///
@@ -62,7 +63,8 @@ impl Builder {
     /// Dropping the future starts nothing, though it may skip an incarnation number, which is harmless. The data directory stays
     /// locked until pending disk I/O ends: retry a start that fails with [`StorageError::Locked`](crate::error::StorageError::Locked).
     pub async fn start(self) -> Result<Node, StartError> {
-        self.launch(false, None).await.map(|(node, _)| node)
+        let (node, _task) = self.launch(false, None).await?;
+        Ok(node)
     }
 
     /// Starts the node on a dedicated thread, which ends when the node stops or its last handle is dropped.
@@ -96,7 +98,21 @@ impl Builder {
         self.spawn(None).await
     }
 
-    pub(super) async fn spawn(self, handover: Option<Handover>) -> Result<Node, StartError> {
+    /// Starts the node on a thread of its own, like [`start_on_thread`](Self::start_on_thread), and continues the incarnation that
+    /// [`Node::hand_over`] has stopped. Fetch its leases with [`Node::inherited_leases`].
+    ///
+    /// Settings may differ from those of the previous process. The node starts a new incarnation without leases, and logs
+    /// `gossip.handover_unused` with the reason, if cluster, name or data directory differ, if the leases have run out, or if the host
+    /// was rebooted.
+    ///
+    /// # Errors
+    ///
+    /// [`StartError`], as for [`start_on_thread`](Self::start_on_thread).
+    pub async fn start_from(self, handover: Handover) -> Result<Node, StartError> {
+        self.spawn(Some(handover)).await
+    }
+
+    async fn spawn(self, handover: Option<Handover>) -> Result<Node, StartError> {
         let (reply, replied) = oneshot::channel();
         let fail = |source| StartError::Thread { purpose: "run the node", source };
         let run = move || match runtime::Builder::new_current_thread().enable_all().build() {
@@ -118,14 +134,13 @@ impl Builder {
             started = self.launch(true, handover) => started,
             () = reply.closed() => return,
         };
-        let (started, task) = match started {
-            Ok((node, task)) => (Ok(node), Some(task)),
-            Err(error) => (Err(error), None),
-        };
-        // If the caller has stopped waiting, the only handle is dropped here, and the node stops.
-        drop(reply.send(started));
-        if let Some(task) = task {
-            _ = task.await;
+        match started {
+            Ok((node, task)) => {
+                // If the caller has stopped waiting, the only handle is dropped here, and the node stops.
+                drop(reply.send(Ok(node)));
+                _ = task.await;
+            }
+            Err(error) => drop(reply.send(Err(error))),
         }
     }
 
@@ -135,6 +150,7 @@ impl Builder {
         own_thread: bool,
         handover: Option<Handover>,
     ) -> Result<(Node, JoinHandle<()>), StartError> {
+        // Check the options first, so that a mistake in them is reported before the node takes its port or its directory.
         let runtime = usable_runtime().ok_or(StartError::Runtime)?;
         let config = self.config.sealed(self.key_file.is_some()).build()?;
         let id = NodeId::new(&self.name)?;
@@ -152,7 +168,9 @@ impl Builder {
         }
         let seeds = self.seeds.iter().map(|s| s.parse()).collect::<Result<Vec<Seed>, _>>()?;
 
-        let (exit_dirs, key_path) = (self.exit.dirs(self.data_dir.as_ref()), self.key_file.clone());
+        let exit_dirs = self.exit.dirs(self.data_dir.as_ref());
+        let key_path = self.key_file.clone();
+        // The keys come before the socket, because they decide which addresses the node may listen on.
         let (keys, options) = match self.key_file {
             Some(path) => {
                 let file = KeyFile { path, cluster: config.cluster().to_owned(), exposed: None };
@@ -171,17 +189,10 @@ impl Builder {
         let heartbeats = driver::net::heartbeat_filter::heartbeats_of(&socket).map(Udp::new).transpose();
         let heartbeats = heartbeats.map_err(fail("hand tokio the"))?;
         let socket = Udp::new(socket).map_err(fail("hand tokio the"))?;
-        let handover = handover.filter(|handover| handover.obstacle(&config, &id).map(warn_unused).is_none());
-        let handover =
-            handover.filter(|_| self.store.as_ref().map(|_| warn_unused("this node has a store")).is_none());
-        let (storage, mut identity, handover) = identify(
-            self.data_dir,
-            (self.abandon_founding, config.abandoned),
-            config.cluster().to_owned(),
-            id.clone(),
-            handover,
-        )
-        .await?;
+
+        let handover = usable_handover(handover, &config, &id, self.store.is_some());
+        let (storage, mut identity, handover) =
+            identify(self.data_dir, self.abandon_founding, &config, id.clone(), handover).await?;
         if self.store.is_some() {
             // The vote belongs to this process alone.
             identity.storage = StorageId(random()?);
@@ -238,6 +249,7 @@ impl Builder {
             #[cfg(feature = "faults")]
             faults: self.faults,
         };
+        // The task gets a weak sender, so that the channel closes when the last handle is dropped.
         let sender = commands.downgrade();
         let handles = Handles { sender, commands: commands_end, shutdown: shutdown_end };
         let task = driver::start(launch, handles, events_end, status_end)?;
@@ -259,18 +271,16 @@ impl Builder {
 
 /// Rejects the options that do not go with a store.
 fn check_store(config: &Config, has_data_dir: bool, has_addr: bool) -> Result<(), StartError> {
-    let problem = match () {
-        () if has_data_dir => "keeps nothing on disk: remove the data directory from its options",
-        () if !config.voters().is_empty() => {
-            "chooses the voters itself: remove the initial voters from its options"
-        }
-        () if config.abandoned.is_some() => {
-            "replaces lost voters by a takeover: remove abandon_history from its options"
-        }
-        () if !has_addr => {
-            "publishes its address there, and listens on an unspecified one: set the address to advertise"
-        }
-        () => return Ok(()),
+    let problem = if has_data_dir {
+        "keeps nothing on disk: remove the data directory from its options"
+    } else if !config.voters().is_empty() {
+        "chooses the voters itself: remove the initial voters from its options"
+    } else if config.abandoned.is_some() {
+        "replaces lost voters by a takeover: remove abandon_history from its options"
+    } else if !has_addr {
+        "publishes its address there, and listens on an unspecified one: set the address to advertise"
+    } else {
+        return Ok(());
     };
     Err(StartError::Store { problem })
 }
@@ -302,7 +312,8 @@ fn usable_runtime() -> Option<Handle> {
         socket.set_nonblocking(true)?;
         Udp::new(socket)
     };
-    catch_unwind(probe).ok().map(|_| runtime)
+    // Only a panic counts. An error of the socket says nothing about the runtime.
+    if catch_unwind(probe).is_ok() { Some(runtime) } else { None }
 }
 
 /// Opens the socket, with retries. The address of a node that has just stopped may briefly remain in use, because a child process
@@ -319,6 +330,7 @@ async fn open(options: &SocketOptions) -> Result<UdpSocket, StartError> {
     socket::open(options)
 }
 
+/// The address that other nodes are told. Port 0 in `wanted` stands for the bound port.
 fn advertised(wanted: Option<SocketAddr>, bound: SocketAddr) -> Result<SocketAddr, StartError> {
     let Some(mut addr) = wanted else { return Ok(bound) };
     if addr.port() == 0 {
@@ -330,12 +342,31 @@ fn advertised(wanted: Option<SocketAddr>, bound: SocketAddr) -> Result<SocketAdd
     Ok(addr)
 }
 
+/// Drops a handover that this node cannot continue, and logs why.
+fn usable_handover(
+    handover: Option<Handover>,
+    config: &Config,
+    id: &NodeId,
+    has_store: bool,
+) -> Option<Handover> {
+    let handover = handover?;
+    if let Some(obstacle) = handover.obstacle(config, id) {
+        warn_unused(obstacle);
+        return None;
+    }
+    if has_store {
+        warn_unused("this node has a store");
+        return None;
+    }
+    Some(handover)
+}
+
 /// Continues the handover's incarnation if it matches the storage, and returns the handover. Otherwise starts a new incarnation,
 /// numbered from the storage or, without one, from the wall clock.
 async fn identify(
     data_dir: Option<PathBuf>,
-    (abandon_founding, abandoned): (bool, Option<ClusterId>),
-    cluster: String,
+    abandon_founding: bool,
+    config: &Config,
     id: NodeId,
     handover: Option<Handover>,
 ) -> Result<(Option<Opened>, Identity, Option<Handover>), StartError> {
@@ -350,6 +381,9 @@ async fn identify(
     let fresh = StorageId(random()?);
     let fail = |source| StartError::Thread { purpose: "write to the data directory", source };
     let worker = Worker::start().map_err(fail)?;
+    let cluster = config.cluster().to_owned();
+    let abandoned = config.abandoned;
+    // The disk may hang, so it is used only on the thread that will also do all later writes.
     let opened = worker.run(move || {
         let mut storage = Storage::open(&dir, &cluster, &id, fresh)?;
         if abandon_founding {
@@ -367,20 +401,20 @@ async fn identify(
         let identity = Identity { id, storage: storage.id(), incarnation, boot };
         Ok::<_, StartError>((storage, identity, None))
     });
-    match opened.await {
-        Ok(opened) => {
-            opened.map(|(storage, identity, handover)| (Some(Opened { storage, worker }), identity, handover))
-        }
-        Err(_) => Err(fail(std::io::Error::other("it has panicked"))),
-    }
+    let Ok(opened) = opened.await else { return Err(fail(std::io::Error::other("it has panicked"))) };
+    let (storage, identity, handover) = opened?;
+    Ok((Some(Opened { storage, worker }), identity, handover))
 }
 
 /// The handover and its identity, if the storage is as the previous process left it.
 fn continued(handover: Option<Handover>, storage: Option<&Storage>) -> Option<(Identity, Handover)> {
     let handover = handover?;
     let identity = handover.0.core.identity().clone();
-    let same = storage.map_or(identity.storage == StorageId::default(), |storage| storage.is_of(&identity));
-    if same && handover.0.core.continues_from(storage.and_then(|storage| storage.durable().view.as_deref())) {
+    let (same_storage, view) = match storage {
+        Some(storage) => (storage.is_of(&identity), storage.durable().view.as_deref()),
+        None => (identity.storage == StorageId::default(), None),
+    };
+    if same_storage && handover.0.core.continues_from(view) {
         return Some((identity, handover));
     }
     warn_unused("the data directory is another one, or has changed since");
@@ -390,16 +424,15 @@ fn continued(handover: Option<Handover>, storage: Option<&Storage>) -> Option<(I
 /// Random bytes from the OS.
 fn random<const LEN: usize>() -> Result<[u8; LEN], StartError> {
     let mut bytes = [0; LEN];
-    getrandom::fill(&mut bytes).map(|()| bytes).map_err(|e| StartError::Random(e.into()))
+    getrandom::fill(&mut bytes).map_err(|error| StartError::Random(error.into()))?;
+    Ok(bytes)
 }
 
 /// The wall clock in milliseconds. Two starts are more than 1 ms apart, and the value stays in range for thousands of years.
 fn incarnation_from_wall_clock() -> Incarnation {
     let since_epoch = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-    u64::try_from(since_epoch.as_millis())
-        .ok()
-        .and_then(|ms| Incarnation::new(ms).ok())
-        .unwrap_or(Incarnation::FIRST)
+    let Ok(millis) = u64::try_from(since_epoch.as_millis()) else { return Incarnation::FIRST };
+    Incarnation::new(millis).unwrap_or(Incarnation::FIRST)
 }
 
 #[cfg(test)]

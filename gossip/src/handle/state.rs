@@ -1,4 +1,4 @@
-//! The key/value state of a running node: writing its own, and reading and following that of all members.
+//! Sharing data with all members: key/value state, and broadcasts.
 
 use std::time::Duration;
 
@@ -10,11 +10,51 @@ use crate::core::state::{Batch, Change, Cursor, MemberState, Snapshot, Stats};
 use crate::driver::error::Stopped;
 use crate::driver::state_feed::Published;
 
-/// Key/value state.
+/// # State and broadcasts
 impl Node {
     /// The key/value [state](crate::state) of this node and all other members.
     pub fn state(&self) -> State {
         State { node: self.clone() }
+    }
+
+    /// Sends a small best-effort message to all members, for example to invalidate a cache entry. Each receives it at most once
+    /// as [`Event::Told`](crate::Event::Told), in no particular order, within a few heartbeat intervals.
+    ///
+    /// **A member may miss it** if it is partitioned, paused or starting, or if the cluster broadcasts many messages at once.
+    /// Packet loss has little effect (see `docs/measured.md`). Put state that every member needs into
+    /// [metadata](Self::set_metadata), and send larger payloads over your own connection.
+    ///
+    /// The topic has 1 to 32 bytes, and topic and body together at most 256. A node may broadcast eight messages per second.
+    ///
+    /// ```
+    /// use gossip::{Event, Node};
+    ///
+    /// # #[tokio::main(flavor = "current_thread")]
+    /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
+    /// let one = Node::builder("demo", "one").start_on_thread().await?;
+    /// let two = Node::builder("demo", "two").seed(one.addr().to_string()).start_on_thread().await?;
+    /// two.ready().await?;
+    /// let mut events = one.events();
+    /// # while !one.members().await?.iter().any(|m| m.opinion == Some(gossip::Opinion::Trust)) {
+    /// #     tokio::time::sleep(std::time::Duration::from_millis(10)).await;
+    /// # }
+    /// two.broadcast("cache", b"user/7").await?;
+    /// while let Some(event) = events.next().await {
+    ///     if let Event::Told { from, topic, body } = event {
+    ///         println!("{from} says of {topic}: {}", String::from_utf8_lossy(&body)); // drop user/7
+    ///         break;
+    ///     }
+    /// }
+    /// # Ok(())
+    /// # }
+    /// ```
+    ///
+    /// # Errors
+    ///
+    /// [`NodeError`] if the message exceeds a limit, or if the node is leaving or has stopped. Nothing is sent then.
+    pub async fn broadcast(&self, topic: &str, body: &[u8]) -> Result<(), NodeError> {
+        let (topic, body) = (topic.to_owned(), body.to_vec());
+        Ok(self.ask(move |core, now| core.broadcast(now, &topic, &body)).await??)
     }
 }
 
@@ -39,6 +79,7 @@ impl State {
         let shared = self.node.shared.shared_status.clone();
         let written = self.node.ask(move |core, now| {
             let written = core.write_state(now, &batch);
+            // Publish before answering, so that the caller can read its own write.
             shared.state.publish(core);
             written
         });
@@ -118,7 +159,10 @@ async fn changed(node: &Node, published: &mut watch::Receiver<Published>) -> Res
     tokio::select! {
         biased;
         Ok(()) = published.changed() => Ok(()),
-        reason = node.stopped() => if published.has_changed().unwrap_or(false) { Ok(()) } else { Err(Stopped(reason)) },
+        reason = node.stopped() => {
+            // The node may have published once more between the poll above and its stop.
+            if published.has_changed().unwrap_or(false) { Ok(()) } else { Err(Stopped(reason)) }
+        }
     }
 }
 

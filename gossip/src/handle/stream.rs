@@ -28,7 +28,8 @@ impl<T, S> Unfold<T, S> {
     fn poll(&mut self, cx: &mut Context<'_>) -> Poll<Option<T>> {
         let Some(next) = &mut self.next else { return Poll::Ready(None) };
         let (value, subscription) = ready!(next.as_mut().poll(cx));
-        self.next = value.is_some().then(|| (self.advance)(subscription));
+        // At the end, drop the subscription, which may hold a handle to the node.
+        self.next = if value.is_some() { Some((self.advance)(subscription)) } else { None };
         Poll::Ready(value)
     }
 }

@@ -191,10 +191,10 @@ async fn differing_initial_voters_are_logged() {
     let mut nodes: Vec<Node> = Vec::new();
     for (index, name) in ["n1", "n2"].into_iter().enumerate() {
         let interval = Duration::from_millis(50 * (index as u64 + 1));
-        let founder = Node::builder(CLUSTER, name).configure(|c| c.interval(interval)).voters(["n1", "n2"]);
-        let founder =
-            founder.data_dir(disks[index].path()).seeds(nodes.iter().map(|node| node.addr().to_string()));
-        nodes.push(founder.start().await.expect("starts"));
+        let voter = Node::builder(CLUSTER, name).configure(|c| c.interval(interval)).voters(["n1", "n2"]);
+        let voter =
+            voter.data_dir(disks[index].path()).seeds(nodes.iter().map(|node| node.addr().to_string()));
+        nodes.push(voter.start().await.expect("starts"));
     }
     warned(&warnings, "gossip.founders_differ", || ()).await;
 }

@@ -1,0 +1,80 @@
+//! The error of requests to a running node.
+
+use crate::error::{
+    BroadcastError, CommandError, ConfigError, IdError, KeyFileError, MetadataError, SetError, Stopped,
+};
+use crate::input_error::shown_as_messages;
+use crate::lease::{Denial, LeaseName};
+use crate::state::WriteError;
+
+/// Why a node rejected a request.
+#[derive(Clone, thiserror::Error)]
+#[non_exhaustive]
+pub enum NodeError {
+    /// The metadata exceeds a limit. Nothing was changed.
+    #[error(transparent)]
+    Metadata(#[from] MetadataError),
+    /// The lease length does not fit this node's configuration. Nothing was changed.
+    #[error(transparent)]
+    Config(#[from] ConfigError),
+    /// The node is leaving, has left or was superseded by a later start, or the command is invalid.
+    #[error(transparent)]
+    Command(#[from] CommandError),
+    /// The key file was rejected. The node keeps its current keys.
+    #[error(transparent)]
+    Keys(#[from] KeyFileError),
+    /// The broadcast exceeds a limit. Nothing was sent.
+    #[error(transparent)]
+    Tell(#[from] BroadcastError),
+    /// The name of a lease or voter is invalid.
+    #[error("this name cannot be used: {0}")]
+    Name(#[from] IdError),
+    /// This node already has a handle to the lease, or is waiting for one.
+    #[error(
+        "this node holds lease \"{lease}\" already, or asks for it: share that handle, or release it first"
+    )]
+    Held {
+        /// The name of the lease.
+        lease: LeaseName,
+    },
+    /// This node already holds or asks for as many leases as it may.
+    #[error(
+        "this node holds or asks for {max} leases already: release some, or cover several resources with one lease"
+    )]
+    Leases {
+        /// The maximum number of leases per node.
+        max: usize,
+    },
+    /// The voters denied the lease.
+    #[error("lease \"{lease}\" was denied: {reason}")]
+    Denied {
+        /// The name of the lease.
+        lease: LeaseName,
+        /// The reason for the denial.
+        reason: Denial,
+    },
+    /// The lease was released by name, with [`Node::release`](crate::Node::release), before it was granted.
+    #[error("lease \"{lease}\" was released before it was granted: acquire it again if it is still wanted")]
+    Released {
+        /// The name of the lease.
+        lease: LeaseName,
+    },
+    /// The write to the key/value state exceeds a limit, or the node is leaving. Nothing was written.
+    #[error(transparent)]
+    State(#[from] WriteError),
+    /// The node no longer runs.
+    #[error(transparent)]
+    Stopped(#[from] Stopped),
+}
+
+shown_as_messages!(NodeError);
+
+impl From<SetError> for NodeError {
+    fn from(error: SetError) -> Self {
+        match error {
+            SetError::Metadata(error) => Self::Metadata(error),
+            SetError::Config(error) => Self::Config(error),
+            SetError::Command(error) => Self::Command(error),
+        }
+    }
+}
