@@ -27,7 +27,7 @@ pub(super) struct Leases {
     /// Whether this node must hold no leases for now. Pending requests wait meanwhile.
     barred: bool,
     /// The handles of the leases of the previous process, until the user fetches them.
-    pub(super) inherited: Vec<OwnedLease>,
+    inherited: Vec<OwnedLease>,
 }
 
 impl Leases {
@@ -47,6 +47,14 @@ impl Leases {
             }
         }
         self
+    }
+
+    /// Passes the handles of the inherited leases to the user.
+    pub(super) fn send_inherited(&mut self, answer: oneshot::Sender<Vec<OwnedLease>>) {
+        // If the caller has stopped waiting, keep the handles, because dropping them would release the leases.
+        if let Err(unsent) = answer.send(std::mem::take(&mut self.inherited)) {
+            self.inherited = unsent;
+        }
     }
 
     /// Requests a lease. `answer` receives the handle or the error.

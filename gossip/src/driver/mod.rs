@@ -29,7 +29,8 @@ mod wakeups;
 mod wrong_clock;
 
 pub(crate) use command::{Command, ask};
-pub use task::OnEviction;
+pub(crate) use task::Handles;
+pub(crate) use task::publisher::Status;
+pub use task::rejoin::OnEviction;
 pub(crate) use task::start::{Launch, start};
-pub(crate) use task::{Handles, Status};
 pub use wrong_clock::OnWrongClock;

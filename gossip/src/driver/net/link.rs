@@ -119,7 +119,7 @@ impl Link {
     }
 
     /// Whether heartbeats have a queue of their own.
-    pub(crate) fn sorts(&self) -> bool {
+    pub(crate) fn has_heartbeat_queue(&self) -> bool {
         self.heartbeats.is_some()
     }
 
@@ -133,7 +133,7 @@ impl Link {
 
     /// Whether heartbeats have their own queue, and the runtime has seen nothing arrive in the other.
     pub(crate) fn has_only_heartbeats(&self) -> bool {
-        self.sorts() && self.can_defer() && !self.socket.is_readable()
+        self.has_heartbeat_queue() && self.can_defer() && !self.socket.is_readable()
     }
 
     /// Sets whether the queue of heartbeats wakes the task.

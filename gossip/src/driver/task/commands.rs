@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use super::{Task, Wake};
 use crate::driver::command::Command;
-use crate::driver::encryption;
 use crate::driver::error::StopReason;
 
-/// The most commands run per iteration.
+/// The most commands run per iteration. A round figure: more would let busy handles delay heartbeats and timers, and fewer would
+/// spend a whole iteration on each few commands.
 const COMMANDS_MAX: usize = 64;
 
 impl Task {
@@ -29,27 +29,23 @@ impl Task {
                     _ = answer.send(self.leases.release(&mut self.core, &lease));
                 }
                 Command::Seeds(addrs) => {
-                    self.resolved.clone_from(&addrs);
+                    self.seeds.set_addrs(&addrs);
                     self.core.set_seeds(self.clocks.now(), addrs);
                 }
                 Command::Reconcile(done) => {
                     self.leases.reconcile(&mut self.core);
-                    _ = done.map(|done| done.send(()));
+                    if let Some(done) = done {
+                        _ = done.send(());
+                    }
                 }
-                Command::Keys(ask) => match &mut self.encryption {
-                    Some(encryption) => encryption.handle(&self.core, ask),
-                    None => encryption::reply_without_keys(ask),
-                },
+                Command::Keys(request) => self.network.handle_keys(&self.core, request),
                 Command::Feeds(request) => self.feeds.handle(&self.core, self.clocks.boot(), request),
                 Command::HandOver(pause, answer) => {
                     if let Some(reason) = self.hand_over(pause, answer) {
                         return Some(reason);
                     }
                 }
-                Command::Inherited(answer) => {
-                    let inherited = std::mem::take(&mut self.leases.inherited);
-                    self.leases.inherited = answer.send(inherited).err().unwrap_or_default();
-                }
+                Command::Inherited(answer) => self.leases.send_inherited(answer),
                 Command::Shutdown => return Some(StopReason::Shutdown),
             }
         }

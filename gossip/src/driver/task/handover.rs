@@ -5,9 +5,7 @@ use std::time::Duration;
 use tokio::sync::oneshot;
 
 use super::Task;
-use crate::driver::encryption::Encryption;
 use crate::driver::error::StopReason;
-use crate::driver::exit::writer::ExitUpdates;
 use crate::driver::handover::{Handover, Parts};
 
 impl Task {
@@ -19,12 +17,25 @@ impl Task {
         answer: oneshot::Sender<Option<Handover>>,
     ) -> Option<StopReason> {
         let mut handover = None;
-        if self.handover().is_some() && self.core.announce_pause(self.clocks.now(), pause).is_ok() {
-            if let Some(reason) = self.drain_core() {
-                return Some(reason);
+        // A node that has nothing to hand over keeps running, so it must not announce a pause.
+        if self.handover().is_some() {
+            let announced = self.core.announce_pause(self.clocks.now(), pause);
+            if announced.is_ok() {
+                if let Some(reason) = self.drain_core() {
+                    return Some(reason);
+                }
+                // The announcement has changed the core, so its state is taken again.
+                handover = self.handover();
             }
-            // The identity outlives this process, so its exit must never be reported (X1).
-            handover = self.handover().filter(|_| self.exit_files.as_ref().is_none_or(ExitUpdates::erase));
+        }
+        // The identity outlives this process, so its exit must never be reported (X1).
+        if handover.is_some()
+            && let Some(files) = &self.exit_files
+        {
+            let erased = files.erase();
+            if !erased {
+                handover = None;
+            }
         }
         let stop = handover.is_some().then_some(StopReason::Shutdown);
         // The caller may have stopped waiting.
@@ -33,16 +44,14 @@ impl Task {
     }
 
     fn handover(&mut self) -> Option<Handover> {
-        let (now, origin) = (self.clocks.now(), self.clocks.origin()?);
+        let now = self.clocks.now();
+        let origin = self.clocks.origin()?;
         let core = self.core.handover(now)?;
         let until = self.core.quorum().lease_until();
         Some(Handover(Box::new(Parts {
-            cluster: self.config.cluster().to_owned(),
+            cluster: self.core.config().cluster().to_owned(),
             core,
-            counts: self
-                .encryption
-                .as_ref()
-                .map_or_else(|| self.inherited_counts.clone(), Encryption::counts),
+            counts: self.network.counts(),
             origin: [origin.boot, origin.raw],
             written: [now.boot, now.wall?],
             until: [until.boot, until.raw],

@@ -7,11 +7,14 @@ use tokio::sync::{broadcast, watch};
 use tokio::task::JoinHandle;
 use tracing::Instrument;
 
-use super::{Handles, LOOKUP_INTERVAL, OnEviction, Status, Task};
-use crate::codec::limits::DATAGRAM_MAX;
+use super::network::Network;
+use super::publisher::{Publisher, Status};
+use super::rejoin::{OnEviction, Rejoiner};
+use super::seed_refresh::SeedRefresh;
+use super::wake_timer::WakeTimer;
+use super::{Handles, Task};
 use crate::core::crypto::Keys;
-use crate::core::{Node as Core, RejoinBackoff, Setup};
-use crate::driver::blocked_runtime::BlockDetector;
+use crate::core::{Node as Core, Setup};
 use crate::driver::encryption::Encryption;
 use crate::driver::error::StartError;
 use crate::driver::exit::writer::{ExitFiles, ExitUpdates};
@@ -19,7 +22,6 @@ use crate::driver::feeds::Feeds;
 use crate::driver::handover::Handover;
 use crate::driver::key_file::{KeyFile, Reader};
 use crate::driver::leases::Leases;
-use crate::driver::net::batch::Batch;
 use crate::driver::net::link::Link;
 use crate::driver::net::socket::Capacity;
 use crate::driver::net::udp::Udp;
@@ -29,12 +31,8 @@ use crate::driver::shared_status::SharedStatus;
 use crate::driver::storage_writer::{Opened, StorageWriter};
 use crate::driver::store_thread::StoreThread;
 use crate::driver::timer::Alarm;
-use crate::driver::wakeups::Wakeups;
 use crate::driver::wrong_clock::{OnWrongClock, WrongClock};
 use crate::{Config, Event, Identity, Metadata};
-
-/// The most datagrams received per iteration, whatever the buffer size. This bounds how long a flood delays timers.
-const RECEIVE_MAX: usize = 1 << 16;
 
 /// Everything that a task starts with.
 #[derive(Debug)]
@@ -89,7 +87,7 @@ pub(crate) fn start(
     }
     #[cfg(feature = "faults")]
     link.set_emulator(launch.faults.map(crate::driver::net::faults::Emulator::new));
-    let mut encryption = match launch.keys {
+    let encryption = match launch.keys {
         None => None,
         Some((keys, file)) => {
             let fail = |source| StartError::Thread { purpose: "read the key file", source };
@@ -98,8 +96,8 @@ pub(crate) fn start(
         }
     };
     let writer = StorageWriter::new(launch.storage);
-    let wakeups = Wakeups::new(launch.config.interval(), launch.capacity.min);
-    let blocked = (!launch.own_thread).then(|| BlockDetector::new(launch.config.interval()));
+    let interval = launch.config.interval();
+    let mut network = Network::new(link, encryption, interval, launch.capacity);
     let setup = Setup {
         config: launch.config.clone(),
         identity: launch.identity,
@@ -109,11 +107,9 @@ pub(crate) fn start(
         durable: writer.durable(),
         rng_seed,
     };
-    let inherited_counts =
-        launch.handover.as_ref().map(|Handover(parts)| parts.counts.clone()).unwrap_or_default();
     let mut core = match launch.handover {
         Some(Handover(parts)) => {
-            encryption.iter_mut().for_each(|encryption| encryption.continue_after(parts.counts.clone()));
+            network.inherit_counts(parts.counts);
             #[expect(clippy::expect_used, reason = "invariant: `Launch::handover` has been checked")]
             Core::take_over(clocks.now(), setup, parts.core).expect("the handover fits")
         }
@@ -122,49 +118,27 @@ pub(crate) fn start(
     };
     core.set_receive_capacity(launch.capacity.min);
     core.set_cookie_secret([random()?, random()?]);
-    let shared_status = launch.shared_status.clone();
-    launch.exits.iter().for_each(|notice| core.handle_exit(clocks.now(), notice));
-    let leases = Leases::new(launch.shared_status, handles.sender.clone()).inherit(&core);
-    status.send_modify(|s| s.incarnation = Some(core.identity().incarnation));
-    let seed_changes = launch.seeds.can_change().then(|| {
-        let forward = launch.seeds.clone().forward_changes(launch.resolved.clone(), handles.sender.clone());
-        tokio::spawn(forward)
-    });
+    for notice in &launch.exits {
+        core.handle_exit(clocks.now(), notice);
+    }
+    let leases = Leases::new(launch.shared_status.clone(), handles.sender.clone()).inherit(&core);
+    let publisher = Publisher::new(status, events, launch.shared_status, core.identity().incarnation);
     let task = Task {
-        clocks,
-        link,
-        encryption,
-        inherited_counts,
-        exit_files: launch.exit_files.map(ExitUpdates::new),
         core,
-        config: launch.config,
-        seeds: launch.seeds,
-        resolved: launch.resolved,
+        clocks,
+        timer: WakeTimer::new(alarm, interval, launch.own_thread),
+        network,
+        seeds: SeedRefresh::start(launch.seeds, launch.resolved, handles.sender.clone()),
         writer,
         store: launch.store,
-        on_eviction: launch.on_eviction,
-        wrong_clock: WrongClock::new(launch.on_wrong_clock),
-        backoff: RejoinBackoff::default(),
-        rejoin_at: None,
-        feeds: Feeds::default(),
-        shared_status,
-        no_voters: NoVotersWarning::default(),
-        leases,
-        rng_seed,
+        exit_files: launch.exit_files.map(ExitUpdates::new),
+        rejoiner: Rejoiner::new(launch.on_eviction, launch.config, rng_seed),
         handles,
-        events,
-        status,
-        seen_revision: 0,
-        receive_errors: 0,
-        seed_changes,
-        lookup_due: LOOKUP_INTERVAL,
-        outgoing: Box::new([0; DATAGRAM_MAX]),
-        incoming: Batch::new(),
-        alarm,
-        alarm_at: None,
-        wakeups,
-        receive_max: launch.capacity.max.min(RECEIVE_MAX),
-        blocked,
+        leases,
+        wrong_clock: WrongClock::new(launch.on_wrong_clock),
+        no_voters: NoVotersWarning::default(),
+        feeds: Feeds::default(),
+        publisher,
     };
     let span = tracing::info_span!("gossip", node = %task.core.identity().id);
     Ok(tokio::spawn(task.run().instrument(span)))

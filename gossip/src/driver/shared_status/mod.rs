@@ -4,20 +4,21 @@
 //! task waits for a CPU. So the task publishes a deadline, which each check compares with the clocks. All checks take one lock,
 //! so once a thread has seen a lease expire, no other thread sees it as valid (T1, T2).
 
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+mod lease_cell;
+
+use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use tokio::runtime::Handle;
-use tokio::sync::Notify;
 use tokio::time::{Timeout, timeout};
 
+pub(crate) use self::lease_cell::LeaseCell;
 use super::clock::Clocks;
 use super::state_feed::StateFeed;
 use crate::core::Clock;
 use crate::core::quorum::{Moment, StorageState};
 use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::time::Now;
-use crate::core::view::{ClusterId, Epoch, LeaseName};
 
 /// The shared state; one per node.
 #[derive(Debug)]
@@ -34,7 +35,7 @@ pub(crate) struct SharedStatus {
 #[derive(Debug, Default)]
 struct Published {
     until: Moment,
-    standing: QuorumStatus,
+    quorum_status: QuorumStatus,
     storage: StorageState,
     clock: Option<Clock>,
     /// The latest clock reading of any handle. It is used if the clocks appear to go back, so that no lease revives (V6).
@@ -52,9 +53,10 @@ impl SharedStatus {
 
     /// Publishes the quorum status and the lease deadline. The task calls this after invalidating the handles of all leases that
     /// have ended, and before it sends anything.
-    pub(super) fn publish(&self, standing: QuorumStatus, until: Moment) {
+    pub(super) fn publish(&self, quorum_status: QuorumStatus, until: Moment) {
         let mut published = self.lock();
-        (published.standing, published.until) = (standing, until);
+        published.quorum_status = quorum_status;
+        published.until = until;
     }
 
     pub(super) fn publish_storage(&self, storage: StorageState) {
@@ -68,7 +70,8 @@ impl SharedStatus {
     /// Clears the deadline and the cluster time when the task ends, because nothing updates them any more.
     pub(super) fn close(&self) {
         let mut published = self.lock();
-        (published.until, published.clock) = (Moment::default(), None);
+        published.until = Moment::default();
+        published.clock = None;
     }
 
     /// The estimate of the cluster time, and a clock reading to evaluate it with.
@@ -81,9 +84,9 @@ impl SharedStatus {
     pub(crate) fn quorum_status(&self) -> QuorumStatus {
         let mut published = self.lock();
         let now = published.read(&self.clocks);
-        match published.standing {
+        match published.quorum_status {
             QuorumStatus::InQuorum if published.until.passed_on_either(now) => QuorumStatus::Isolated,
-            standing => standing,
+            quorum_status => quorum_status,
         }
     }
 
@@ -93,7 +96,7 @@ impl SharedStatus {
         let now = published.read(&self.clocks);
         let until = published.until;
         let left = until.boot.saturating_sub(now.boot).min(until.raw.saturating_sub(now.raw));
-        (published.standing == QuorumStatus::InQuorum && !left.is_zero()).then_some(left)
+        (published.quorum_status == QuorumStatus::InQuorum && !left.is_zero()).then_some(left)
     }
 
     pub(crate) fn storage(&self) -> StorageState {
@@ -127,135 +130,12 @@ impl Published {
     }
 }
 
-/// What the task and the owner of one granted lease share.
-#[derive(Debug)]
-pub(crate) struct LeaseCell {
-    status: Arc<SharedStatus>,
-    lease: LeaseName,
-    token: Epoch,
-    genesis: ClusterId,
-    /// Set under the lock of `status`, and never reset.
-    invalid: std::sync::atomic::AtomicBool,
-    /// Locked only while `status` is locked.
-    watchdog: Mutex<Option<Watchdog>>,
-    ended: Notify,
-}
-
-/// How often the owner must check its lease.
-#[derive(Debug, Clone, Copy)]
-struct Watchdog {
-    within: Duration,
-    /// The time of the last check, on the `boot` clock.
-    checked: Duration,
-}
-
-impl Watchdog {
-    fn deadline(self) -> Duration {
-        self.checked.saturating_add(self.within)
-    }
-}
-
-impl LeaseCell {
-    pub(super) fn new(status: Arc<SharedStatus>, lease: LeaseName, token: Epoch, genesis: ClusterId) -> Self {
-        Self {
-            status,
-            lease,
-            token,
-            genesis,
-            invalid: false.into(),
-            watchdog: Mutex::default(),
-            ended: Notify::new(),
-        }
-    }
-
-    pub(crate) fn lease(&self) -> &LeaseName {
-        &self.lease
-    }
-
-    pub(crate) fn token(&self) -> Epoch {
-        self.token
-    }
-
-    pub(crate) fn cluster_id(&self) -> ClusterId {
-        self.genesis
-    }
-
-    pub(crate) fn is_invalid(&self) -> bool {
-        self.invalid.load(std::sync::atomic::Ordering::Acquire)
-    }
-
-    /// Invalidates the handle permanently.
-    pub(crate) fn invalidate(&self) {
-        let published = self.status.lock();
-        self.invalidate_locked(&published);
-    }
-
-    fn invalidate_locked(&self, _lock: &MutexGuard<'_, Published>) {
-        self.invalid.store(true, std::sync::atomic::Ordering::Release);
-        self.ended.notify_waiters();
-    }
-
-    /// How long the lease stays valid without further vouchers. After the first `None`, the result is always `None`.
-    pub(crate) fn remaining(&self) -> Option<Duration> {
-        self.read(false)
-    }
-
-    /// Like [`remaining`](Self::remaining), but also resets the watchdog. For the lease's owner.
-    pub(crate) fn check(&self) -> Option<Duration> {
-        self.read(true)
-    }
-
-    fn read(&self, checks: bool) -> Option<Duration> {
-        let mut published = self.status.lock();
-        let now = published.read(&self.status.clocks);
-        let mut until = published.until;
-        if let Some(watchdog) = &mut *self.watchdog() {
-            if checks && now.boot < watchdog.deadline() {
-                watchdog.checked = now.boot;
-            }
-            until.boot = until.boot.min(watchdog.deadline());
-        }
-        if self.is_invalid() || until.passed_on_either(now) {
-            self.invalidate_locked(&published);
-            return None;
-        }
-        Some(until.boot.saturating_sub(now.boot).min(until.raw.saturating_sub(now.raw)))
-    }
-
-    /// From now on, the lease ends if the owner does not check it at least once every `within`.
-    pub(crate) fn end_unless_checked(&self, within: Duration) {
-        let mut published = self.status.lock();
-        let checked = published.read(&self.status.clocks).boot;
-        *self.watchdog() = Some(Watchdog { within, checked });
-    }
-
-    /// When the lease ends unless its owner checks it, on the `boot` clock.
-    pub(super) fn watchdog_deadline(&self) -> Option<Duration> {
-        let _published = self.status.lock();
-        self.watchdog().map(Watchdog::deadline)
-    }
-
-    fn watchdog(&self) -> MutexGuard<'_, Option<Watchdog>> {
-        self.watchdog.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
-    /// Waits until the lease has ended.
-    pub(crate) async fn ended(&self) {
-        loop {
-            let ended = self.ended.notified();
-            tokio::pin!(ended);
-            // From here on, no notification is missed.
-            ended.as_mut().enable();
-            let Some(remaining) = self.remaining() else { return };
-            // The timeout detects the expiry even if the task is late in announcing it.
-            _ = self.status.wait(remaining, ended).await;
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
+    use std::sync::Arc;
+
     use super::*;
+    use crate::core::view::{ClusterId, Epoch, LeaseName};
 
     fn status(until: Duration) -> (Arc<SharedStatus>, LeaseCell) {
         let status = Arc::new(SharedStatus::new(None, Clocks::start()));

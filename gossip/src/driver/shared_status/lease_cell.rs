@@ -1,0 +1,143 @@
+//! The validity of one granted lease, which its owner checks against the deadline in [`SharedStatus`].
+
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use tokio::sync::Notify;
+
+use super::{Published, SharedStatus};
+use crate::core::view::{ClusterId, Epoch, LeaseName};
+
+/// What the task and the owner of one granted lease share.
+#[derive(Debug)]
+pub(crate) struct LeaseCell {
+    status: Arc<SharedStatus>,
+    lease: LeaseName,
+    token: Epoch,
+    cluster_id: ClusterId,
+    /// Set under the lock of `status`, and never reset.
+    invalid: AtomicBool,
+    /// Locked only while `status` is locked.
+    watchdog: Mutex<Option<Watchdog>>,
+    ended: Notify,
+}
+
+/// How often the owner must check its lease.
+#[derive(Debug, Clone, Copy)]
+struct Watchdog {
+    within: Duration,
+    /// The time of the last check, on the `boot` clock.
+    checked: Duration,
+}
+
+impl Watchdog {
+    fn deadline(self) -> Duration {
+        self.checked.saturating_add(self.within)
+    }
+}
+
+impl LeaseCell {
+    pub(in crate::driver) fn new(
+        status: Arc<SharedStatus>,
+        lease: LeaseName,
+        token: Epoch,
+        cluster_id: ClusterId,
+    ) -> Self {
+        Self {
+            status,
+            lease,
+            token,
+            cluster_id,
+            invalid: false.into(),
+            watchdog: Mutex::default(),
+            ended: Notify::new(),
+        }
+    }
+
+    pub(crate) fn lease(&self) -> &LeaseName {
+        &self.lease
+    }
+
+    pub(crate) fn token(&self) -> Epoch {
+        self.token
+    }
+
+    pub(crate) fn cluster_id(&self) -> ClusterId {
+        self.cluster_id
+    }
+
+    pub(crate) fn is_invalid(&self) -> bool {
+        self.invalid.load(Ordering::Acquire)
+    }
+
+    /// Invalidates the handle permanently.
+    pub(crate) fn invalidate(&self) {
+        let published = self.status.lock();
+        self.invalidate_locked(&published);
+    }
+
+    fn invalidate_locked(&self, _lock: &MutexGuard<'_, Published>) {
+        self.invalid.store(true, Ordering::Release);
+        self.ended.notify_waiters();
+    }
+
+    /// How long the lease stays valid without further vouchers. After the first `None`, the result is always `None`.
+    pub(crate) fn remaining(&self) -> Option<Duration> {
+        self.read(false)
+    }
+
+    /// Like [`remaining`](Self::remaining), but also resets the watchdog. For the lease's owner.
+    pub(crate) fn check(&self) -> Option<Duration> {
+        self.read(true)
+    }
+
+    fn read(&self, resets_watchdog: bool) -> Option<Duration> {
+        let mut published = self.status.lock();
+        let now = published.read(&self.status.clocks);
+        let mut until = published.until;
+        if let Some(watchdog) = &mut *self.watchdog() {
+            // A check that comes too late must not revive the lease.
+            if resets_watchdog && now.boot < watchdog.deadline() {
+                watchdog.checked = now.boot;
+            }
+            until.boot = until.boot.min(watchdog.deadline());
+        }
+        if self.is_invalid() || until.passed_on_either(now) {
+            // Record the expiry, so that a later deadline cannot revive this lease.
+            self.invalidate_locked(&published);
+            return None;
+        }
+        Some(until.boot.saturating_sub(now.boot).min(until.raw.saturating_sub(now.raw)))
+    }
+
+    /// From now on, the lease ends if the owner does not check it at least once every `within`.
+    pub(crate) fn end_unless_checked(&self, within: Duration) {
+        let mut published = self.status.lock();
+        let checked = published.read(&self.status.clocks).boot;
+        *self.watchdog() = Some(Watchdog { within, checked });
+    }
+
+    /// When the lease ends unless its owner checks it, on the `boot` clock.
+    pub(in crate::driver) fn watchdog_deadline(&self) -> Option<Duration> {
+        let _published = self.status.lock();
+        self.watchdog().map(Watchdog::deadline)
+    }
+
+    fn watchdog(&self) -> MutexGuard<'_, Option<Watchdog>> {
+        self.watchdog.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Waits until the lease has ended.
+    pub(crate) async fn ended(&self) {
+        loop {
+            let ended = self.ended.notified();
+            tokio::pin!(ended);
+            // From here on, no notification is missed.
+            ended.as_mut().enable();
+            let Some(remaining) = self.remaining() else { return };
+            // The timeout detects the expiry even if the task is late in announcing it.
+            _ = self.status.wait(remaining, ended).await;
+        }
+    }
+}

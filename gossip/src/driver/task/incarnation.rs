@@ -1,0 +1,66 @@
+//! Starts the next incarnation after one has ended.
+
+use std::sync::Arc;
+
+use super::Task;
+use crate::Incarnation;
+use crate::core::Node as Core;
+use crate::core::types::identity::StorageId;
+use crate::driver::error::StopReason;
+use crate::driver::storage_writer::Failed;
+
+impl Task {
+    /// Starts the next incarnation if the current one has ended and the backoff has elapsed.
+    pub(super) async fn rejoin_if_due(&mut self) -> Result<(), StopReason> {
+        self.rejoiner.note_health(self.clocks.boot(), self.core.is_well());
+        let Some(rejoin) = self.core.must_rejoin() else { return Ok(()) };
+        let elapsed = self.rejoiner.poll_backoff(self.clocks.boot(), rejoin.why);
+        if elapsed { self.start_incarnation(rejoin.highest).await } else { Ok(()) }
+    }
+
+    /// Starts a new incarnation above `seen`. The previous one was evicted or had too low a number, for example because the
+    /// storage was rolled back, or because there is none and the wall clock went back.
+    async fn start_incarnation(&mut self, seen: Incarnation) -> Result<(), StopReason> {
+        let rolled_back = self.core.is_rolled_back();
+        let next = tokio::select! {
+            next = self.writer.next_incarnation(seen, rolled_back) => next.map_err(|failed| match failed {
+                Failed::Lost => StopReason::Lost,
+                Failed::Storage(error) => StopReason::Storage(Arc::new(error)),
+            })?,
+            // Other commands wait for the new incarnation.
+            _ = self.handles.shutdown.wait_for(|shutdown| *shutdown) => return Err(StopReason::Shutdown),
+        };
+        // The memory of a process with a store is its storage. If that was rolled back with the machine, it is another voter.
+        let mut storage = next.storage;
+        if rolled_back && self.store.is_some() {
+            let mut fresh = StorageId::default();
+            getrandom::fill(&mut fresh.0).map_err(|_| StopReason::Lost)?;
+            storage.get_or_insert(fresh);
+        }
+        let incarnation = next.incarnation;
+        tracing::info!(%seen, %incarnation, "gossip.incarnation_raised");
+        let seeds = self.seeds.addrs().to_vec();
+        let setup = self.rejoiner.next_setup(&self.core, incarnation, storage, seeds, self.writer.durable());
+        // The previous incarnation holds no leases any more, so its handles must be invalid before the next one starts.
+        self.leases.invalidate_all();
+        let counters = self.core.counters();
+        let address_learnt = self.core.is_address_learnt();
+        let core = match self.store {
+            Some(_) => Core::with_store(self.clocks.now(), setup, Some(&self.core)),
+            None => Core::new(self.clocks.now(), setup),
+        };
+        let mut previous = std::mem::replace(&mut self.core, core);
+        self.core.inherit_state(&mut previous);
+        self.core.inherit_counters(counters);
+        self.network.handle_rejoin(self.core.identity());
+        if address_learnt {
+            self.core.set_address_learnt();
+        }
+        self.leases.handle_rejoin(&mut self.core);
+        self.feeds.handle_rejoin(&self.core, self.clocks.boot());
+        self.publisher.handle_rejoin(incarnation);
+        // The node may have been isolated for a long time, during which the seeds may have moved.
+        self.seeds.look_up(&self.clocks);
+        Ok(())
+    }
+}

@@ -1,0 +1,94 @@
+//! Publishes the core's events and status to the handles.
+
+use std::sync::Arc;
+
+use tokio::sync::{broadcast, watch};
+
+use crate::core::Node as Core;
+use crate::core::view::ClusterId;
+use crate::driver::error::StopReason;
+use crate::driver::shared_status::SharedStatus;
+use crate::output::log_problem;
+use crate::{Event, Incarnation};
+
+/// The task's state that handles can watch.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Status {
+    /// Increases whenever members or opinions change, also across incarnations.
+    pub(crate) revision: u64,
+    /// Whether the core has been ready.
+    pub(crate) ready: bool,
+    /// The cluster id, once known.
+    pub(crate) genesis: Option<ClusterId>,
+    /// The current incarnation; `None` before the first.
+    pub(crate) incarnation: Option<Incarnation>,
+    /// Why the task ended. By the time this is set, the socket is closed and the storage is unlocked.
+    pub(crate) stopped: Option<StopReason>,
+}
+
+/// The task's ends of the channels to the handles.
+pub(super) struct Publisher {
+    status: watch::Sender<Status>,
+    events: broadcast::Sender<Event>,
+    shared_status: Arc<SharedStatus>,
+    /// The core's revision when the status was last published.
+    core_revision: u64,
+}
+
+impl Publisher {
+    pub(super) fn new(
+        status: watch::Sender<Status>,
+        events: broadcast::Sender<Event>,
+        shared_status: Arc<SharedStatus>,
+        incarnation: Incarnation,
+    ) -> Self {
+        status.send_modify(|s| s.incarnation = Some(incarnation));
+        Self { status, events, shared_status, core_revision: 0 }
+    }
+
+    pub(super) fn publish_event(&self, event: Event) {
+        // There may be no subscribers.
+        _ = self.events.send(event);
+    }
+
+    /// Publishes the members' key/value state, if it has changed.
+    pub(super) fn publish_state(&self, core: &Core) {
+        self.shared_status.state.publish(core);
+    }
+
+    /// Publishes what has changed in the status. It is read from the core's state, because events may be dropped.
+    pub(super) fn publish_status(&mut self, core: &Core) {
+        let ready = core.is_ready();
+        let cluster_id = core.quorum().view().map(|view| view.genesis);
+        self.status.send_if_modified(|s| {
+            let before = (s.ready, s.genesis);
+            // A new incarnation starts without these, but handles keep what they have learnt.
+            s.ready |= ready;
+            s.genesis = cluster_id.or(s.genesis);
+            before != (s.ready, s.genesis)
+        });
+        let revision = core.revision();
+        if revision != self.core_revision {
+            self.core_revision = revision;
+            self.status.send_modify(|s| s.revision += 1);
+        }
+    }
+
+    /// Notes that the core was replaced by that of a new incarnation.
+    pub(super) fn handle_rejoin(&mut self, incarnation: Incarnation) {
+        self.status.send_modify(|s| s.incarnation = Some(incarnation));
+        // The new core counts its revisions anew, and may by chance have reached the same number as the old one.
+        self.core_revision = u64::MAX;
+    }
+
+    /// Publishes why the task has ended, and only then closes the channels, so that a subscriber always finds the reason.
+    pub(super) fn close(self, reason: StopReason) {
+        self.status.send_modify(|s| s.stopped = Some(reason));
+    }
+}
+
+/// Logs every event for debugging, and warns about those that need an operator.
+pub(super) fn log_event(event: &Event) {
+    tracing::debug!(?event, "gossip.event");
+    log_problem(event);
+}

@@ -1,0 +1,72 @@
+//! Keeps the addresses of the seeds current while the node runs.
+
+use std::net::SocketAddr;
+use std::time::Duration;
+
+use tokio::sync::mpsc::WeakSender;
+use tokio::task::JoinHandle;
+
+use crate::core::Node as Core;
+use crate::driver::clock::Clocks;
+use crate::driver::command::Command;
+use crate::driver::seeds::Seeds;
+
+/// How often seed names are resolved even if nothing seems wrong, because a host may have been replaced. A round figure: less
+/// loads the name servers, and more keeps a stale address longer.
+const LOOKUP_INTERVAL: Duration = Duration::from_secs(60);
+
+/// The seeds, their latest addresses, and when to resolve them again.
+pub(super) struct SeedRefresh {
+    seeds: Seeds,
+    addrs: Vec<SocketAddr>,
+    /// Sends new addresses to the task as commands. Present if any seed is a name.
+    forwarder: Option<JoinHandle<()>>,
+    lookup_due: Duration,
+}
+
+impl SeedRefresh {
+    pub(super) fn start(seeds: Seeds, addrs: Vec<SocketAddr>, task: WeakSender<Command>) -> Self {
+        let mut forwarder = None;
+        if seeds.can_change() {
+            forwarder = Some(tokio::spawn(seeds.clone().forward_changes(addrs.clone(), task)));
+        }
+        Self { seeds, addrs, forwarder, lookup_due: LOOKUP_INTERVAL }
+    }
+
+    pub(super) fn addrs(&self) -> &[SocketAddr] {
+        &self.addrs
+    }
+
+    pub(super) fn set_addrs(&mut self, addrs: &[SocketAddr]) {
+        addrs.clone_into(&mut self.addrs);
+    }
+
+    /// When the next periodic lookup is due, if any seed is a name.
+    pub(super) fn due(&self) -> Option<Duration> {
+        self.seeds.can_change().then_some(self.lookup_due)
+    }
+
+    /// Resolves the names if that is due, or if the core asks for it.
+    pub(super) fn handle_timeout(&mut self, now: Duration, core: &mut Core, clocks: &Clocks) {
+        let Some(due) = self.due() else { return };
+        // The core's request is consumed only if the lookup is not due anyway.
+        if now >= due || core.poll_seed_refresh() {
+            self.look_up(clocks);
+        }
+    }
+
+    /// Resolves all seed names again, if there are any. Changes reach the core as commands.
+    pub(super) fn look_up(&mut self, clocks: &Clocks) {
+        if self.seeds.can_change() {
+            self.lookup_due = clocks.boot() + LOOKUP_INTERVAL;
+            self.seeds.look_up();
+        }
+    }
+
+    /// Stops forwarding new addresses.
+    pub(super) fn stop(&self) {
+        if let Some(forwarder) = &self.forwarder {
+            forwarder.abort();
+        }
+    }
+}
