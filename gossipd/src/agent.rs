@@ -8,8 +8,8 @@ use gossip::{Node, Pool};
 use tokio::sync::{OnceCell, watch};
 
 use crate::answer::Problem;
+use crate::client_leases::ClientLeases;
 use crate::event_log::EventLog;
-use crate::holds::Holds;
 use crate::liveness::Liveness;
 use crate::metadata::OwnMetadata;
 use crate::settings::Settings;
@@ -28,7 +28,7 @@ struct Parts {
     started: Instant,
     metadata: OwnMetadata,
     pool: OnceCell<Pool>,
-    holds: Holds,
+    client_leases: ClientLeases,
     liveness: Liveness,
     leaving: watch::Sender<bool>,
 }
@@ -42,7 +42,7 @@ impl Agent {
             started: Instant::now(),
             metadata,
             pool: OnceCell::new(),
-            holds: Holds::default(),
+            client_leases: ClientLeases::default(),
             liveness: Liveness::default(),
             leaving: watch::Sender::new(false),
         }));
@@ -88,8 +88,8 @@ impl Agent {
     }
 
     /// The leases that programs hold through this agent.
-    pub(crate) fn holds(&self) -> &Holds {
-        &self.0.holds
+    pub(crate) fn client_leases(&self) -> &ClientLeases {
+        &self.0.client_leases
     }
 
     /// Whether the member still answers.

@@ -80,7 +80,7 @@ pub(crate) enum Command {
     Meta(own::Meta),
     /// Write this member's key/value state, and read that of all members. It does not survive a restart
     #[command(subcommand)]
-    State(command::state::State),
+    State(command::state::StateCommand),
     /// Say whether this member's application is ready for work. Pools leave it out while it is not
     SetReady {
         /// true or false

@@ -6,7 +6,7 @@
 //! | a command | `cli`; `command`, a file each; `client` calls the agent, `print` writes for people |
 //! | what the agent answers | `http`, a file for each group of routes; `answer` has the JSON that both sides share |
 //! | who may do what | `access` |
-//! | leases: their commands, and what the agent does for them | `hold`, `holds`, `cgroup` |
+//! | leases: their commands, and what the agent does for them | `guard`, `client_leases`, `cgroup` |
 //! | how the process starts and ends | `run`, `socket`, `systemd`, `signals` |
 //!
 //! `lease hold`, `handover`, `notify-exit` and `wrap` need Linux. The rest also compiles for macOS. On Windows the program only says so.
@@ -26,6 +26,8 @@ mod cli;
 #[cfg(unix)]
 mod client;
 #[cfg(unix)]
+mod client_leases;
+#[cfg(unix)]
 mod clock;
 #[cfg(unix)]
 mod command;
@@ -36,9 +38,7 @@ mod event_log;
 #[cfg(unix)]
 mod failure;
 #[cfg(target_os = "linux")]
-mod hold;
-#[cfg(unix)]
-mod holds;
+mod guard;
 #[cfg(unix)]
 mod http;
 #[cfg(unix)]

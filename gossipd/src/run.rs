@@ -21,9 +21,9 @@ use tracing_subscriber::util::SubscriberInitExt as _;
 use crate::access::{AppState, Caller};
 use crate::agent::Agent;
 use crate::args::Run;
+use crate::client_leases::handover::{self, Holder};
 use crate::event_log::Read;
 use crate::failure::Failure;
-use crate::holds::handover::{self, Holder};
 use crate::http::router;
 use crate::http::serve::{Listener, Server};
 use crate::metadata::OwnMetadata;
@@ -67,7 +67,7 @@ pub(crate) async fn run(args: &Run, socket: Option<PathBuf>, mut settings: Setti
     };
     settings.complete(&config, socket.path());
     let agent = Agent::new(node, settings, metadata);
-    agent.holds().inherit(agent.node(), &holders).await;
+    agent.client_leases().inherit(agent.node(), &holders).await;
     state.open(agent.clone());
     systemd.ready();
     tokio::spawn(notify(agent.clone(), systemd.clone()));
@@ -151,7 +151,7 @@ async fn wait_for_request(agent: &Agent, signals: &mut Signals) -> Result<Reques
         reason = agent.node().stopped() => Err(reason),
         request = signals.next() => Ok(request),
         () = agent.left() => Ok(Request::Leave),
-        () = agent.holds().handover_requested() => Ok(Request::HandOver),
+        () = agent.client_leases().handover_requested() => Ok(Request::HandOver),
     }
 }
 
@@ -159,7 +159,7 @@ async fn wait_for_request(agent: &Agent, signals: &mut Signals) -> Result<Reques
 async fn end(agent: &Agent, request: Request, handover_path: &Path) -> Result<StopReason, Failure> {
     let node = agent.node();
     if request == Request::HandOver
-        && let Ok(Some((state, holders))) = agent.holds().hand_over(node).await
+        && let Ok(Some((state, holders))) = agent.client_leases().hand_over(node).await
     {
         let doing = format!("the leases are lost, because {} cannot be written", handover_path.display());
         handover::write(handover_path, state, holders).map_err(Failure::system(doing))?;
@@ -167,7 +167,7 @@ async fn end(agent: &Agent, request: Request, handover_path: &Path) -> Result<St
         return Ok(StopReason::Shutdown);
     }
     agent.leave();
-    agent.holds().end().await;
+    agent.client_leases().end().await;
     Ok(match node.leave().await {
         Ok(leave) => StopReason::Left { acknowledged: leave.acknowledged, told: leave.told },
         Err(Stopped(reason)) => reason,

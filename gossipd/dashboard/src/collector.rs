@@ -37,7 +37,7 @@ const LISTED_MAX: usize = 256;
 /// # }
 /// ```
 #[derive(Debug)]
-pub struct Story {
+pub struct Collector {
     pub(crate) cluster: String,
     pub(crate) own: NodeId,
     /// The names that are always listed, in this order.
@@ -75,7 +75,7 @@ pub(crate) struct VoterHealth {
     pub(crate) message: String,
 }
 
-impl Story {
+impl Collector {
     /// Creates an empty collector for the node `own`.
     pub fn new(cluster: impl Into<String>, own: NodeId) -> Self {
         Self {

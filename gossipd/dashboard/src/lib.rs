@@ -20,13 +20,16 @@ mod summary;
 mod tests;
 mod timeline;
 
-pub use collector::{Story, Story as Collector};
-pub use overview::Picture as Overview;
+pub use collector::Collector;
 pub use overview::{
-    ClockRow, DataSize, Matrix, MemberRow, Mood, News, Own, Picture, Sentence, State, Summary, Views,
+    ClockRow, DataSize, Matrix, MemberRow, Mood, News, Overview, Own, Sentence, State, Summary, Views,
 };
 pub use phrase::Phrase;
 pub use timeline::{Span, WINDOW};
+
+// The names that these types had in earlier releases.
+#[doc(hidden)]
+pub use self::{collector::Collector as Story, overview::Overview as Picture};
 
 /// A static file of the dashboard.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

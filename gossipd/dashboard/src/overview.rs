@@ -17,7 +17,7 @@ pub(crate) const MATRIX_MAX: usize = 24;
 /// An overview of the cluster as one node sees it. Times are in seconds since the origin that the collector's caller chose.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[non_exhaustive]
-pub struct Picture {
+pub struct Overview {
     /// The name of the cluster.
     pub cluster: String,
     /// The reporting node.

@@ -6,24 +6,24 @@ use std::time::Duration;
 use gossip::report::{Member, Opinion, Status, Suspicion, Verdict};
 use gossip::{Incarnation, NodeId};
 
-use crate::collector::Story;
+use crate::collector::Collector;
 use crate::natural_order::by_name;
-use crate::overview::{ClockRow, MATRIX_MAX, Matrix, MemberRow, Own, Picture, State, Summary, Views};
+use crate::overview::{ClockRow, MATRIX_MAX, Matrix, MemberRow, Overview, Own, State, Summary, Views};
 use crate::timeline::{WINDOW, seconds};
 
 /// The maximum number of clocks that are shown. Those with the largest offsets take precedence.
 const CLOCKS_MAX: usize = 24;
 
-impl Story {
+impl Collector {
     /// The overview at `now`.
     #[doc(alias = "overview")]
-    pub fn picture(&self, now: Duration) -> Picture {
+    pub fn picture(&self, now: Duration) -> Overview {
         let members = self.rows(now);
         // Leave out pinned names that are neither members nor recently ended.
         let known = members.iter().filter(|(row, end)| row.addr.is_some() || end.is_some());
         let named: Vec<_> = known.map(|(row, end)| (&row.node, row.state, row.accusers, *end)).collect();
         let summary = Summary::of(self, &named, self.others);
-        Picture {
+        Overview {
             cluster: self.cluster.clone(),
             node: self.own.clone(),
             now: seconds(now),

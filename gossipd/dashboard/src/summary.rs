@@ -5,7 +5,7 @@ use std::time::Duration;
 use gossip::NodeId;
 use gossip::report::{QuorumStatus, Storage, VoterCondition};
 
-use crate::collector::Story;
+use crate::collector::Collector;
 use crate::overview::{Mood, Sentence, State, Summary};
 use crate::phrase::Phrase;
 use crate::timeline::seconds;
@@ -32,7 +32,7 @@ impl Writer {
 impl Summary {
     /// Summarises the members, each given with its state, the number of observers that suspect it, and the time of its end.
     pub(crate) fn of(
-        collector: &Story,
+        collector: &Collector,
         members: &[(&NodeId, State, usize, Option<Duration>)],
         others: usize,
     ) -> Self {
@@ -89,7 +89,7 @@ fn count_well(well: usize, all: bool) -> String {
 }
 
 /// Adds the problems of the reporting node.
-fn own_problems(writer: &mut Writer, collector: &Story) {
+fn own_problems(writer: &mut Writer, collector: &Collector) {
     let own = || Phrase::default().name(&collector.own);
     if collector.stopped {
         writer.push(Mood::Bad, own().say(" has stopped, so this page is out of date"));
@@ -112,7 +112,7 @@ fn own_problems(writer: &mut Writer, collector: &Story) {
 }
 
 /// Adds the problems of the external store.
-fn store_problems(writer: &mut Writer, collector: &Story) {
+fn store_problems(writer: &mut Writer, collector: &Collector) {
     let Some(store) = &collector.store else { return };
     if let Some(error) = &store.error {
         let outlook = match store.vouches_for {
@@ -138,7 +138,7 @@ fn store_problems(writer: &mut Writer, collector: &Story) {
 }
 
 /// Adds the problems of the voters.
-fn voter_problems(writer: &mut Writer, collector: &Story) {
+fn voter_problems(writer: &mut Writer, collector: &Collector) {
     let Some(votes) = &collector.votes else {
         match &collector.founders_missing[..] {
             [] if collector.view.is_none() => {

@@ -19,7 +19,7 @@ const ABSENT_MAX: Duration = Duration::from_secs(10);
 /// A period with one verdict. It lasts until the next span begins.
 #[derive(Debug, Clone, Copy, PartialEq, Serialize)]
 pub struct Span {
-    /// Its start, in seconds on the clock of [`Picture::now`](crate::Picture::now).
+    /// Its start, in seconds on the clock of [`Overview::now`](crate::Overview::now).
     pub from: f64,
     /// The verdict.
     pub verdict: Verdict,

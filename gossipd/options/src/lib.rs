@@ -120,7 +120,7 @@ pub struct NodeOptions {
     #[arg(long, requires = "data")]
     abandon_founding: bool,
     /// Give up the cluster with this id after most voters have lost their disks. Stop all members first, and give this to all of them
-    #[arg(long, value_name = "GENESIS")]
+    #[arg(long, value_name = "CLUSTER_ID")]
     abandon_history: Option<ClusterId>,
     /// Priority mark (DSCP, 0 to 63) of the datagrams that this member sends [default: unmarked]
     #[arg(long, value_parser = clap::value_parser!(u8).range(0..=63))]

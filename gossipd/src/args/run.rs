@@ -78,7 +78,7 @@ impl Run {
 
     /// Describes the member, without its metadata.
     pub(crate) fn builder(&self) -> Result<Builder, Failure> {
-        // `holds` suspends this while a client holds a lease.
+        // `client_leases` suspends this while a client holds a lease.
         let builder = self.node.builder().release_on_exit(true);
         Ok(match self.store.open(Some(&self.node.cluster))? {
             Some(store) => builder.store(store),

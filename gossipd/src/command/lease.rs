@@ -85,7 +85,7 @@ impl Lease {
             #[cfg(target_os = "linux")]
             Self::Hold(Hold { name, wait, grace, again, command }) => {
                 let socket = shell.socket.clone();
-                return crate::hold::hold(&crate::hold::Task {
+                return crate::guard::run(&crate::guard::Task {
                     socket,
                     lease: name,
                     wait,

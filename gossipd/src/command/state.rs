@@ -24,7 +24,7 @@ use crate::print::{self, Table, plain};
 const SHOWN_MAX: usize = 80;
 
 #[derive(Debug, Subcommand)]
-pub(crate) enum State {
+pub(crate) enum StateCommand {
     /// Set a key of this member, for all members to read
     Set {
         /// Up to 256 bytes
@@ -68,7 +68,7 @@ pub(crate) enum State {
     },
 }
 
-impl State {
+impl StateCommand {
     pub(crate) async fn run(self, shell: &Shell) -> Result<(), Failure> {
         match self {
             Self::Set { key, value, file, ttl } => {

@@ -123,13 +123,13 @@ pub(crate) async fn level(raise: Option<Level>, shell: &Shell) -> Result<(), Fai
     }
     let answer = agent.get("/v1/level").await?;
     shell.print(&answer, |level: Report| match level {
-        Report::Level { level, next: None, .. } => format!("level {level}, the highest of this release"),
+        Report::Level { level, next: None, .. } => format!("cluster version {level}, the highest of this release"),
         Report::Level { level, next: Some(next), behind, .. } if behind.is_empty() => {
-            format!("level {level}. It becomes {next} once all have run this release for long enough (--raise-after)")
+            format!("cluster version {level}. It becomes {next} once all have run this release for long enough (--raise-after)")
         }
         Report::Level { level, next: Some(next), behind, .. } => {
             let behind: Vec<_> = behind.iter().map(|name| plain(name.as_str())).collect();
-            format!("level {level}. Upgrade or start {}: they keep it from becoming {next}", behind.join(", "))
+            format!("cluster version {level}. Upgrade or start {}: they keep it from becoming {next}", behind.join(", "))
         }
         _ => "the agent's answer is of another release".to_owned(),
     })

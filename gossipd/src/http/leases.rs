@@ -17,7 +17,7 @@ use crate::agent::Agent;
 use crate::answer::{Changed, Lease, Leases, Problem, Released};
 use crate::args::value::duration;
 use crate::cgroup::{self, Cgroup};
-use crate::holds::Stream;
+use crate::client_leases::Stream;
 use crate::stream;
 
 /// The longest id of a holder.
@@ -29,20 +29,20 @@ pub(super) async fn leases(ToRead(agent): ToRead) -> Result<Json<Leases>, Proble
         return Ok(Json(Leases { leases: Vec::new(), length: None }));
     };
     let leases = view.leases.keys().filter_map(|name| describe(&agent, &view, name)).collect();
-    agent.holds().refuse_if_handing_over()?;
+    agent.client_leases().refuse_if_handing_over()?;
     Ok(Json(Leases { leases, length: Some(view.vouch_for.get().as_secs_f64()) }))
 }
 
 pub(super) async fn lease(ToRead(agent): ToRead, Named(name): Named) -> Result<Json<Lease>, Problem> {
     let name = parse(&name)?;
     let view = agent.node().view().await?;
-    agent.holds().refuse_if_handing_over()?;
+    agent.client_leases().refuse_if_handing_over()?;
     view.and_then(|view| describe(&agent, &view, &name)).map(Json).ok_or_else(|| not_held(&name))
 }
 
 fn describe(agent: &Agent, view: &View, name: &LeaseName) -> Option<Lease> {
     let grant = view.leases.get(name)?;
-    let hold = agent.holds().get(name).filter(|hold| hold.token() == grant.token);
+    let hold = agent.client_leases().get(name).filter(|hold| hold.token() == grant.token);
     let recalled = hold.as_ref().is_some_and(|hold| hold.is_recalled());
     let good_for =
         hold.and_then(|hold| hold.promise()).map(|(good_for, _)| good_for.as_micros() as f64 / 1e6);
@@ -95,12 +95,12 @@ pub(super) async fn hold(
     let granted = tokio::select! {
         biased;
         () = agent.left() => return Err(Problem::leaving()),
-        granted = agent.holds().acquire(agent.node(), &name, wait) => granted?,
+        granted = agent.client_leases().acquire(agent.node(), &name, wait) => granted?,
     };
     // The client may have been moved to another group while it waited.
     let (renewals, cgroup) = (ask.renewals.0, cgroup.filter(|cgroup| !cgroup.is_empty()));
     Ok(stream::open(LINES, |out| {
-        agent.holds().serve(agent.node(), granted, ask.id, Some(Stream { out, renewals, cgroup }))
+        agent.client_leases().serve(agent.node(), granted, ask.id, Some(Stream { out, renewals, cgroup }))
     }))
 }
 
@@ -116,8 +116,8 @@ pub(super) async fn resume(
         .id
         .ok_or_else(|| Problem::invalid("id is missing: give the one with which the lease was acquired"))?;
     let cgroup = cgroup_of(&headers).await?;
-    agent.holds().refuse_if_handing_over()?;
-    let hold = agent.holds().get(&name).filter(|hold| hold.id() == Some(&id));
+    agent.client_leases().refuse_if_handing_over()?;
+    let hold = agent.client_leases().get(&name).filter(|hold| hold.id() == Some(&id));
     let hold =
         hold.ok_or_else(|| Problem::not_found(format!("lease \"{name}\" is not held here with this id")))?;
     let renewals = ask.renewals.0;
@@ -131,7 +131,7 @@ pub(super) async fn hand_over(ToManage(agent): ToManage) -> Result<(StatusCode, 
         return Err(Problem::new(StatusCode::NOT_IMPLEMENTED, "unsupported", message));
     }
     agent.refuse_if_leaving()?;
-    agent.holds().request_handover();
+    agent.client_leases().request_handover();
     Ok((StatusCode::ACCEPTED, Json(Changed { changed: true })))
 }
 
@@ -146,8 +146,8 @@ pub(super) async fn give_back(
         let status = if released { StatusCode::OK } else { StatusCode::ACCEPTED };
         Ok((status, Json(Released { released })))
     };
-    agent.holds().refuse_if_handing_over()?;
-    let hold = agent.holds().get(&name);
+    agent.client_leases().refuse_if_handing_over()?;
+    let hold = agent.client_leases().get(&name);
     if let Some(id) = &ask.id {
         if let Some(hold) = hold.filter(|hold| hold.id() == Some(id)) {
             hold.finish();
@@ -165,7 +165,7 @@ pub(super) async fn give_back(
     hold.recall();
     let released = timeout(wait.unwrap_or(Duration::MAX), hold.over()).await.is_ok();
     // After a handover the hold is over here, but its command may still run.
-    agent.holds().refuse_if_handing_over()?;
+    agent.client_leases().refuse_if_handing_over()?;
     answer(released)
 }
 

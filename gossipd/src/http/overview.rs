@@ -9,7 +9,7 @@ use axum::body::Bytes;
 use axum::http::header;
 use axum::response::{AppendHeaders, IntoResponse, Response};
 use gossip::error::Stopped;
-use gossip_page::{File, HEADERS, Story};
+use gossip_page::{Collector, File, HEADERS};
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep_until};
 
@@ -76,20 +76,20 @@ impl Overviews {
     /// Makes overviews until there are no subscribers.
     async fn produce(&self, agent: &Agent, overviews: &watch::Sender<Bytes>) -> Result<(), Stopped> {
         let node = agent.node();
-        let mut story = Story::new(cluster(agent), node.id().clone());
+        let mut collector = Collector::new(cluster(agent), node.id().clone());
         // Events from before the first subscriber.
         let past = agent.event_log().entries();
         for entry in &past {
-            story.hear(since_start(entry.record.line.t), &entry.record.line.report);
+            collector.hear(since_start(entry.record.line.t), &entry.record.line.report);
         }
         let mut events = agent.event_log().read(past.last().map(|entry| entry.record.id));
         drop(past);
         loop {
             let began = Instant::now();
             let now = agent.started().elapsed();
-            story.ask(now, node).await?;
+            collector.ask(now, node).await?;
             let interval = (INTERVAL_PER_COST * began.elapsed()).max(IDLE_INTERVAL);
-            let mut overview = story.picture(now);
+            let mut overview = collector.picture(now);
             overview.next_in = interval.as_secs_f64();
             let overview = serde_json::to_string(&overview).unwrap_or_default();
             overviews.send_replace(format!("data: {overview}\n\n").into());
@@ -99,7 +99,7 @@ impl Overviews {
                     () = sleep_until(next) => break,
                     event = events.next() => match event {
                         Some(Read::Event(entry)) => {
-                            story.hear(since_start(entry.record.line.t), &entry.record.line.report);
+                            collector.hear(since_start(entry.record.line.t), &entry.record.line.report);
                             next = next.min((Instant::now() + EVENT_DELAY).max(began + INTERVAL_MIN));
                         }
                         Some(Read::Lost { .. }) => {}

@@ -10,15 +10,15 @@ use crate::print::time;
 const RECENT: f64 = 600.0;
 
 pub(super) fn check(state: &AgentState) -> Vec<Finding> {
-    let mut findings = vec![standing(state), voters(state), clock(state), keys(state)];
+    let mut findings = vec![quorum_status(state), voters(state), clock(state), keys(state)];
     findings.extend(readiness(state));
     findings.extend(leases(state));
-    findings.extend(list_of_founders(state));
+    findings.extend(list_of_initial_voters(state));
     findings.extend(events(state));
     findings
 }
 
-fn standing(state: &AgentState) -> Finding {
+fn quorum_status(state: &AgentState) -> Finding {
     const CHECK: &str = "standing";
     match state.own.standing {
         QuorumStatus::Isolated => Finding::wrong(
@@ -49,7 +49,9 @@ fn readiness(state: &AgentState) -> Option<Finding> {
 
 fn voters(state: &AgentState) -> Finding {
     const CHECK: &str = "voters";
-    let Some(Report::Votes { voters, may_fail, message, .. }) = &state.votes else { return founders(state) };
+    let Some(Report::Votes { voters, may_fail, message, .. }) = &state.votes else {
+        return initial_voters(state);
+    };
     let well = voters.iter().filter(|voter| voter.condition == VoterCondition::Well).count();
     match (may_fail, voters.len()) {
         (None, _) => Finding::wrong(CHECK, message.clone()),
@@ -74,7 +76,7 @@ fn voters(state: &AgentState) -> Finding {
 }
 
 /// Why there are no voters yet.
-fn founders(state: &AgentState) -> Finding {
+fn initial_voters(state: &AgentState) -> Finding {
     const CHECK: &str = "voters";
     let told = state.events.iter().rev().find_map(|event| match &event.line.report {
         Report::FoundersMissing { names, .. } if names.is_empty() => None,
@@ -102,7 +104,7 @@ fn founders(state: &AgentState) -> Finding {
 }
 
 /// `--voters` is a risk once the bootstrap is over.
-fn list_of_founders(state: &AgentState) -> Option<Finding> {
+fn list_of_initial_voters(state: &AgentState) -> Option<Finding> {
     state.view.as_ref()?;
     state.setting("voters")?;
     let advice = "the bootstrap is over: take --voters out of the start scripts. With it, voters that lose all their disks start a second cluster";

@@ -10,7 +10,7 @@ mod store;
 
 use std::process::ExitCode;
 
-use self::finding::{Finding, State};
+use self::finding::{Finding, Severity};
 use self::state::AgentState;
 use super::Shell;
 use crate::failure::Failure;
@@ -35,13 +35,13 @@ pub(crate) async fn run(shell: &Shell) -> Result<ExitCode, Failure> {
     } else {
         for Finding { state, check, message } in &findings {
             let sign = match state {
-                State::Wrong => "✕",
-                State::Note => "·",
-                State::Good => "✓",
+                Severity::Wrong => "✕",
+                Severity::Note => "·",
+                Severity::Good => "✓",
             };
             print::line(format!("{sign} {check}: {}", plain(message)))?;
         }
     }
-    let wrong = findings.iter().any(|finding| finding.state == State::Wrong);
+    let wrong = findings.iter().any(|finding| finding.state == Severity::Wrong);
     Ok(if wrong { ExitCode::FAILURE } else { ExitCode::SUCCESS })
 }

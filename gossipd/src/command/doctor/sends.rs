@@ -35,14 +35,17 @@ fn judge(&Counters { sent, send_errors, sends_throttled, .. }: &Counters, buffer
 
 #[cfg(test)]
 mod tests {
-    use super::super::finding::State;
+    use super::super::finding::Severity;
     use super::*;
 
     #[test]
     fn only_frequent_errors_are_wrong() {
-        for (errors, throttled, state) in
-            [(0, 0, State::Good), (0, 500, State::Note), (10, 0, State::Note), (11, 500, State::Wrong)]
-        {
+        for (errors, throttled, state) in [
+            (0, 0, Severity::Good),
+            (0, 500, Severity::Note),
+            (10, 0, Severity::Note),
+            (11, 500, Severity::Wrong),
+        ] {
             let mut counters = Counters::default();
             (counters.sent, counters.send_errors, counters.sends_throttled) = (1000, errors, throttled);
             assert_eq!(judge(&counters, "4096").state, state, "{counters:?}");

@@ -60,7 +60,7 @@ fn requests(store: &Store) -> Finding {
 
 #[cfg(test)]
 mod tests {
-    use super::super::finding::State;
+    use super::super::finding::Severity;
     use super::*;
 
     #[test]
@@ -68,13 +68,13 @@ mod tests {
         let healthy = Store { last_success: Some(1.0), grace: Some(60.0), voter: true, ..Store::default() };
         let failing = Store { error: Some("refused".to_owned()), vouches_for: Some(41.7), ..healthy.clone() };
         for (store, members, state, part) in [
-            (&healthy, 3, State::Good, "answered 1 s ago"),
-            (&healthy, 1, State::Note, "--store-grace 15s"),
-            (&healthy, 2, State::Note, "--store-grace 15s"),
-            (&Store { voters_unheard: true, ..healthy.clone() }, 3, State::Wrong, "blocks UDP"),
-            (&Store { grace: Some(15.0), ..healthy.clone() }, 1, State::Good, "answered"),
-            (&Store { claims_removed: 2, ..healthy.clone() }, 3, State::Note, "cancelled 2 takeovers"),
-            (&failing, 3, State::Wrong, "refused. This voter stops renewing leases in 42 s"),
+            (&healthy, 3, Severity::Good, "answered 1 s ago"),
+            (&healthy, 1, Severity::Note, "--store-grace 15s"),
+            (&healthy, 2, Severity::Note, "--store-grace 15s"),
+            (&Store { voters_unheard: true, ..healthy.clone() }, 3, Severity::Wrong, "blocks UDP"),
+            (&Store { grace: Some(15.0), ..healthy.clone() }, 1, Severity::Good, "answered"),
+            (&Store { claims_removed: 2, ..healthy.clone() }, 3, Severity::Note, "cancelled 2 takeovers"),
+            (&failing, 3, Severity::Wrong, "refused. This voter stops renewing leases in 42 s"),
         ] {
             let findings = check(store, members, Some(1.0));
             let worst = findings.iter().min_by_key(|finding| finding.state).expect("a finding");

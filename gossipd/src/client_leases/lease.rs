@@ -43,7 +43,7 @@ pub(crate) struct Stream {
 }
 
 #[derive(Debug)]
-pub(crate) struct Hold {
+pub(crate) struct ClientLease {
     lease: gossip::lease::Lease,
     /// The secret with which the client releases or resumes the lease.
     id: Option<String>,
@@ -66,8 +66,8 @@ enum Stage {
     Over,
 }
 
-impl Hold {
-    /// Returns the hold, and the task that serves it until the lease is released, lost or handed over.
+impl ClientLease {
+    /// Returns the client's lease, and the task that serves it until the lease is released, lost or handed over.
     pub(super) fn new(
         node: Node,
         lease: gossip::lease::Lease,
@@ -76,7 +76,7 @@ impl Hold {
         phase: watch::Receiver<Phase>,
     ) -> (Arc<Self>, impl Future<Output = ()>) {
         let (resumed, streams) = mpsc::channel(1);
-        let hold = Arc::new(Self {
+        let held = Arc::new(Self {
             lease,
             id,
             stage: watch::Sender::new(Stage::Held),
@@ -86,9 +86,9 @@ impl Hold {
         });
         if stream.is_none() {
             // The previous agent has promised no more than this.
-            *hold.limit() = Some(hold.expiry(Moment::now()).unwrap_or_default());
+            *held.limit() = Some(held.expiry(Moment::now()).unwrap_or_default());
         }
-        (hold.clone(), async move { hold.serve(&node, stream, streams, phase).await })
+        (held.clone(), async move { held.serve(&node, stream, streams, phase).await })
     }
 
     pub(super) fn name(&self) -> &LeaseName {
@@ -185,7 +185,7 @@ impl Hold {
 }
 
 /// Serving the client.
-impl Hold {
+impl ClientLease {
     async fn serve(
         &self,
         node: &Node,

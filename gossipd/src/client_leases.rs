@@ -1,10 +1,10 @@
 //! The leases that clients on this host hold through the agent.
 //!
-//! A node can hold a lease once. So clients on one host queue here, and only the first of them asks the voters. [`hold`] serves one
+//! A node can hold a lease once. So clients on one host queue here, and only the first of them asks the voters. [`lease`] serves one
 //! client that has been granted a lease, and [`handover`] passes all of them to the next agent.
 
 pub(crate) mod handover;
-mod hold;
+mod lease;
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
@@ -19,8 +19,8 @@ use tokio::sync::{Notify, OwnedMutexGuard, watch};
 use tokio::time::{sleep, timeout};
 
 use self::handover::Holder;
-pub(crate) use self::hold::{Hold, Stream};
-use self::hold::{Phase, sleep_until};
+pub(crate) use self::lease::{ClientLease, Stream};
+use self::lease::{Phase, sleep_until};
 use crate::answer::Problem;
 
 /// How long after the time limit the voters may still grant a free lease, so that a limit of zero can succeed. The command line waits
@@ -31,7 +31,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 /// A slot for each lease that a client holds or waits for.
 #[derive(Debug, Default)]
-pub(crate) struct Holds {
+pub(crate) struct ClientLeases {
     slots: Mutex<BTreeMap<LeaseName, Weak<Slot>>>,
     phase: watch::Sender<Phase>,
     handover_request: Notify,
@@ -41,12 +41,12 @@ pub(crate) struct Holds {
 struct Slot {
     /// The client that has this lock may ask the voters. Clients get it in the order of their requests.
     turn: Arc<tokio::sync::Mutex<()>>,
-    hold: Mutex<Option<Arc<Hold>>>,
+    held: Mutex<Option<Arc<ClientLease>>>,
 }
 
 impl Slot {
-    fn hold(&self) -> MutexGuard<'_, Option<Arc<Hold>>> {
-        self.hold.lock().unwrap_or_else(PoisonError::into_inner)
+    fn held(&self) -> MutexGuard<'_, Option<Arc<ClientLease>>> {
+        self.held.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -60,7 +60,7 @@ pub(crate) struct Granted {
     slot: Arc<Slot>,
 }
 
-impl Holds {
+impl ClientLeases {
     fn slots(&self) -> MutexGuard<'_, BTreeMap<LeaseName, Weak<Slot>>> {
         self.slots.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -77,14 +77,14 @@ impl Holds {
     }
 
     /// The client that holds this lease here.
-    pub(crate) fn get(&self, lease: &LeaseName) -> Option<Arc<Hold>> {
+    pub(crate) fn get(&self, lease: &LeaseName) -> Option<Arc<ClientLease>> {
         let slot = self.slots().get(lease).and_then(Weak::upgrade)?;
-        slot.hold().clone()
+        slot.held().clone()
     }
 
-    fn all(&self) -> Vec<Arc<Hold>> {
+    fn all(&self) -> Vec<Arc<ClientLease>> {
         let slots: Vec<_> = self.slots().values().filter_map(Weak::upgrade).collect();
-        slots.iter().filter_map(|slot| slot.hold().clone()).collect()
+        slots.iter().filter_map(|slot| slot.held().clone()).collect()
     }
 
     /// Waits for a lease, for at most `wait` and [`DECISION_TIME`].
@@ -129,13 +129,13 @@ impl Holds {
         id: Option<String>,
         stream: Option<Stream>,
     ) -> impl Future<Output = ()> + use<> {
-        let (hold, serve) = Hold::new(node.clone(), lease, id, stream, self.phase.subscribe());
-        *slot.hold() = Some(hold.clone());
+        let (held, serve) = ClientLease::new(node.clone(), lease, id, stream, self.phase.subscribe());
+        *slot.held() = Some(held.clone());
         async move {
             serve.await;
-            *slot.hold() = None;
-            let works_until = hold.works_until();
-            hold.mark_over();
+            *slot.held() = None;
+            let works_until = held.works_until();
+            held.mark_over();
             drop(turn);
             tokio::spawn(async move {
                 sleep_until(works_until).await;
@@ -147,23 +147,23 @@ impl Holds {
     /// Recalls all leases, and waits until their holders have finished. New requests must be refused by then.
     pub(crate) async fn end(&self) {
         loop {
-            let holds = self.all();
-            if holds.is_empty() {
+            let leases = self.all();
+            if leases.is_empty() {
                 return;
             }
-            for hold in &holds {
-                tracing::info!(lease = %hold.name(), "this agent leaves once the holder of the lease has finished");
-                hold.recall();
+            for held in &leases {
+                tracing::info!(lease = %held.name(), "this agent leaves once the holder of the lease has finished");
+                held.recall();
             }
-            for hold in &holds {
-                hold.over().await;
+            for held in &leases {
+                held.over().await;
             }
         }
     }
 }
 
 /// Passing the leases to the next agent.
-impl Holds {
+impl ClientLeases {
     pub(crate) fn request_handover(&self) {
         self.handover_request.notify_one();
     }
@@ -183,17 +183,17 @@ impl Holds {
         let Some(length) = node.view().await?.map(|view| view.vouch_for.get()) else { return Ok(None) };
         // A last renewal gives each holder all the time that the voters have promised.
         let renewals =
-            self.all().iter().filter_map(|hold| Some((hold.name().clone(), hold.renewal(length)?))).collect();
+            self.all().iter().filter_map(|held| Some((held.name().clone(), held.renewal(length)?))).collect();
         self.phase.send_replace(Phase::HandingOver);
         let handover = node.hand_over(length / 3).await;
         let Ok(Some(handover)) = handover else {
             self.phase.send_replace(Phase::Serving);
             return handover.map(|_| None);
         };
-        let holder = |hold: &Arc<Hold>| Holder {
-            lease: hold.name().clone(),
-            id: hold.id().map(str::to_owned),
-            recalled: hold.is_recalled(),
+        let holder = |held: &Arc<ClientLease>| Holder {
+            lease: held.name().clone(),
+            id: held.id().map(str::to_owned),
+            recalled: held.is_recalled(),
         };
         let holders = self.all().iter().map(holder).collect();
         self.phase.send_replace(Phase::HandedOver(renewals));
@@ -209,8 +209,8 @@ impl Holds {
             let holder = holders.iter().find(|holder| holder.lease == name);
             let granted = Granted { lease, work: None, turn: slot.turn.clone().lock_owned().await, slot };
             tokio::spawn(self.serve(node, granted, holder.and_then(|holder| holder.id.clone()), None));
-            if let Some(hold) = self.get(&name).filter(|_| holder.is_some_and(|holder| holder.recalled)) {
-                hold.recall();
+            if let Some(held) = self.get(&name).filter(|_| holder.is_some_and(|holder| holder.recalled)) {
+                held.recall();
             }
         }
     }

@@ -18,7 +18,7 @@
 //! - The kernel kills the command when the inner guard dies (`PR_SET_PDEATHSIG`). A process has to request that itself, so the command
 //!   starts as `gossipd` and then calls `exec` ([`start`]).
 //! - The **agent** releases a lease at once only if a guard says that no process is left, or if the guards' cgroup is empty. If the
-//!   connection just ends, it keeps the lease for as long as it has promised, and for at least two seconds (`holds`).
+//!   connection just ends, it keeps the lease for as long as it has promised, and for at least two seconds (`client_leases`).
 //!
 //! # Signals and job control
 //!
@@ -75,7 +75,7 @@ pub(crate) use self::task::Task;
 use crate::failure::Failure;
 
 /// Runs a command while a lease is held, and returns its exit status. All four processes start here, with the same arguments.
-pub(crate) async fn hold(task: &Task) -> Result<ExitCode, Failure> {
+pub(crate) async fn run(task: &Task) -> Result<ExitCode, Failure> {
     let Some(context) = Context::from_env()? else { return relay::run(task).await };
     match context.role {
         Role::Outer { pipe } => outer::run(task, &context, pipe).await,
