@@ -18,7 +18,10 @@ pub enum IdError {
     #[error("a name must not hold control characters")]
     Control,
     /// The text is not a cluster id.
-    #[error("a cluster id is 16 hexadecimal digits, as `genesis` in a view, not \"{text}\"")]
+    #[doc(alias = "ClusterId")]
+    #[error(
+        "a cluster id is 16 hexadecimal digits, as `cluster_id` returns it (`genesis` in a view), not \"{text}\""
+    )]
     History {
         /// The text that was given.
         text: String,
@@ -147,7 +150,7 @@ pub enum CommandError {
     /// The cluster version cannot be raised yet.
     #[error(
         "cannot raise the cluster version: a voter runs an earlier release or is unreachable, or there are no voters yet. Start or \
-         upgrade the voters that `level` lists"
+         upgrade the voters that `cluster_version` (the command `level`) lists"
     )]
     Behind,
     /// No other member has this name.

@@ -177,6 +177,7 @@ pub enum Event {
         /// How many neighbours acknowledged the leave notice.
         acknowledged: usize,
         /// How many neighbours were notified.
+        #[doc(alias = "notified")]
         told: usize,
     },
     /// The verdict on a member has changed, by a decision of the voters or in this node's assessment of their opinions.
@@ -196,7 +197,8 @@ pub enum Event {
     /// This node's quorum status has changed.
     #[doc(alias = "QuorumStatus")]
     Standing {
-        /// The new status.
+        /// The new quorum status.
+        #[doc(alias = "quorum_status")]
         standing: QuorumStatus,
         /// The epoch of this node's stored view.
         epoch: Epoch,
@@ -221,10 +223,11 @@ pub enum Event {
     /// just started reports nothing while all voters are healthy.
     #[doc(alias = "VoterHealth")]
     Votes {
-        /// The condition of each voter, and how many more may fail.
+        /// The voter health: the condition of each voter, and how many more may fail.
+        #[doc(alias = "voter_health")]
         votes: Arc<VoterHealth>,
     },
-    /// This node has discarded its cluster state, as [`abandon_history`](crate::ConfigBuilder::abandon_history) asks.
+    /// The cluster is discarded: this node has dropped its cluster state, as [`abandon_history`](crate::ConfigBuilder::abandon_history) asks.
     #[doc(alias = "ClusterDiscarded")]
     HistoryAbandoned {
         /// The last stored view of the discarded cluster. Its leases and tombstones no longer apply.
@@ -246,8 +249,9 @@ pub enum Event {
         /// The names of the missing voters, sorted.
         names: Vec<NodeId>,
     },
-    /// Another node has shown that the cluster is bootstrapped, but no view has arrived for ten seconds or more. Until
+    /// The view is awaited: another node has shown that the cluster is bootstrapped, but no view has arrived for ten seconds or more. Until
     /// one does, this node knows no voters, does not bootstrap and holds no lease.
+    #[doc(alias = "ViewAwaited")]
     HistoryAwaited,
     /// This node has bootstrapped a cluster alone, and another cluster of the same name lists it as a voter. Most
     /// likely it has lost its data directory, and was started with the options that once created that other cluster.
@@ -255,7 +259,8 @@ pub enum Event {
     /// The node has ended its leases, and neither votes nor vouches until a restart. Stop it, delete its data
     /// directory, and start it without [`voters`](crate::ConfigBuilder::voters) and with a seed of that cluster.
     DuplicateCluster {
-        /// The id of the other cluster.
+        /// The cluster id of the other cluster.
+        #[doc(alias = "cluster_id")]
         genesis: ClusterId,
     },
     /// A member's release is older than the cluster version ([`View::cluster_version`]), so it cannot follow the views: upgrade
@@ -268,8 +273,8 @@ pub enum Event {
         /// The highest cluster version that it supports.
         reads: Minor,
     },
-    /// The bootstrap is incomplete, so nothing is decided and no lease is granted: this node has waited ten seconds or
-    /// more for some initial voters. The event repeats when the set of missing voters changes.
+    /// Initial voters are missing, so the bootstrap is incomplete, nothing is decided and no lease is granted. This node has waited
+    /// ten seconds or more for them. The event repeats when the set of missing voters changes.
     ///
     /// All [`voters`](crate::ConfigBuilder::voters) must once run at the same time, each with a data directory, and
     /// reach each other. Any other node emits this event only if it requests a lease, and then names all initial voters
@@ -279,7 +284,7 @@ pub enum Event {
         /// The names of the missing initial voters, sorted.
         names: Vec<NodeId>,
     },
-    /// Another node tries to bootstrap this cluster with a different list of initial voters, stored or configured. The
+    /// The initial voters differ: another node tries to bootstrap this cluster with a different list, stored or configured. The
     /// lists differ in their names, lease length or storage ids.
     ///
     /// No node votes until all initial voters have stored the same list, so give them all the same
@@ -326,6 +331,7 @@ pub enum Event {
         /// The node whose clock is wrong.
         id: NodeId,
         /// Its clock offset from cluster time.
+        #[doc(alias = "offset")]
         ahead: ClockOffset,
     },
     /// A wall clock that was [off](Self::ClockOff) is certainly within four fifths of the limit again.
@@ -417,7 +423,8 @@ pub(crate) struct Events {
 }
 
 impl Events {
-    /// An empty queue frees its buffer if that holds more events than this.
+    /// An empty queue frees its buffer if that holds more events than this. With less, ordinary bursts would allocate each time.
+    /// With more, an idle node would keep the memory of its largest burst.
     const IDLE_CAPACITY_MAX: usize = 64;
 
     pub(crate) fn new(max: usize) -> Self {
@@ -434,7 +441,9 @@ impl Events {
     }
 
     pub(crate) fn extend(&mut self, events: impl IntoIterator<Item = Event>) {
-        events.into_iter().for_each(|event| self.push(event));
+        for event in events {
+            self.push(event);
+        }
     }
 
     pub(crate) fn push(&mut self, event: Event) {
@@ -447,16 +456,15 @@ impl Events {
 
     /// Reports a loss first, because it precedes all remaining events.
     pub(crate) fn pop(&mut self) -> Option<Event> {
-        match std::mem::take(&mut self.lost) {
-            0 => {
-                let event = self.queue.pop_front();
-                if self.queue.is_empty() && self.queue.capacity() > Self::IDLE_CAPACITY_MAX {
-                    self.queue = VecDeque::new();
-                }
-                event
-            }
-            lost => Some(Event::Lagged { lost }),
+        let lost = std::mem::take(&mut self.lost);
+        if lost > 0 {
+            return Some(Event::Lagged { lost });
         }
+        let event = self.queue.pop_front();
+        if self.queue.is_empty() && self.queue.capacity() > Self::IDLE_CAPACITY_MAX {
+            self.queue = VecDeque::new();
+        }
+        event
     }
 }
 

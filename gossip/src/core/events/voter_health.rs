@@ -10,6 +10,7 @@ use crate::core::view::ClusterId;
 #[non_exhaustive]
 pub enum VoterCondition {
     /// Healthy: the voter is reachable and can vote.
+    #[doc(alias = "Healthy")]
     Well,
     /// This node does not hear from the voter.
     Silent,
@@ -24,6 +25,7 @@ pub enum VoterCondition {
 #[non_exhaustive]
 pub struct VoterHealth {
     /// The cluster id.
+    #[doc(alias = "cluster_id")]
     pub genesis: ClusterId,
     /// All voters, sorted by name.
     pub voters: Vec<(NodeId, VoterCondition)>,

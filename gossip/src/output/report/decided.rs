@@ -13,6 +13,7 @@ pub struct View {
     /// The number of the view.
     pub epoch: Epoch,
     /// The cluster id, written as 16 hexadecimal digits.
+    #[doc(alias = "cluster_id")]
     #[serde(with = "digits")]
     pub genesis: ClusterId,
     /// The names of the voters, sorted.
@@ -22,6 +23,7 @@ pub struct View {
     /// The lease length, in seconds.
     pub lease: f64,
     /// The cluster version. Omitted if it is 0.
+    #[doc(alias = "cluster_version")]
     #[serde(default, skip_serializing_if = "is_zero")]
     pub level: u8,
     /// The nodes that get no new vouchers.
@@ -109,14 +111,14 @@ fn names(voters: &Voters) -> Vec<NodeId> {
 mod digits {
     use super::*;
 
-    pub(super) fn serialize<S: Serializer>(genesis: &ClusterId, to: S) -> Result<S::Ok, S::Error> {
-        to.collect_str(genesis)
+    pub(super) fn serialize<S: Serializer>(cluster_id: &ClusterId, to: S) -> Result<S::Ok, S::Error> {
+        to.collect_str(cluster_id)
     }
 
     pub(super) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<ClusterId, D::Error> {
         let text = String::deserialize(from)?;
         u64::from_str_radix(&text, 16).map(ClusterId).map_err(|_| {
-            de::Error::custom(format!("genesis \"{text}\" is not a number of 16 hexadecimal digits"))
+            de::Error::custom(format!("the cluster id \"{text}\" is not a number of 16 hexadecimal digits"))
         })
     }
 }

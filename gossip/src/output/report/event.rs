@@ -3,7 +3,13 @@
 use std::net::SocketAddr;
 
 use super::{Counters, Member, Opinion, QuorumStatus, Report, Storage, Verdict, View, rounded};
-use crate::core::view::Epoch;
+use crate::core::events::voter_health::VoterHealth;
+use crate::core::quorum::StorageState;
+use crate::core::status::cluster_version::ClusterVersion;
+use crate::core::types::quorum_status::LeaseState;
+use crate::core::view::{Epoch, LeaseName};
+#[cfg(feature = "tokio")]
+use crate::driver::error::StopReason;
 use crate::wire::Minor;
 use crate::{Event, Incarnation, NodeId};
 
@@ -14,8 +20,10 @@ impl Report {
     ///
     /// The `message` of a line is the event's text. For `founders_missing`, `founders_differ`, `lease_length_unfit` and `key_unknown`,
     /// `advise` writes it instead, so that it can name the program's own options. Pass `ToString::to_string` to use the event's text.
+    #[deny(clippy::wildcard_enum_match_arm)]
     pub fn of(own: &NodeId, event: &Event, advise: impl FnOnce(&Event) -> String) -> Option<Self> {
         Some(match event {
+            // Membership and failure detection.
             Event::Joined { id, incarnation, addr } => {
                 Self::Joined { node: id.clone(), incarnation: *incarnation, addr: *addr }
             }
@@ -41,13 +49,19 @@ impl Report {
                 body: String::from_utf8_lossy(body).into_owned(),
             },
             Event::AddrChanged { id, addr } => Self::Moved { node: id.clone(), addr: *addr },
-            Event::Opinion { observer, target, incarnation, opinion, phi } => {
+            Event::Opinion { observer, target, incarnation, opinion, phi } if observer != own => {
+                Self::Opinion {
+                    observer: observer.clone(),
+                    node: target.clone(),
+                    incarnation: *incarnation,
+                    opinion: Opinion::from(*opinion),
+                    phi: rounded(*phi),
+                }
+            }
+            // This node's own opinions each have a kind of line of their own.
+            Event::Opinion { target, incarnation, opinion, phi, .. } => {
                 let (node, incarnation, phi) = (target.clone(), *incarnation, rounded(*phi));
                 match opinion {
-                    _ if observer != own => {
-                        let (observer, opinion) = (observer.clone(), Opinion::from(*opinion));
-                        Self::Opinion { observer, node, incarnation, opinion, phi }
-                    }
                     crate::Opinion::Suspect => Self::Suspected { node, incarnation, phi },
                     crate::Opinion::Trust => Self::Trusted { node, incarnation, phi },
                     crate::Opinion::Unsure => Self::Unsure { node, incarnation, phi },
@@ -78,13 +92,8 @@ impl Report {
                 Self::KeyUnknown { from: *from, key: entry.to_string(), message: advise(event) }
             }
             Event::Lagged { lost } => Self::lagged(*lost),
-            event => return Self::of_clocks(event).or_else(|| Self::of_quorum(own, event, advise)),
-        })
-    }
 
-    /// The same, for events about clocks.
-    fn of_clocks(event: &Event) -> Option<Self> {
-        Some(match event {
+            // Clocks.
             Event::ClockOff { id, ahead } => {
                 Self::ClockOff { node: id.clone(), ahead: super::seconds(*ahead), message: event.to_string() }
             }
@@ -92,13 +101,8 @@ impl Report {
             Event::ClockStepped { id, by } => Self::ClockStepped { node: id.clone(), by: *by as f64 / 1e6 },
             Event::ClocksDisagree => Self::ClocksDisagree { message: event.to_string() },
             Event::ClocksAgree => Self::ClocksAgree {},
-            _ => return None,
-        })
-    }
 
-    /// The same, for events about the quorum.
-    fn of_quorum(own: &NodeId, event: &Event, advise: impl FnOnce(&Event) -> String) -> Option<Self> {
-        Some(match event {
+            // Voters, leases and the store.
             Event::Verdict { id, incarnation, verdict } => {
                 let (verdict, epoch) = Verdict::of(*verdict);
                 Self::Verdict { node: id.clone(), incarnation: *incarnation, verdict, epoch }
@@ -157,20 +161,18 @@ impl Report {
             }
             Event::RequestDenied { reason } => Self::RequestDenied { reason: (*reason).into() },
             Event::StorageFailed => Self::StorageFailed { node: own.clone() },
-            _ => return None,
+
+            // These lines need more than the event says, so `started`, `ready` and `metadata` make them.
+            Event::Started { .. } | Event::Ready | Event::Updated { .. } => return None,
+            // The node stops after this event, and the line of `stopped` reports the leave.
+            Event::LeaveDone { .. } => return None,
         })
     }
 
-    fn lease(
-        name: &crate::core::view::LeaseName,
-        token: Option<Epoch>,
-        state: crate::core::types::quorum_status::LeaseState,
-    ) -> Self {
+    fn lease(name: &LeaseName, token: Option<Epoch>, state: LeaseState) -> Self {
         let (remaining, reason) = match state {
-            crate::core::types::quorum_status::LeaseState::Endangered { remaining } => {
-                (Some(remaining.as_secs_f64()), None)
-            }
-            crate::core::types::quorum_status::LeaseState::Denied(denial) => (None, Some(denial.into())),
+            LeaseState::Endangered { remaining } => (Some(remaining.as_secs_f64()), None),
+            LeaseState::Denied(denial) => (None, Some(denial.into())),
             _ => (None, None),
         };
         Self::Lease { name: name.clone(), token, state: state.into(), remaining, reason }
@@ -199,10 +201,10 @@ impl Report {
 
     /// The node has stopped.
     #[cfg(feature = "tokio")]
-    pub fn stopped(own: &NodeId, reason: &crate::driver::error::StopReason) -> Self {
+    pub fn stopped(own: &NodeId, reason: &StopReason) -> Self {
         let reason = match reason {
-            crate::driver::error::StopReason::Left { .. } => "left".to_owned(),
-            crate::driver::error::StopReason::Shutdown => "quit".to_owned(),
+            StopReason::Left { .. } => "left".to_owned(),
+            StopReason::Shutdown => "quit".to_owned(),
             other => other.to_string(),
         };
         Self::Stopped { node: own.clone(), reason }
@@ -229,12 +231,12 @@ impl Report {
     /// The cluster's keys, and which members use each.
     #[cfg(feature = "tokio")]
     pub fn keys(in_use: &crate::driver::command::KeysInUse) -> Self {
-        let used = |(entry, members): &(crate::crypto::Entry, Vec<NodeId>)| super::KeyUse {
-            key: entry.to_string(),
-            members: members.clone(),
-        };
+        let mut keys = Vec::new();
+        for (entry, members) in &in_use.entries {
+            keys.push(super::KeyUse { key: entry.to_string(), members: members.clone() });
+        }
         Self::Keys {
-            keys: in_use.entries.iter().map(used).collect(),
+            keys,
             unheard: in_use.unheard.clone(),
             problem: in_use.problem.as_ref().map(crate::driver::error::KeyFileError::in_full),
         }
@@ -260,7 +262,7 @@ impl Report {
     }
 
     /// The cluster version, and the nodes that prevent a higher one.
-    pub fn level(level: &crate::core::status::cluster_version::ClusterVersion) -> Self {
+    pub fn level(level: &ClusterVersion) -> Self {
         Self::Level {
             level: level.decided.get(),
             next: level.next.map(Minor::get),
@@ -269,7 +271,7 @@ impl Report {
     }
 
     /// The health of the voters.
-    pub fn votes(votes: &crate::core::events::voter_health::VoterHealth) -> Self {
+    pub fn votes(votes: &VoterHealth) -> Self {
         let voters = votes
             .voters
             .iter()
@@ -287,7 +289,7 @@ impl Report {
         own: &NodeId,
         standing: crate::core::types::quorum_status::QuorumStatus,
         epoch: Option<Epoch>,
-        storage: crate::core::quorum::StorageState,
+        storage: StorageState,
     ) -> Self {
         let (standing, storage) = (standing.into(), Some(Storage::from(storage)));
         Self::Standing { node: own.clone(), standing, epoch, storage }

@@ -180,7 +180,8 @@ pub enum Report {
         /// What has changed, sorted by key.
         changes: Vec<MetadataChange>,
     },
-    /// A member has sent a broadcast.
+    /// A broadcast has arrived from a member.
+    #[doc(alias = "Broadcast")]
     #[non_exhaustive]
     Told {
         /// The member.
@@ -261,11 +262,13 @@ pub enum Report {
     /// A view has taken effect.
     View(View),
     /// The node's quorum status has changed, or was queried.
+    #[doc(alias = "QuorumStatus")]
     #[non_exhaustive]
     Standing {
         /// The node that prints the line.
         node: NodeId,
         /// The quorum status.
+        #[doc(alias = "quorum_status")]
         standing: QuorumStatus,
         /// The newest view stored here.
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -291,7 +294,8 @@ pub enum Report {
         #[serde(skip_serializing_if = "Option::is_none")]
         reason: Option<DenialReason>,
     },
-    /// There are no voters yet, because the bootstrap waits for these initial voters.
+    /// Initial voters are missing: there are no voters yet, because the bootstrap waits for these.
+    #[doc(alias = "InitialVotersMissing")]
     #[non_exhaustive]
     FoundersMissing {
         /// The missing initial voters. Empty if this node has no list.
@@ -300,6 +304,7 @@ pub enum Report {
         message: String,
     },
     /// The health of the voters has changed; also the answer to `votes`.
+    #[doc(alias = "VoterHealth")]
     #[non_exhaustive]
     Votes {
         /// All voters, sorted by name.
@@ -311,9 +316,11 @@ pub enum Report {
         /// The same in words, and what to do.
         message: String,
     },
-    /// The node has discarded a cluster's state, as configured. That cluster's leases and tombstones no longer apply.
+    /// A cluster is discarded: the node has dropped its state, as configured. That cluster's leases and tombstones no longer apply.
+    #[doc(alias = "ClusterDiscarded")]
     HistoryAbandoned(View),
-    /// Another node has shown that this cluster has a view, but no node has sent it.
+    /// The view is awaited: another node has shown that this cluster has one, but no node has sent it.
+    #[doc(alias = "ViewAwaited")]
     #[non_exhaustive]
     HistoryAwaited {
         /// What to do.
@@ -378,10 +385,12 @@ pub enum Report {
         /// What to do.
         message: String,
     },
-    /// The answer to `level`.
+    /// The cluster version; the answer to `level`.
+    #[doc(alias = "ClusterVersion")]
     #[non_exhaustive]
     Level {
         /// The cluster version of the newest view.
+        #[doc(alias = "cluster_version")]
         level: u8,
         /// The version to which this release raises it. Null if that is reached.
         next: Option<u8>,
@@ -396,7 +405,8 @@ pub enum Report {
         /// What to do.
         message: String,
     },
-    /// Another node has configured or stored another list of initial voters.
+    /// The initial voters differ: another node has configured or stored another list.
+    #[doc(alias = "InitialVotersDiffer")]
     #[non_exhaustive]
     FoundersDiffer {
         /// The other node's storage id, in hexadecimal digits.
@@ -426,7 +436,8 @@ pub enum Report {
     ClockOff {
         /// The node on that host.
         node: NodeId,
-        /// How many seconds it is ahead of the cluster time, at least and at most.
+        /// The clock offset: how many seconds it is ahead of the cluster time, at least and at most.
+        #[doc(alias = "offset")]
         ahead: [f64; 2],
         /// What to do.
         message: String,
@@ -508,7 +519,8 @@ pub enum Report {
     Clocks {
         /// The cluster time in seconds since the Unix epoch, at least and at most. Null if it is not known.
         time: Option<[f64; 2]>,
-        /// How many seconds this host's wall clock is ahead of it, at least and at most.
+        /// The clock offset: how many seconds this host's wall clock is ahead of it, at least and at most.
+        #[doc(alias = "offset")]
         ahead: Option<[f64; 2]>,
         /// The wall clocks of the neighbours, sorted by name.
         members: Vec<MemberClock>,

@@ -91,7 +91,8 @@ pub struct KeyUse {
 pub struct MemberClock {
     /// The neighbour.
     pub node: NodeId,
-    /// How many seconds its clock is ahead of the one of the node that prints the line, at least and at most.
+    /// The clock offset: how many seconds its clock is ahead of the one of the node that prints the line, at least and at most.
+    #[doc(alias = "offset")]
     pub ahead: [f64; 2],
     /// The same relative to the cluster time. Null if that is not known.
     pub off: Option<[f64; 2]>,
@@ -150,6 +151,7 @@ pub struct Counters {
     /// Records that were refused because the member list was full.
     pub members_refused: u64,
     /// Updates that were dropped from the full dissemination queue.
+    #[doc(alias = "updates_dropped")]
     pub news_dropped: u64,
     /// The total length of the pauses, in microseconds.
     pub paused_us: u64,

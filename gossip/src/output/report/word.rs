@@ -65,9 +65,11 @@ words! {
         Incarnation,
         /// Another live process has the name.
         NameConflict,
-        /// The data directory was rolled back.
+        /// Rolled-back storage: the data directory was copied, or restored from a backup.
+        #[doc(alias = "RolledBack")]
         Rewound,
-        /// The name is unknown, and the incarnation is not above the low-water mark of the tombstones.
+        /// The low-water mark of the tombstones is not below the incarnation, and the name is unknown.
+        #[doc(alias = "BelowLowWaterMark")]
         BelowFloor,
         /// The refusing node has no room for another member.
         Full,
@@ -110,7 +112,8 @@ words! {
     }
     /// The health of a voter.
     VoterCondition {
-        /// It is heard, and can vote.
+        /// Healthy: it is heard, and can vote.
+        #[doc(alias = "Healthy")]
         Well,
         /// It is not heard.
         Silent,
@@ -141,6 +144,7 @@ words! {
         /// There are too many leases.
         Full,
         /// An earlier incarnation of the node that wants to leave still owns a lease.
+        #[doc(alias = "EarlierIncarnation")]
         EarlierLife,
         /// The list of voters is empty.
         Voters,

@@ -19,11 +19,15 @@ use crate::{Event, NodeId, Verdict};
 impl Display for Event {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         describe(f, self)?;
-        advice(self).map_or(Ok(()), |advice| write!(f, ": {advice}"))
+        if let Some(advice) = advice(self) {
+            write!(f, ": {advice}")?;
+        }
+        Ok(())
     }
 }
 
 /// Writes what happened.
+#[deny(clippy::wildcard_enum_match_arm)]
 fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
     let instance =
         |id, incarnation| fmt::from_fn(move |f| write!(f, "{}, incarnation {incarnation}", Name(id)));
@@ -151,6 +155,7 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
 }
 
 /// What an operator or a program has to do about an event, if anything.
+#[deny(clippy::wildcard_enum_match_arm)]
 fn advice(event: &Event) -> Option<&'static str> {
     Some(match event {
         Event::SeedOfOtherCluster { .. } => "compare the cluster names, or use another seed",
@@ -199,12 +204,49 @@ fn advice(event: &Event) -> Option<&'static str> {
         Event::KeyUnknown { .. } => {
             "compare the keys and cluster names of both nodes, unless keys are being rotated"
         }
-        _ => return None,
+        // These report changes and failures that the cluster deals with by itself.
+        Event::Started { .. }
+        | Event::Ready
+        | Event::Joined { .. }
+        | Event::Updated { .. }
+        | Event::MetadataChanged { .. }
+        | Event::Told { .. }
+        | Event::AddrChanged { .. }
+        | Event::Left { .. }
+        | Event::LeaveDone { .. }
+        | Event::View { .. }
+        | Event::Standing { .. }
+        | Event::Lease { .. }
+        | Event::LeaseSafe { .. }
+        | Event::ClockGood { .. }
+        | Event::ClockStepped { .. }
+        | Event::ClocksAgree
+        | Event::StoreRecovered
+        | Event::TakenOver { .. }
+        | Event::Unreachable { .. }
+        | Event::Reachable { .. }
+        | Event::Forgotten { .. }
+        | Event::Opinion { .. }
+        | Event::SuspicionReason { .. }
+        | Event::Unobserved { .. }
+        | Event::ProcessPaused { .. }
+        | Event::Verdict { .. }
+        | Event::SeedsSilent { .. }
+        | Event::Superseded { .. }
+        | Event::HistoryAbandoned { .. }
+        | Event::TakeoverPending { record_lost: true, .. }
+        | Event::VoteNotHandedOver { has_store: true } => return None,
+        // What to do depends on the value in the event, whose own text explains the problem.
+        Event::Refused { .. }
+        | Event::Votes { .. }
+        | Event::StoreFailed { .. }
+        | Event::RequestDenied { .. } => return None,
     })
 }
 
 /// Logs a warning if the event needs an operator, because the program may not read its events. The names and fields are released.
 #[cfg(feature = "tokio")]
+#[deny(clippy::wildcard_enum_match_arm)]
 pub(crate) fn log_problem(event: &Event) {
     use tracing::{error, warn};
 
@@ -230,14 +272,48 @@ pub(crate) fn log_problem(event: &Event) {
         Event::Outdated { id, reads } => warn!(?id, reads = reads.get(), advice, "gossip.outdated"),
         Event::VotersAwaited { names } => warn!(?names, advice, "gossip.voters_awaited"),
         Event::HistoryAbandoned { view } => {
-            let (genesis, epoch, dead) = (view.genesis, view.epoch, view.gone.len());
             let leases: Vec<_> = view.leases.keys().collect();
-            warn!(%genesis, %epoch, ?leases, dead, "gossip.history_abandoned");
+            warn!(genesis = %view.genesis, epoch = %view.epoch, ?leases, dead = view.gone.len(), "gossip.history_abandoned");
         }
         Event::ClockOff { id, ahead } => warn!(%id, %ahead, advice, "gossip.clock_off"),
         Event::ClocksDisagree => warn!(advice, "gossip.clocks_disagree"),
         Event::KeyUnknown { from, entry } => warn!(%from, %entry, advice, "gossip.key_unknown"),
-        _ => {}
+        // These are part of normal operation, in which members fail and the voters stay healthy.
+        Event::Started { .. }
+        | Event::Ready
+        | Event::Joined { .. }
+        | Event::Updated { .. }
+        | Event::MetadataChanged { .. }
+        | Event::Told { .. }
+        | Event::AddrChanged { .. }
+        | Event::Left { .. }
+        | Event::LeaveDone { .. }
+        | Event::View { .. }
+        | Event::Standing { .. }
+        | Event::Lease { .. }
+        | Event::LeaseSafe { .. }
+        | Event::ClockGood { .. }
+        | Event::ClockStepped { .. }
+        | Event::ClocksAgree
+        | Event::StoreRecovered
+        | Event::TakenOver { .. }
+        | Event::Unreachable { .. }
+        | Event::Reachable { .. }
+        | Event::Forgotten { .. }
+        | Event::Opinion { .. }
+        | Event::SuspicionReason { .. }
+        | Event::Unobserved { .. }
+        | Event::ProcessPaused { .. }
+        | Event::Verdict { .. }
+        | Event::Votes { .. } => {}
+        // The driver reacts to these itself, and logs a failed write, rolled-back storage or the reason to stop.
+        Event::SeedsSilent { .. }
+        | Event::Refused { .. }
+        | Event::Superseded { .. }
+        | Event::StorageFailed
+        | Event::Lagged { .. } => {}
+        // These are left to the program that reads the events.
+        Event::NameConflict { .. } | Event::RequestDenied { .. } => {}
     }
 }
 

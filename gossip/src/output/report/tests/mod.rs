@@ -122,6 +122,22 @@ fn what_is_said_about_the_store_is_written_as_documented() {
 }
 
 #[test]
+fn every_event_has_a_text_and_a_line_that_can_be_read_again() {
+    for event in samples::every_event() {
+        assert_eq!(event.to_string().lines().count(), 1, "{event:?}");
+        let report = Report::of(&id("n1"), &event, ToString::to_string);
+        let has_no_line = matches!(
+            event,
+            Event::Started { .. } | Event::Ready | Event::Updated { .. } | Event::LeaveDone { .. }
+        );
+        assert_eq!(report.is_none(), has_no_line, "{event:?}");
+        if let Some(line) = report.map(written) {
+            assert_eq!(serde_json::to_string(&read(&line)).expect("can be written"), line);
+        }
+    }
+}
+
+#[test]
 fn a_released_line_is_read_and_written_again_unchanged() {
     for line in RELEASED.lines() {
         assert_eq!(serde_json::to_string(&read(line)).expect("can be written"), line);

@@ -4,15 +4,22 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use crate::core::clock_offset::ClockOffset;
 use crate::core::events::counters::Counters;
 use crate::core::events::event::Refusal;
+use crate::core::events::voter_health::{VoterCondition, VoterHealth};
 use crate::core::quorum::{Delta, InitialVoters, LeaseLength, Subject, Subjects, Voters};
 use crate::core::types::identity::{BootId, StorageId, Version};
+use crate::core::types::opinion::SuspicionReason;
 use crate::core::types::quorum_status::{Denial, LeaseState, QuorumStatus};
 use crate::core::types::record::Pause;
 use crate::core::view::{Epoch, View};
+use crate::crypto::Entry;
 use crate::driver::error::StopReason;
 use crate::handle::HeldOpinion;
+use crate::input_error::ConfigError;
+use crate::store::StoreError;
+use crate::wire::Minor;
 use crate::{
     Config, Event, Identity, Incarnation, Member, Metadata, NodeId, Opinion, Record, Status, Verdict,
 };
@@ -64,7 +71,7 @@ pub(super) fn view() -> View {
     deltas.iter().fold(founders.view(), |view, delta| View::clone(&view.after(delta).expect("follows")))
 }
 
-/// Events of every kind that has a line.
+/// The events from which the released lines were written, in their order.
 pub(super) fn events() -> Vec<Event> {
     let (n2, incarnation, epoch) = (id("n2"), instance(3), Epoch::GENESIS.next());
     let second = Duration::from_secs(1);
@@ -214,5 +221,85 @@ pub(super) fn ends() -> Vec<StopReason> {
         StopReason::Shutdown,
         StopReason::Superseded { incarnation: instance(5) },
         StopReason::Evicted { epoch: Some(Epoch::GENESIS.next()) },
+    ]
+}
+
+/// Builds one sample of each listed variant, and fails to compile unless all variants are listed.
+macro_rules! one_of_each {
+    ($($variant:ident $({ $($fields:tt)* })?,)*) => {{
+        let _is_complete = |event: &Event| match event {
+            $(Event::$variant { .. })|* => {}
+        };
+        vec![$(Event::$variant $({ $($fields)* })?),*]
+    }};
+}
+
+/// One event of each variant.
+pub(super) fn every_event() -> Vec<Event> {
+    let (incarnation, epoch, length) = (instance(3), Epoch::GENESIS.next(), Duration::from_secs(1));
+    let (view, addr) = (Arc::new(view()), addr(7002));
+    let voters = vec![(id("n2"), VoterCondition::Silent)];
+    one_of_each![
+        Started { incarnation },
+        Ready,
+        Joined { id: id("n2"), incarnation, addr },
+        Updated { id: id("n2") },
+        MetadataChanged { id: id("n2"), changes: Arc::default() },
+        Told { from: id("n2"), topic: "topic".into(), body: Arc::default() },
+        AddrChanged { id: id("n2"), addr },
+        Left { id: id("n2"), incarnation },
+        Unreachable { id: id("n2"), incarnation },
+        Reachable { id: id("n2"), incarnation },
+        Forgotten { id: id("n2"), incarnation },
+        Opinion { observer: id("n3"), target: id("n2"), incarnation, opinion: Opinion::Suspect, phi: 5.0 },
+        SuspicionReason {
+            observer: id("n3"),
+            target: id("n2"),
+            incarnation,
+            reason: SuspicionReason::Exited
+        },
+        Unobserved { id: id("n2"), incarnation },
+        ProcessPaused { length },
+        SeedsSilent { rounds: 3 },
+        SeedOfOtherCluster { addr },
+        Refused { by: addr, reason: Refusal::Full },
+        NameConflict { id: id("n2"), incarnation, known: BootId([1; 16]), other: BootId([2; 16]) },
+        Superseded { incarnation },
+        LeaveDone { acknowledged: 2, told: 3 },
+        Verdict { id: id("n2"), incarnation, verdict: Verdict::Dead { epoch } },
+        View { view: view.clone() },
+        Standing { standing: QuorumStatus::InQuorum, epoch },
+        Lease { lease: id("db"), token: Some(epoch), state: LeaseState::Granted },
+        LeaseSafe { lease: id("db"), token: epoch },
+        Votes { votes: Arc::new(VoterHealth { genesis: view.genesis, voters }) },
+        HistoryAbandoned { view: view.clone() },
+        KeyUnknown { from: addr, entry: Entry::Plain },
+        VotersAwaited { names: vec![id("n2")] },
+        HistoryAwaited,
+        DuplicateCluster { genesis: view.genesis },
+        Outdated { id: id("n2"), reads: Minor::OURS },
+        FoundersMissing { names: vec![id("n2")] },
+        FoundersDiffer {
+            by: StorageId([1; 16]),
+            theirs: vec![id("n2")],
+            ours: vec![id("n1")],
+            their_lease: None,
+            our_lease: length
+        },
+        LeaseLengthUnfit { length, problem: ConfigError::VoterTwice },
+        RequestDenied { reason: Denial::Full },
+        StorageFailed,
+        ClockOff { id: id("n2"), ahead: ClockOffset { at_least: 250_000, at_most: 500_000 } },
+        ClockGood { id: id("n2") },
+        ClockStepped { id: id("n2"), by: 1_000_000 },
+        ClocksDisagree,
+        ClocksAgree,
+        StoreFailed { error: StoreError::new("no route") },
+        StoreRecovered,
+        TakeoverPending { by: id("n2"), wait: None, record_lost: false },
+        TakeoverCancelled { by: id("n2") },
+        TakenOver { epoch },
+        VoteNotHandedOver { has_store: false },
+        Lagged { lost: 17 },
     ]
 }
