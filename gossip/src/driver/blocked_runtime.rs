@@ -30,11 +30,12 @@ impl BlockDetector {
     /// Logs a warning if the runtime was blocked. The task was due to wake at `due`, and woke at `now`.
     pub(super) fn woken(&mut self, due: Duration, now: Duration) {
         let late = now.saturating_sub(due);
-        let Some((thread, before)) = self.wait_start.take().filter(|_| late > self.late) else { return };
+        let Some((thread, before)) = self.wait_start.take() else { return };
         // The CPU times of different threads are not comparable.
-        let busy = thread_cpu_time()
-            .filter(|_| thread == thread::current().id())
-            .map(|busy| busy.saturating_sub(before));
+        if late <= self.late || thread != thread::current().id() {
+            return;
+        }
+        let busy = thread_cpu_time().map(|busy| busy.saturating_sub(before));
         if busy.is_some_and(|busy| caused_delay(late, busy)) && self.may_log(now) {
             let advice = "this runtime was blocked by its own program: see `start_on_thread`";
             tracing::warn!(?late, ?busy, advice, "gossip.runtime_blocked");

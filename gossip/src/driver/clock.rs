@@ -5,6 +5,8 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 #[cfg(target_os = "linux")]
 use rustix::time::{ClockId, clock_gettime};
 
+#[cfg(feature = "faults")]
+use super::net::faults::LinkFaults;
 use crate::core::peer_clock::offset::READ_TIME_MAX_US;
 use crate::core::types::time::{Moment, Now};
 
@@ -21,11 +23,12 @@ pub(super) fn thread_cpu_time() -> Option<Duration> {
 pub(crate) struct Clocks {
     origin: Reading,
     #[cfg(feature = "faults")]
-    faults: Option<crate::driver::net::faults::LinkFaults>,
+    faults: Option<LinkFaults>,
 }
 
 impl Clocks {
-    /// How often `now` tries to read all clocks without being interrupted.
+    /// How often `now` tries to read all clocks without being interrupted. With fewer attempts, a busy host would more often go
+    /// without a wall clock reading. With more, a host whose clocks are always slow to read would waste CPU time.
     const ATTEMPTS: u32 = 8;
 
     pub(crate) fn start() -> Self {
@@ -49,7 +52,7 @@ impl Clocks {
 
     /// Applies the wall clock offset that these faults inject.
     #[cfg(feature = "faults")]
-    pub(crate) fn set_faults(&mut self, faults: Option<crate::driver::net::faults::LinkFaults>) {
+    pub(crate) fn set_faults(&mut self, faults: Option<LinkFaults>) {
         self.faults = faults;
     }
 
@@ -94,6 +97,7 @@ impl Clocks {
             }
             before = boot;
         }
+        // Leases need only the monotonic clocks. A wall clock reading that may not match them would distort the clock offsets.
         let Moment { boot, raw } = self.moment();
         Now { boot, raw, wall: None }
     }
@@ -103,14 +107,13 @@ impl Clocks {
         let wall = UNIX_EPOCH + now.wall?;
         // Kernel timestamps do not include the injected offset.
         #[cfg(feature = "faults")]
-        let wall =
-            shifted(wall, -self.faults.as_ref().map_or(0, crate::driver::net::faults::LinkFaults::clock));
+        let wall = shifted(wall, -self.faults.as_ref().map_or(0, LinkFaults::clock));
         Some(wall.duration_since(UNIX_EPOCH).ok()?.saturating_sub(stamp))
     }
 
     #[cfg(feature = "faults")]
     fn with_fault(&self, wall: SystemTime) -> SystemTime {
-        shifted(wall, self.faults.as_ref().map_or(0, crate::driver::net::faults::LinkFaults::clock))
+        shifted(wall, self.faults.as_ref().map_or(0, LinkFaults::clock))
     }
 
     #[cfg(not(feature = "faults"))]

@@ -20,7 +20,11 @@ impl Worker {
     pub(crate) fn start() -> io::Result<Self> {
         let (work, all) = mpsc::channel::<Work>();
         let name = "gossip-disk".to_owned();
-        thread::Builder::new().name(name).spawn(move || all.into_iter().for_each(|work| work()))?;
+        thread::Builder::new().name(name).spawn(move || {
+            for work in all {
+                work();
+            }
+        })?;
         Ok(Self { work })
     }
 

@@ -14,7 +14,8 @@ use std::time::Duration;
 
 use tokio::sync::watch;
 
-/// How many lookups of one node can run at once. Others wait in a queue.
+/// How many lookups of one node can run at once. Others wait in a queue. A round figure: with fewer, some hanging names
+/// would hold up the rest, and each one costs a thread.
 const THREADS_MAX: usize = 8;
 
 /// How long a [`Resolver`] that has an earlier answer waits for a new one. A working name server is far faster.
@@ -122,7 +123,10 @@ impl Resolver {
     }
 
     fn take_answer(&mut self, answers: &mut watch::Receiver<Answers>) {
-        if let Some(addrs) = answers.borrow_and_update().get(&self.name).filter(|addrs| !addrs.is_empty()) {
+        // A failed lookup keeps the last good answer.
+        if let Some(addrs) = answers.borrow_and_update().get(&self.name)
+            && !addrs.is_empty()
+        {
             self.known.clone_from(addrs);
         }
     }
@@ -132,7 +136,10 @@ impl Shared {
     /// Looks up queued names until none is left.
     fn work(&self) {
         let mut queue = self.lock();
-        while let Some(name) = queue.waiting.pop_front().filter(|_| !self.answers.is_closed()) {
+        while let Some(name) = queue.waiting.pop_front()
+            && !self.answers.is_closed()
+        {
+            // The lookup may block for a long time, and requests must not wait for it.
             drop(queue);
             let addrs = (self.look_up)(&name);
             // Under the lock, so that a request made in reaction to this answer starts a new lookup.

@@ -11,7 +11,7 @@ use crate::core::Node as Core;
 use crate::core::crypto::{Counts, Entry, Keys, Sealer};
 use crate::core::types::time::Now;
 use crate::wire::{InstanceId, Reject};
-use crate::{Config, Event, Identity};
+use crate::{Config, Event, Identity, Member};
 
 pub(super) fn reply_without_keys(request: KeyRequest) {
     match request {
@@ -35,6 +35,7 @@ pub(super) struct Encryption {
 }
 
 impl Encryption {
+    /// The minimum time between reports of an unknown key. Any host can cause one, so less would let it fill the log.
     const REPORT_INTERVAL: Duration = Duration::from_secs(60);
 
     pub(super) fn new(config: &Config, keys: Keys, identity: &Identity, reader: Reader) -> Self {
@@ -64,10 +65,12 @@ impl Encryption {
         let (counters, sealed_len) = (core.counters_mut(), datagram.len() as u64);
         match self.sealer.open(datagram) {
             Ok(len) => {
+                // The core counts the plain datagram, so only the overhead is added here.
                 counters.received_bytes += sealed_len - len as u64;
                 Ok(&datagram[..len])
             }
             Err(reason) => {
+                // The core never sees this datagram, so all of it is counted here.
                 counters.received += 1;
                 counters.received_bytes += sealed_len;
                 counters.reject(reason);
@@ -106,18 +109,20 @@ impl Encryption {
             KeyRequest::InUse(answer) => _ = answer.send(Some(self.in_use(core))),
             KeyRequest::Reload(answer) => self.reader.reload(answer),
             KeyRequest::Apply(outcome, answer) => {
-                let taken = outcome.map(|keys| self.take(keys));
+                let taken = outcome.map(|keys| self.set_keys(keys));
                 if let Err(error) = &taken {
                     let advice = "the node keeps its current keys";
                     tracing::warn!(error = error.in_full(), advice, "gossip.key_file_refused");
                 }
                 self.problem = taken.as_ref().err().cloned();
-                _ = answer.map(|answer| answer.send(taken));
+                if let Some(answer) = answer {
+                    _ = answer.send(taken);
+                }
             }
         }
     }
 
-    fn take(&mut self, keys: Keys) {
+    fn set_keys(&mut self, keys: Keys) {
         if !keys.entries().eq(self.sealer.keys().entries()) {
             tracing::info!(?keys, "gossip.keys_changed");
         }
@@ -128,8 +133,10 @@ impl Encryption {
         let heard: BTreeMap<InstanceId, Entry> = self.sealer.heard().collect();
         let mut entries: Vec<_> = self.sealer.keys().entries().map(|entry| (entry, Vec::new())).collect();
         let mut unheard = Vec::new();
-        let others = core.members().map(|member| member.record).filter(|r| r.identity != *core.identity());
-        for record in others {
+        for Member { record, .. } in core.members() {
+            if record.identity == *core.identity() {
+                continue;
+            }
             let id = record.identity.id.clone();
             let Some(&entry) = heard.get(&record.identity.instance_id()) else {
                 unheard.push(id);
@@ -137,10 +144,13 @@ impl Encryption {
             };
             match entries.iter_mut().find(|(known, _)| *known == entry) {
                 Some((_, members)) => members.push(id),
+                // The member was last heard with a key that this node has removed since.
                 None => entries.push((entry, vec![id])),
             }
         }
-        entries.iter_mut().for_each(|(_, members)| members.sort_unstable());
+        for (_, members) in &mut entries {
+            members.sort_unstable();
+        }
         unheard.sort_unstable();
         KeysInUse { entries, unheard, problem: self.problem.clone() }
     }

@@ -291,6 +291,7 @@ pub enum StorageError {
         "{} belongs to a cluster whose bootstrap has completed and cannot be aborted. Start the node without `abandon_founding`; to \
          replace voters, use `change_voters`", path.display()
     )]
+    #[doc(alias = "Bootstrapped")]
     Founded {
         /// The path of the file.
         path: PathBuf,
@@ -326,6 +327,7 @@ pub enum StopReason {
         /// How many neighbours acknowledged the leave.
         acknowledged: usize,
         /// How many neighbours were notified.
+        #[doc(alias = "notified")]
         told: usize,
     },
     /// The node was shut down without leaving, or its last handle was dropped.

@@ -13,11 +13,13 @@ use crate::core::holder::Holder;
 use crate::core::pool::{Snapshot, Tracker};
 use crate::core::view::{ClusterId, Epoch, LeaseName};
 
-/// The pause after reading the members: this much for each member, within the bounds below.
+/// The pause after reading the members: this much for each member, within the bounds below. These are round figures: shorter
+/// pauses spend more CPU time on scans while the cluster changes, and longer ones leave a failed member in a pool for longer.
 const PAUSE_PER_MEMBER: Duration = Duration::from_micros(25);
 const PAUSE_MIN: Duration = Duration::from_millis(5);
 const PAUSE_MAX: Duration = Duration::from_millis(250);
-/// In heartbeat intervals: how long pools keep their members while a new incarnation of this node rejoins.
+/// In heartbeat intervals: how long pools keep their members while a new incarnation of this node rejoins. With less, a pool
+/// would empty before the member list has arrived. With more, it would offer members that have failed meanwhile.
 const REJOIN_INTERVALS: u32 = 10;
 
 /// What a handle asks of the feeds.
@@ -82,6 +84,7 @@ impl Feeds {
         if self.published != Some(stamp(core)) {
             return Some(self.pause_until);
         }
+        // The core has not changed, so only the end of a hold time can change a pool.
         let hold_ends = self.pools.iter().filter_map(|(tracker, _)| tracker.poll_timeout()).min()?;
         Some(hold_ends.max(self.pause_until))
     }
@@ -95,13 +98,15 @@ impl Feeds {
         }
         self.drop_unused();
         self.published = Some(stamp(core));
-        let members_read = u32::try_from(self.refresh_pools(core, now)).unwrap_or(u32::MAX);
+        let members_read = self.refresh_pools(core, now);
+        let members_read = u32::try_from(members_read).unwrap_or(u32::MAX);
         self.pause_until = now + PAUSE_PER_MEMBER.saturating_mul(members_read).clamp(PAUSE_MIN, PAUSE_MAX);
         self.refresh_holders(core);
     }
 
     /// Notes that the core was replaced by that of a new incarnation.
     pub(super) fn handle_rejoin(&mut self, core: &Core, now: Duration) {
+        // The stamps of two cores are not comparable.
         self.published = None;
         for (tracker, _) in &mut self.pools {
             tracker.handle_rejoin(now, REJOIN_INTERVALS * core.config().interval());
@@ -124,7 +129,8 @@ impl Feeds {
     }
 
     fn refresh_holders(&mut self, core: &Core) {
-        if !self.note_view(core) {
+        let is_current = self.note_view(core);
+        if !is_current {
             return;
         }
         for (lease, sender) in &self.holders {
@@ -147,7 +153,8 @@ impl Feeds {
     /// Returns false if the core has no view, or an older one than holders were read from.
     fn note_view(&mut self, core: &Core) -> bool {
         let Some(view) = core.quorum().view() else { return false };
-        let older = self.view.is_some_and(|(genesis, epoch)| genesis == view.genesis && view.epoch < epoch);
+        let older =
+            self.view.is_some_and(|(cluster_id, epoch)| cluster_id == view.genesis && view.epoch < epoch);
         if !older {
             self.view = Some((view.genesis, view.epoch));
         }

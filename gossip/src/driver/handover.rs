@@ -19,7 +19,8 @@ use crate::core::types::time::Moment;
 use crate::{Config, NodeId, core, wire};
 
 const HEAD: &[u8; 10] = b"handover\x01\x00";
-/// By how much the wall clock and the `boot` clock may disagree about the time since the handover.
+/// By how much the wall clock and the `boot` clock may disagree about the time since the handover. With less, a small correction
+/// of the wall clock would cost the leases. It must stay well below the time that a reboot takes.
 const CLOCK_TOLERANCE: Duration = Duration::from_secs(1);
 
 /// The state with which another process on this host continues a node, with its leases and their tokens.
@@ -65,8 +66,10 @@ impl Handover {
     /// [`HandoverError`] if the bytes are anything else.
     pub fn from_bytes(bytes: &[u8]) -> Result<Self, HandoverError> {
         let (checked, checksum) = bytes.split_last_chunk().ok_or(HandoverError)?;
-        let intact = crc32c::crc32c(checked) == u32::from_le_bytes(*checksum);
-        let body = checked.strip_prefix(HEAD).filter(|_| intact).ok_or(HandoverError)?;
+        if crc32c::crc32c(checked) != u32::from_le_bytes(*checksum) {
+            return Err(HandoverError);
+        }
+        let body = checked.strip_prefix(HEAD).ok_or(HandoverError)?;
         wire::unpack(body).map(Self).map_err(|_| HandoverError)
     }
 

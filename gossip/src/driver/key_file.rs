@@ -17,9 +17,11 @@ use super::command::{Command, KeyFileResult, KeyRequest, ReloadReply};
 use super::error::KeyFileError;
 use crate::core::crypto::{Entry, Keys};
 
+/// How often the file is read again. A round figure: less wakes an idle process more often, and more slows each step of a rotation.
 const READ_INTERVAL: Duration = Duration::from_secs(10);
 /// A changed file is used once it has been stable for this long, because a partly written file may be a valid list.
 const SETTLE_TIME: Duration = Duration::from_millis(100);
+/// A file that keeps changing is used as it is after this many reads, so that a reload always gets an answer.
 const SETTLE_ATTEMPTS_MAX: u32 = 50;
 /// The maximum file size in bytes. Eight keys need about 500, and the rest is for comments.
 const LEN_MAX: usize = 16 << 10;
@@ -69,6 +71,7 @@ impl KeyFile {
             if matches!((&text, &again), (Ok(before), Ok(after)) if before == after) {
                 return again;
             }
+            // A single failure may only mean that the file was being replaced.
             if let (Err(_), Err(error)) = (&text, &again) {
                 return Err(error.clone());
             }
@@ -101,7 +104,8 @@ fn read(path: &Path) -> io::Result<Text> {
     }
     // The buffer is never reallocated, which would leave a copy of the keys.
     let mut text = Zeroizing::new(vec![0; LEN_MAX + 1]);
-    let (mut file, mut len) = (File::open(path)?, 0);
+    let mut file = File::open(path)?;
+    let mut len = 0;
     while len < text.len() {
         match file.read(&mut text[len..]) {
             Ok(0) => break,
@@ -128,7 +132,8 @@ impl Reader {
         keys: &Keys,
         sender: commands::WeakSender<Command>,
     ) -> io::Result<Self> {
-        let (path, (requests, asked)) = (file.path.clone(), mpsc::channel());
+        let path = file.path.clone();
+        let (requests, asked) = mpsc::channel();
         let tracker = ChangeTracker::new(keys);
         thread::Builder::new()
             .name("gossip-keys".to_owned())
@@ -165,6 +170,7 @@ fn watch_file(
         if !tracker.should_report(&text, &outcome, answer.is_some()) {
             continue;
         }
+        // Sending may block, and the text of the keys should not stay in memory meanwhile.
         drop(text);
         let Some(sender) = sender.upgrade() else { return };
         if sender.blocking_send(Command::Keys(KeyRequest::Apply(outcome, answer))).is_err() {
@@ -207,7 +213,8 @@ impl ChangeTracker {
         outcome: &KeyFileResult,
         asked: bool,
     ) -> bool {
-        let (fingerprint, shorter) = (self.fingerprint(text), self.shorter.take());
+        let fingerprint = self.fingerprint(text);
+        let shorter = self.shorter.take();
         if !asked && self.last.as_ref() == Some(&fingerprint) {
             return false;
         }

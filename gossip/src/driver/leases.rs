@@ -64,6 +64,7 @@ impl Leases {
         let refusal = if self.waiting.contains_key(&lease) || self.cells.contains_key(&lease) {
             AcquireError::Busy
         } else if self.barred && self.waiting.len() < LEASES_MAX {
+            // The request reaches the core when the bar is lifted.
             self.waiting.insert(lease, answer);
             return;
         } else {
@@ -103,11 +104,15 @@ impl Leases {
 
     /// While `barred`, ends all leases and requests none. Pending requests keep waiting.
     pub(super) fn bar(&mut self, core: &mut Core, barred: bool) {
-        if std::mem::replace(&mut self.barred, barred) == barred {
+        if self.barred == barred {
             return;
         }
+        self.barred = barred;
         if barred {
-            self.cells.values().for_each(|cell| cell.invalidate());
+            // The next reconciliation releases the leases of invalid handles.
+            for cell in self.cells.values() {
+                cell.invalidate();
+            }
         } else {
             self.repeat_requests(core);
         }
@@ -129,6 +134,7 @@ impl Leases {
     /// Invalidates handles whose lease has ended, and releases leases whose handle is invalid. Returns whether the core changed.
     fn remove_ended(&mut self, core: &mut Core) -> bool {
         let mut changed = false;
+        // Most leases have no watchdog, and then the clocks are not read.
         let now = self.next_watchdog_deadline().map(|_| self.status.now().boot);
         self.cells.retain(|lease, cell| {
             if cell.watchdog_deadline().is_some_and(|at| Some(at) <= now) {
@@ -142,7 +148,10 @@ impl Leases {
             }
             cell.invalidate();
             // An error means that the node has left, which ends all its leases.
-            changed |= held && core.release(self.status.now(), lease).is_ok();
+            if held {
+                let released = core.release(self.status.now(), lease);
+                changed |= released.is_ok();
+            }
             false
         });
         changed
@@ -158,7 +167,8 @@ impl Leases {
         let mut changed = false;
         self.waiting.retain(|lease, answer| {
             if answer.is_closed() {
-                changed |= core.release(self.status.now(), lease).is_ok();
+                let released = core.release(self.status.now(), lease);
+                changed |= released.is_ok();
                 return false;
             }
             true
@@ -178,7 +188,8 @@ impl Leases {
                 (Some(token), _) => self.deliver(core, lease, token),
                 // The grant came too late to be used. The core is releasing it, and must request the lease again.
                 (None, Some(Wanted::Return { again: false, .. })) => {
-                    changed |= core.acquire(self.status.now(), &lease).is_ok_and(|new| new);
+                    let is_new = core.acquire(self.status.now(), &lease);
+                    changed |= is_new == Ok(true);
                 }
                 _ => {}
             }
@@ -206,7 +217,7 @@ impl Leases {
         let Some(lease) = stray.map(|(lease, _)| lease.clone()) else { return false };
         tracing::debug!(%lease, "gossip.stray_lease");
         // False or an error means that there is nothing left to release.
-        core.release(self.status.now(), &lease).is_ok_and(|released| released)
+        core.release(self.status.now(), &lease) == Ok(true)
     }
 
     /// Invalidates the previous incarnation's handles, and repeats the pending requests in the new one.
@@ -226,7 +237,9 @@ impl Leases {
     }
 
     pub(super) fn invalidate_all(&mut self) {
-        std::mem::take(&mut self.cells).values().for_each(|cell| cell.invalidate());
+        for cell in std::mem::take(&mut self.cells).values() {
+            cell.invalidate();
+        }
     }
 }
 

@@ -6,7 +6,8 @@ use crate::core::Node as Core;
 use crate::core::holder::LeaseWait;
 use crate::core::types::time::Now;
 
-/// In heartbeat intervals: a node that has just joined a cluster with voters has received a view by then.
+/// In heartbeat intervals: a node that has just joined a cluster with voters has received a view by then. With less, such a
+/// node would warn without cause, and with more, the user would wait longer for an explanation.
 const DELAY_INTERVALS: u32 = 10;
 
 /// Logs one warning each time that requests begin to wait for this reason.
@@ -19,18 +20,21 @@ pub(super) struct NoVotersWarning {
 impl NoVotersWarning {
     /// Returns true if it has logged the warning now.
     pub(super) fn check(&mut self, core: &Core, clock: impl FnOnce() -> Now) -> bool {
-        let wanted = core.quorum().leases().next().filter(|_| core.quorum().view().is_none());
-        let wanted = wanted.map(|(lease, _)| (lease, clock()));
-        let waits = wanted.filter(|&(lease, now)| core.why_waiting(now, lease) == Some(LeaseWait::NoVoters));
-        let Some((lease, Now { boot: now, .. })) = waits else {
-            *self = Self::default();
-            return false;
-        };
-        if self.logged || now < *self.since.get_or_insert(now) + DELAY_INTERVALS * core.config().interval() {
-            return false;
+        // The clock is read only while a lease is wanted without a view, which is rare.
+        if let Some((lease, _)) = core.quorum().leases().next()
+            && core.quorum().view().is_none()
+            && let now = clock()
+            && core.why_waiting(now, lease) == Some(LeaseWait::NoVoters)
+        {
+            let since = *self.since.get_or_insert(now.boot);
+            if self.logged || now.boot < since + DELAY_INTERVALS * core.config().interval() {
+                return false;
+            }
+            tracing::warn!(%lease, advice = %LeaseWait::NoVoters, "gossip.lease_needs_voters");
+            self.logged = true;
+            return true;
         }
-        tracing::warn!(%lease, advice = %LeaseWait::NoVoters, "gossip.lease_needs_voters");
-        self.logged = true;
-        true
+        *self = Self::default();
+        false
     }
 }

@@ -14,8 +14,11 @@ use super::error::StartError;
 use crate::driver::dns::{Answers, Names};
 use crate::driver::net::socket::is_own;
 
-/// How long a starting node waits for slow names if it already has the address of another seed.
+/// How long a starting node waits for slow names if it already has the address of another seed. With less, it would often
+/// start without some seeds. With more, one silent name server would delay every start.
 const ALL_NAMES_WAIT: Duration = Duration::from_secs(1);
+/// The pause between lookups at the start doubles within these bounds: a name that is about to appear is found soon, and a long
+/// outage does not load the name servers.
 const RETRY_MIN: Duration = Duration::from_millis(250);
 const RETRY_MAX: Duration = Duration::from_secs(10);
 
@@ -68,14 +71,14 @@ impl Seeds {
         advertised: SocketAddr,
     ) -> Result<Self, StartError> {
         let seeds = Self { seeds, bound, advertised, answers: Arc::default(), names: Names::default() };
-        let foreign = seeds.seeds.iter().find_map(|seed| match seed {
-            Seed::Addr(addr) => Some(*addr).filter(|addr| !seeds.can_reach(addr)),
-            Seed::Name(_) => None,
-        });
-        match foreign {
-            Some(seed) => Err(StartError::SeedFamily { seed, bound, family: family(&bound) }),
-            None => Ok(seeds),
+        for seed in &seeds.seeds {
+            if let Seed::Addr(addr) = seed
+                && !seeds.can_reach(addr)
+            {
+                return Err(StartError::SeedFamily { seed: *addr, bound, family: family(&bound) });
+            }
         }
+        Ok(seeds)
     }
 
     /// Whether this socket can send to `addr`: a socket of one family cannot reach the other.
@@ -117,12 +120,15 @@ impl Seeds {
 
     /// Starts a lookup of every name that is not being looked up already.
     pub(crate) fn look_up(&self) {
-        self.host_names().for_each(|name| self.names.request(name));
+        for name in self.host_names() {
+            self.names.request(name);
+        }
     }
 
     /// Sends the addresses of the seeds to the node's task whenever an answer changes them. `sent` is what the task has now.
     pub(crate) async fn forward_changes(self, mut sent: Vec<SocketAddr>, task: WeakSender<Command>) {
-        let (mut answers, mut logged) = (self.names.answers(), Vec::new());
+        let mut answers = self.names.answers();
+        let mut logged = Vec::new();
         loop {
             let resolved = self.learn(answers.borrow_and_update().clone());
             if resolved.failed != logged {
@@ -159,7 +165,9 @@ impl Seeds {
     fn learn(&self, mut answers: Answers) -> Resolved {
         let pending = self.host_names().filter(|name| !answers.contains_key(*name)).cloned().collect();
         let foreign = answers.iter().filter_map(|(name, addrs)| self.foreign(name, addrs)).collect();
-        answers.values_mut().for_each(|addrs| addrs.retain(|addr| self.can_reach(addr)));
+        for addrs in answers.values_mut() {
+            addrs.retain(|addr| self.can_reach(addr));
+        }
         let failed = answers.extract_if(.., |_, addrs| addrs.is_empty()).map(|(name, _)| name).collect();
         let mut known = self.answers.lock().unwrap_or_else(PoisonError::into_inner);
         known.extend(answers);
@@ -168,6 +176,7 @@ impl Seeds {
             Seed::Name(_) => None,
         });
         let found: BTreeSet<_> = fixed.chain(known.values().flatten()).copied().collect();
+        // Recognising an own address may need system calls, so the lock is released first.
         drop(known);
         let others = found.into_iter().filter(|addr| !self.is_own(*addr)).collect();
         Resolved { others, pending, failed, foreign }
@@ -175,8 +184,10 @@ impl Seeds {
 
     /// The error for a name that resolves only to the other address family.
     fn foreign(&self, seed: &str, addrs: &[SocketAddr]) -> Option<StartError> {
-        let found = addrs.first().filter(|_| !addrs.iter().any(|addr| self.can_reach(addr)))?;
-        let (seed, found, bound) = (seed.to_owned(), *found, self.bound);
+        if addrs.iter().any(|addr| self.can_reach(addr)) {
+            return None;
+        }
+        let (seed, found, bound) = (seed.to_owned(), *addrs.first()?, self.bound);
         Some(StartError::SeedNameFamily { seed, found, theirs: family(&found), bound, ours: family(&bound) })
     }
 }

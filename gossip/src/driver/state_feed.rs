@@ -28,8 +28,11 @@ impl StateFeed {
         drop(old);
         // The old snapshot is freed after the lock that readers take is released.
         let old = self.0.send_replace(Published { snapshot: snapshot.clone(), caught_up }).snapshot;
-        for (member, _) in snapshot.iter().filter(|(_, state)| state.status() == Status::Stale) {
-            if old.of(member).is_none_or(|state| state.status() != Status::Stale) {
+        for (member, state) in snapshot.iter() {
+            // Warn only when a member becomes stale, and not at every later change.
+            if state.status() == Status::Stale
+                && old.of(member).is_none_or(|state| state.status() != Status::Stale)
+            {
                 let advice = "its state does not fit: raise state_member_max or state_total_max on this node";
                 tracing::warn!(%member, advice, "gossip.state_stale");
             }

@@ -26,13 +26,13 @@ pub(crate) struct Opened {
 /// The storage of a node, if it has one.
 #[derive(Debug)]
 pub(super) struct StorageWriter {
-    state: State,
+    state: StorageSlot,
     worker: Option<Worker>,
 }
 
 /// The storage, or the write that is using it.
 #[derive(Debug)]
-enum State {
+enum StorageSlot {
     None,
     /// The storage was lost with a thread that panicked.
     Lost,
@@ -44,22 +44,22 @@ impl StorageWriter {
     pub(super) fn new(opened: Option<Opened>) -> Self {
         match opened {
             Some(Opened { storage, worker }) => {
-                Self { state: State::Idle(Box::new(storage)), worker: Some(worker) }
+                Self { state: StorageSlot::Idle(Box::new(storage)), worker: Some(worker) }
             }
-            None => Self { state: State::None, worker: None },
+            None => Self { state: StorageSlot::None, worker: None },
         }
     }
 
     /// Whether a write can begin.
     pub(super) fn is_idle(&self) -> bool {
-        matches!(self.state, State::Idle(_))
+        matches!(self.state, StorageSlot::Idle(_))
     }
 
     /// The state that was written last. Empty without a storage, and during a write.
     pub(super) fn durable(&self) -> Durable {
         match &self.state {
-            State::Idle(storage) => storage.durable().clone(),
-            State::None | State::Lost | State::Writing(_) => Durable::default(),
+            StorageSlot::Idle(storage) => storage.durable().clone(),
+            StorageSlot::None | StorageSlot::Lost | StorageSlot::Writing(_) => Durable::default(),
         }
     }
 
@@ -73,9 +73,9 @@ impl StorageWriter {
         &mut self,
         write: impl FnOnce(&mut Storage) -> Result<Option<Incarnation>, StorageError> + Send + 'static,
     ) -> bool {
-        match (std::mem::replace(&mut self.state, State::Lost), &self.worker) {
-            (State::Idle(mut storage), Some(worker)) => {
-                self.state = State::Writing(worker.run(move || {
+        match (std::mem::replace(&mut self.state, StorageSlot::Lost), &self.worker) {
+            (StorageSlot::Idle(mut storage), Some(worker)) => {
+                self.state = StorageSlot::Writing(worker.run(move || {
                     let outcome = write(&mut storage);
                     (storage, outcome)
                 }));
@@ -94,11 +94,11 @@ impl StorageWriter {
     }
 
     fn poll_outcome(&mut self, cx: &mut Context<'_>) -> Poll<Result<Option<Incarnation>, Failed>> {
-        let State::Writing(write) = &mut self.state else { return Poll::Pending };
+        let StorageSlot::Writing(write) = &mut self.state else { return Poll::Pending };
         match Pin::new(write).poll(cx) {
             Poll::Pending => Poll::Pending,
             Poll::Ready(Ok((storage, outcome))) => {
-                self.state = State::Idle(storage);
+                self.state = StorageSlot::Idle(storage);
                 if let Err(error) = &outcome {
                     let source = std::error::Error::source(error).map(ToString::to_string);
                     tracing::error!(%error, source, "gossip.storage_failed");
@@ -106,7 +106,7 @@ impl StorageWriter {
                 Poll::Ready(outcome.map_err(Failed::Storage))
             }
             Poll::Ready(Err(_)) => {
-                self.state = State::Lost;
+                self.state = StorageSlot::Lost;
                 Poll::Ready(Err(Failed::Lost))
             }
         }
@@ -114,7 +114,7 @@ impl StorageWriter {
 
     /// Waits for the current write, if any, and returns whether it succeeded.
     pub(super) async fn finish(&mut self) -> Option<bool> {
-        if matches!(self.state, State::Writing(_)) {
+        if matches!(self.state, StorageSlot::Writing(_)) {
             return Some(self.outcome().await.is_ok());
         }
         None
@@ -127,12 +127,12 @@ impl StorageWriter {
         seen: Incarnation,
         rolled_back: bool,
     ) -> Result<NextIncarnation, Failed> {
-        if matches!(self.state, State::Writing(_))
+        if matches!(self.state, StorageSlot::Writing(_))
             && let Ok(Some(incarnation)) = self.outcome().await
         {
             return self.begun(incarnation);
         }
-        if matches!(self.state, State::None) {
+        if matches!(self.state, StorageSlot::None) {
             return Ok(NextIncarnation { incarnation: seen.next(), storage: None });
         }
         let begun = self.write(move |storage| match rolled_back {
@@ -153,7 +153,7 @@ impl StorageWriter {
 
     /// Adds the storage id to an incarnation that has been persisted.
     fn begun(&self, incarnation: Incarnation) -> Result<NextIncarnation, Failed> {
-        let State::Idle(storage) = &self.state else { return Err(Failed::Lost) };
+        let StorageSlot::Idle(storage) = &self.state else { return Err(Failed::Lost) };
         Ok(NextIncarnation { incarnation, storage: Some(storage.id()) })
     }
 }

@@ -69,7 +69,8 @@ pub(crate) struct StoreThread {
 
 impl StoreThread {
     pub(crate) async fn start(store: SharedStore, timeout: Duration) -> io::Result<Self> {
-        let ((requests, pending), (done, replies)) = (mpsc::channel(1), mpsc::channel(1));
+        let (requests, pending) = mpsc::channel(1);
+        let (done, replies) = mpsc::channel(1);
         let (started, has_started) = tokio::sync::oneshot::channel();
         thread::Builder::new().name("gossip-store".to_owned()).spawn(move || {
             // The caller may have stopped waiting.

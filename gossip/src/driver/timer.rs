@@ -38,6 +38,7 @@ mod system {
         /// Sets the alarm to fire at `at`, or immediately if that has passed. This replaces any earlier deadline.
         pub(in super::super) fn set(&mut self, at: Duration, clocks: &Clocks) -> io::Result<()> {
             const NEVER: Timespec = Timespec { tv_sec: 0, tv_nsec: 0 };
+            // A time of zero would disarm the timer.
             let at = clocks.host_boot(at).max(Duration::from_nanos(1));
             let at = Itimerspec { it_interval: NEVER, it_value: at.try_into().unwrap_or(NEVER) };
             timerfd_settime(self.timer.get_ref(), TimerfdTimerFlags::ABSTIME, &at)?;

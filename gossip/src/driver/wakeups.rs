@@ -6,10 +6,12 @@
 
 use std::time::Duration;
 
-/// After a burst, every datagram wakes the task for this many intervals.
+/// After a burst, every datagram wakes the task for this many intervals. A round figure: with less, the next burst could overflow
+/// the buffer while the task sleeps, and more only costs wake-ups.
 const BURST_INTERVALS: u32 = 5;
 
-/// How far a timestamp may precede the last poll, since the two come from different clocks.
+/// How far a timestamp may precede the last poll, since the two come from different clocks. With less, good timestamps would be
+/// discarded, and with more, a larger step of the wall clock would go unnoticed.
 const STAMP_SLACK: Duration = Duration::from_millis(1);
 
 /// When the task last polled the socket, and what it found.
@@ -33,6 +35,7 @@ impl Wakeups {
 
     /// Records a poll that started at `began` and received `received` heartbeats. `all` says whether it emptied the queues.
     pub(super) fn polled(&mut self, began: Duration, received: usize, all: bool) {
+        // Datagrams that are still queued may have arrived before this poll.
         if all {
             self.polled = began;
         }

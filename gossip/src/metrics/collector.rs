@@ -1,9 +1,9 @@
 //! Builds a list of metrics.
 
-use super::{Kind, Metric};
+use super::{Kind, Metric, Metrics};
 
 #[derive(Default)]
-pub(super) struct Collector(pub(super) Vec<Metric>);
+pub(super) struct Collector(Vec<Metric>);
 
 impl Collector {
     pub(super) fn add(
@@ -15,6 +15,10 @@ impl Collector {
     ) {
         let labels = labels.iter().map(|(label, of)| (*label, (*of).to_owned())).collect();
         self.0.push(Metric { name, help, kind, labels, value });
+    }
+
+    pub(super) fn finish(self) -> Metrics {
+        Metrics(self.0)
     }
 
     pub(super) fn gauge(&mut self, name: &'static str, help: &'static str, value: f64) {

@@ -42,7 +42,7 @@ const COUNTERS: [CounterMetric; 19] = [
 const DATAGRAMS: (&str, &str) = ("gossip_datagrams_total", "Datagrams");
 const BYTES: (&str, &str) = ("gossip_bytes_total", "Bytes in datagrams, without their headers");
 const REJECTED: (&str, &str) = ("gossip_datagrams_rejected_total", "Datagrams rejected before processing");
-const STANDING: (&str, &str) = ("gossip_standing", "1 for this node's current quorum status");
+const QUORUM_STATUS: (&str, &str) = ("gossip_standing", "1 for this node's current quorum status");
 const STORAGE: (&str, &str) = ("gossip_storage", "1 for the current state of this node's storage");
 const CLOCK: (&str, &str) = (
     "gossip_clock_ahead_seconds",
@@ -83,7 +83,9 @@ impl Node {
         all.add(Kind::Gauge, ("gossip_info", "The cluster, name and version of this node"), &labels, 1.0);
         self.collect_members(&mut all, now);
         self.collect_quorum(&mut all, now);
-        self.store_status(now).iter().for_each(|status| super::store::collect(&mut all, status));
+        if let Some(status) = self.store_status(now) {
+            super::store::collect(&mut all, &status);
+        }
         self.collect_state(&mut all);
         if let Some(ahead) = self.clock().ahead(now) {
             for (bound, micros) in [("least", ahead.at_least), ("most", ahead.at_most)] {
@@ -91,12 +93,15 @@ impl Node {
             }
         }
         collect_counters(&mut all, &self.counters());
-        Metrics(all.0)
+        all.finish()
     }
 
     fn collect_members(&self, all: &mut Collector, now: Now) {
         let id = &self.identity().id;
-        let (mut members, mut usable, mut accusers, mut rtts) = (0_u32, 0_u32, 0, Vec::new());
+        let mut members = 0_u32;
+        let mut usable = 0_u32;
+        let mut accusers = 0;
+        let mut rtts = Vec::new();
         for member in self.members() {
             members += 1;
             usable += u32::from(member.takes_work());
@@ -165,35 +170,37 @@ impl Node {
 
     fn collect_quorum(&self, all: &mut Collector, now: Now) {
         let quorum = self.quorum();
-        let standing = quorum.quorum_status();
+        let status = quorum.quorum_status();
+        // Every status has a sample, so that a query need not deal with series that come and go.
         for one in
             [QuorumStatus::Unvoted, QuorumStatus::InQuorum, QuorumStatus::Isolated, QuorumStatus::Evicted]
         {
             let label = report::QuorumStatus::from(one).to_string();
-            all.add(Kind::Gauge, STANDING, &[("standing", &label)], flag(one == standing));
+            all.add(Kind::Gauge, QUORUM_STATUS, &[("standing", &label)], flag(one == status));
         }
         for one in [StorageState::None, StorageState::Good, StorageState::Failed] {
             all.add(Kind::Gauge, STORAGE, &[("state", &one.to_string())], flag(one == quorum.storage()));
         }
-        let left = match standing {
+        let left = match status {
             QuorumStatus::InQuorum => quorum.lease_until().boot.saturating_sub(now.boot),
             _ => Duration::ZERO,
         };
         let help = "How long this node stays in quorum without further vouchers";
         all.gauge("gossip_quorum_left_seconds", help, left.as_secs_f64());
-        let (Some(view), Some(votes)) = (quorum.view(), self.voter_health()) else { return };
-        let genesis = view.genesis.to_string();
+        let (Some(view), Some(health)) = (quorum.view(), self.voter_health()) else { return };
+        let cluster_id = view.genesis.to_string();
         all.add(
             Kind::Gauge,
             ("gossip_view_info", "The id of this node's cluster"),
-            &[("genesis", &genesis)],
+            &[("genesis", &cluster_id)],
             1.0,
         );
         all.gauge("gossip_view_epoch", "The epoch of the newest view", view.epoch.get() as f64);
-        let healthy = votes.voters.iter().filter(|(_, condition)| *condition == VoterCondition::Well);
-        all.gauge("gossip_voters", "Nodes that vote", votes.voters.len() as f64);
-        all.gauge("gossip_voters_in_touch", "Healthy voters, as seen from this node", healthy.count() as f64);
-        for (lease, token) in quorum.leases().filter_map(|(lease, _)| Some((lease, quorum.holds(lease)?))) {
+        let healthy = health.count(VoterCondition::Well);
+        all.gauge("gossip_voters", "Nodes that vote", health.voters.len() as f64);
+        all.gauge("gossip_voters_in_touch", "Healthy voters, as seen from this node", healthy as f64);
+        for (lease, _) in quorum.leases() {
+            let Some(token) = quorum.holds(lease) else { continue };
             let held = ("gossip_lease_token", "The fencing token of a lease that this node holds");
             all.add(Kind::Gauge, held, &[("lease", lease.as_str())], token.get() as f64);
         }

@@ -117,6 +117,7 @@ impl fmt::Display for Metrics {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut last = "";
         for Metric { name, help, kind, labels, value } in self {
+            // The format allows one header for each name, and samples of the same name are adjacent.
             if *name != last {
                 let kind = match kind {
                     Kind::Counter => "counter",

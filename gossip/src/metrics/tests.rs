@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use super::{Kind, Metric, Metrics};
+use super::{Kind, Metric};
 use crate::core::events::counters::Counters;
 use crate::core::types::identity::{BootId, StorageId};
 use crate::core::types::time::Now;
@@ -55,7 +55,7 @@ fn every_counter_is_exported() {
     let counted = |counters: &Counters| {
         let mut all = super::collector::Collector::default();
         super::gather::collect_counters(&mut all, counters);
-        Metrics(all.0)
+        all.finish()
     };
     let none = counted(&Counters::default());
     let names = format!("{:?}", Counters::default());

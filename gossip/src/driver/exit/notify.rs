@@ -19,7 +19,8 @@ use crate::{Config, Identity};
 
 /// An exit file is much shorter.
 const LEN_MAX: u64 = 64 << 10;
-/// The pause before each copy of a notice. Nothing acknowledges one.
+/// The pause before each copy of a notice. Nothing acknowledges one, so the copies are spread out to survive a short burst of loss.
+/// Longer pauses would hold up the restart of the process.
 const PAUSES: [Duration; 3] = [Duration::ZERO, Duration::from_millis(5), Duration::from_millis(20)];
 
 /// What [`notify`] has found in an exit file.
@@ -130,6 +131,7 @@ pub(super) fn prove(path: &Path) -> Result<Result<Proof, Outcome>, NotifyError> 
     if !is_private(&file).map_err(fail)? {
         return Err(foreign());
     }
+    // The operating system releases the lock however the process ends, so getting it is the proof.
     match file.try_lock_shared() {
         Ok(()) => {}
         Err(TryLockError::WouldBlock) => return Ok(Err(Outcome::Running)),
@@ -200,7 +202,8 @@ fn send_copies(from: SocketAddr, datagrams: &[Vec<u8>], recipients: &[SocketAddr
     let socket = UdpSocket::bind(from)?;
     // Datagrams to hosts that are down may fill the buffer, and must not hold up a restart.
     socket.set_nonblocking(true)?;
-    let (mut reached, mut failure) = (vec![false; recipients.len()], None);
+    let mut reached = vec![false; recipients.len()];
+    let mut failure = None;
     for pause in PAUSES {
         thread::sleep(pause);
         for (to, reached) in recipients.iter().zip(&mut reached) {
@@ -213,5 +216,8 @@ fn send_copies(from: SocketAddr, datagrams: &[Vec<u8>], recipients: &[SocketAddr
         }
     }
     let count = reached.into_iter().filter(|reached| *reached).count();
-    failure.filter(|_| count == 0).map_or(Ok(count), Err)
+    match failure {
+        Some(error) if count == 0 => Err(error),
+        _ => Ok(count),
+    }
 }

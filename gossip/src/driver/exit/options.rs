@@ -18,9 +18,14 @@ impl ExitOptions {
     pub(crate) fn dirs(&self, data_dir: Option<&PathBuf>) -> Vec<PathBuf> {
         let from_env = || env::var_os(DIR_VARIABLE).filter(|dir| !dir.is_empty()).map(PathBuf::from);
         let mut dirs = Vec::from_iter(self.dir.clone().or_else(from_env));
-        dirs.extend(data_dir.filter(|_| self.release).cloned());
+        if self.release {
+            dirs.extend(data_dir.cloned());
+        }
         dirs.dedup();
-        dirs.retain(|_| cfg!(target_os = "linux"));
+        // Only on Linux can a file prove that its process has ended.
+        if !cfg!(target_os = "linux") {
+            dirs.clear();
+        }
         dirs
     }
 }

@@ -38,12 +38,13 @@ pub(crate) struct ExitSetup {
 /// A node's exit files, and the thread that writes them.
 #[derive(Debug)]
 pub(crate) struct ExitFiles {
-    state: Arc<Mutex<State>>,
+    state: Arc<Mutex<LockedFiles>>,
     worker: Worker,
 }
 
+/// The open files, and what is written into them.
 #[derive(Debug)]
-struct State {
+struct LockedFiles {
     files: Vec<(File, Place)>,
     contents: Contents,
     opted_in: bool,
@@ -60,10 +61,12 @@ impl ExitFiles {
         if setup.dirs.is_empty() {
             return Ok((None, Vec::new()));
         }
-        let (worker, dirs) = (Worker::start()?, setup.dirs.clone());
-        let opened = worker.run(move || State::open(setup)).await;
+        let worker = Worker::start()?;
+        let dirs = setup.dirs.clone();
+        let opened = worker.run(move || LockedFiles::open(setup)).await;
         let (state, proofs) = opened.map_err(io::Error::other)?;
         let notices = proofs.iter().map(|proof| proof.notice.clone()).collect();
+        // Sending takes a while, so the start does not wait for it.
         for proof in proofs {
             drop(worker.run(move || {
                 if let Err(error) = proof.send() {
@@ -71,7 +74,11 @@ impl ExitFiles {
                 }
             }));
         }
-        drop(worker.run(move || dirs.iter().for_each(|dir| remove_old_files(dir))));
+        drop(worker.run(move || {
+            for dir in &dirs {
+                remove_old_files(dir);
+            }
+        }));
         Ok((Some(Arc::new(Self { state: Arc::new(Mutex::new(state)), worker })), notices))
     }
 
@@ -84,7 +91,10 @@ impl ExitFiles {
         drop(self.change(|state| state.external = state.external.saturating_sub(1)));
     }
 
-    fn change(&self, change: impl FnOnce(&mut State) + Send + 'static) -> oneshot::Receiver<io::Result<()>> {
+    fn change(
+        &self,
+        change: impl FnOnce(&mut LockedFiles) + Send + 'static,
+    ) -> oneshot::Receiver<io::Result<()>> {
         let state = self.state.clone();
         self.worker.run(move || {
             let mut state = lock(&state);
@@ -107,11 +117,11 @@ impl Drop for ExitFiles {
     }
 }
 
-fn lock(state: &Mutex<State>) -> MutexGuard<'_, State> {
+fn lock(state: &Mutex<LockedFiles>) -> MutexGuard<'_, LockedFiles> {
     state.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-impl State {
+impl LockedFiles {
     fn open(
         ExitSetup { dirs, cluster, key_file, mut bound, identity, opted_in }: ExitSetup,
     ) -> (Self, Vec<Proof>) {
@@ -131,6 +141,7 @@ impl State {
         };
         let (mut files, mut proofs) = (Vec::new(), Vec::<Proof>::new());
         for path in dirs.iter().map(|dir| dir.join(&name)) {
+            // The old file is read before it is replaced. Several directories may prove the same exit.
             if let Ok(Ok(proof)) = prove(&path)
                 && proofs.iter().all(|known| known.notice != proof.notice)
             {
@@ -166,7 +177,9 @@ impl State {
 /// Puts a new file in place that is locked from the start. A process that still locks the old one keeps that to itself.
 fn create(path: &Path, contents: &Contents) -> io::Result<(File, Place)> {
     let temporary = path.with_extension(format!("{:016x}.tmp", getrandom::u64()?));
-    path.parent().map_or(Ok(()), fs::create_dir_all)?;
+    if let Some(dir) = path.parent() {
+        fs::create_dir_all(dir)?;
+    }
     let mut options = File::options();
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
@@ -213,6 +226,7 @@ pub(crate) struct ExitUpdates {
 }
 
 impl ExitUpdates {
+    /// A round figure. Less scans the recipients in more iterations, and with more a notice may miss new neighbours.
     const COMPARE_INTERVAL: Duration = Duration::from_millis(100);
 
     pub(crate) fn new(files: Arc<ExitFiles>) -> Self {
@@ -233,24 +247,26 @@ impl ExitUpdates {
         if compares {
             self.due = now + Self::COMPARE_INTERVAL;
         }
-        let same = |(identity, recipients, longest): &(Identity, Vec<SocketAddr>, Duration)| {
+        if let Some((identity, recipients, longest)) = &self.written {
             // While the disk hangs, changes of the recipients do not queue up.
-            let busy = self
-                .writing
-                .as_mut()
-                .is_some_and(|write| matches!(write.try_recv(), Err(TryRecvError::Empty)));
-            identity == core.identity()
+            let busy = match &mut self.writing {
+                Some(write) => matches!(write.try_recv(), Err(TryRecvError::Empty)),
+                None => false,
+            };
+            if identity == core.identity()
                 && length <= *longest
                 && (!compares || busy || core.exit_recipients().eq(recipients.iter().copied()))
-        };
-        if self.written.as_ref().is_some_and(same) {
-            return;
+            {
+                return;
+            }
         }
         let (identity, recipients) = (core.identity().clone(), Vec::from_iter(core.exit_recipients()));
         self.written = Some((identity.clone(), recipients.clone(), length));
         self.writing = Some(self.files.change(move |state| {
             // An erased notice stays erased.
-            state.contents.process = state.contents.process.take().map(|_| identity);
+            if let Some(process) = &mut state.contents.process {
+                *process = identity;
+            }
             state.contents.recipients = recipients;
             state.lease_length = state.lease_length.max(length);
         }));

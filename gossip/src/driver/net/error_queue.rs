@@ -63,8 +63,9 @@ mod system {
     impl ErrorQueue {
         /// Makes the kernel queue the socket's errors. They take up its receive buffer until they are read.
         pub(crate) fn of(socket: &UdpSocket) -> io::Result<Self> {
+            let socket = socket.try_clone()?;
             // epoll always reports errors. tokio would add another interest, and with any, each datagram wakes the thread.
-            let (socket, errors) = (socket.try_clone()?, Epoll::new(EpollCreateFlags::EPOLL_CLOEXEC)?);
+            let errors = Epoll::new(EpollCreateFlags::EPOLL_CLOEXEC)?;
             errors.add(&socket, EpollEvent::new(EpollFlags::empty(), 0))?;
             let errors = readable::watch(errors.0)?;
             match socket.local_addr()?.is_ipv4() {
@@ -103,7 +104,10 @@ mod system {
             }
             _ => false,
         });
-        let to = message.address.as_ref().and_then(timestamps::address).filter(|_| refused);
+        if !refused {
+            return Ok(None);
+        }
+        let to = message.address.as_ref().and_then(timestamps::address);
         let len = message.bytes.min(PREFIX_LEN);
         Ok(to.map(|to| PortUnreachable { to, quote, len }))
     }

@@ -117,6 +117,7 @@ impl Emulator {
         else {
             return false;
         };
+        // Each link gets another seed, so that the links do not lose the same datagrams.
         let seed = self.faults.shared.seed ^ self.version << 32 ^ self.links.len() as u64;
         let link = self.links.entry((direction, peer)).or_insert_with(|| FaultyLink::new(fault, seed));
         link.put(Instant::now(), bytes.to_vec());

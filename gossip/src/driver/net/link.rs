@@ -69,7 +69,7 @@ impl Link {
         #[cfg(not(target_os = "linux"))]
         let queues = std::iter::empty();
         let queues: Vec<ErrorQueue> = queues.collect();
-        self.refusals = (!queues.is_empty()).then(|| (queues, SentLog::new()));
+        self.refusals = if queues.is_empty() { None } else { Some((queues, SentLog::new())) };
     }
 
     /// Calls `refused` with the destination and the sending time of each datagram that was refused. Returns whether no error is left.
@@ -108,9 +108,12 @@ impl Link {
 
     /// Ready if there may be something to receive. Otherwise the task is woken when there is.
     pub(crate) fn poll_readable(&mut self, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
-        let mut queues = self.refusals.iter_mut().flat_map(|(queues, _)| queues);
-        if let Some(ready) = queues.find_map(|queue| Some(queue.poll_ready(cx)).filter(Poll::is_ready)) {
-            return ready;
+        if let Some((queues, _)) = &mut self.refusals {
+            for queue in queues {
+                if let Poll::Ready(outcome) = queue.poll_ready(cx) {
+                    return Poll::Ready(outcome);
+                }
+            }
         }
         match (self.socket.poll_readable(cx), &self.heartbeats) {
             (Poll::Pending, Some(heartbeats)) => heartbeats.poll_readable(cx),
@@ -138,7 +141,10 @@ impl Link {
 
     /// Sets whether the queue of heartbeats wakes the task.
     pub(crate) fn set_watched(&mut self, watched: bool) -> io::Result<()> {
-        self.heartbeats.as_mut().map_or(Ok(()), |heartbeats| heartbeats.set_watched(watched))
+        match &mut self.heartbeats {
+            Some(heartbeats) => heartbeats.set_watched(watched),
+            None => Ok(()),
+        }
     }
 
     /// Receives up to a batch of datagrams. Returns whether the queue is now empty.
@@ -152,6 +158,7 @@ impl Link {
         }
         #[cfg(feature = "faults")]
         if batch.len() > 0 {
+            // The socket has not been read, so it may hold more.
             return Ok(false);
         }
         let socket = match (queue, &self.heartbeats) {
@@ -165,7 +172,9 @@ impl Link {
         };
         if self.throttle.is_tracking() {
             let now = Instant::now();
-            batch.iter().for_each(|(datagram, _)| self.throttle.heard(datagram.from.ip(), now));
+            for (datagram, _) in batch.iter() {
+                self.throttle.heard(datagram.from.ip(), now);
+            }
         }
         #[cfg(feature = "faults")]
         if let Some(emulator) = &mut self.emulator {
@@ -180,7 +189,9 @@ impl Link {
     /// Sends one datagram, or drops it: a full local buffer is treated like loss in the network.
     pub(crate) fn send(&mut self, to: SocketAddr, bytes: &[u8]) {
         #[cfg(feature = "faults")]
-        if self.emulator.as_mut().is_some_and(|e| e.take(Direction::Out, to, bytes)) {
+        if let Some(emulator) = &mut self.emulator
+            && emulator.take(Direction::Out, to, bytes)
+        {
             return;
         }
         self.send_now(to, bytes);
@@ -194,7 +205,11 @@ impl Link {
         let now = Instant::now();
         let sender = self.throttle.route(to.ip(), now, |sender| socket(sender).is_half_full());
         match sender.map(|sender| send_past_icmp_errors(socket(sender), to, bytes)) {
-            Some(Ok(_)) => self.refusals.iter_mut().for_each(|(_, sent)| sent.record(to, bytes, now)),
+            Some(Ok(_)) => {
+                if let Some((_, sent)) = &mut self.refusals {
+                    sent.record(to, bytes, now);
+                }
+            }
             Some(Err(error)) => {
                 self.send_errors += 1;
                 if self.may_log(now) {

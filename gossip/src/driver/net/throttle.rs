@@ -20,6 +20,12 @@ const FORGET_AFTER: Duration = Duration::from_secs(60);
 /// The most hosts that are tracked. One more starts the table anew.
 const HOSTS_MAX: usize = 1 << 14;
 
+/// How often the main buffer is checked while it could fill once. Each check is a system call, and with too few the reserved half
+/// could be used up between two of them.
+const CHECKS_PER_BUFFER: usize = 8;
+/// A host counts as recently heard for two heartbeat gaps, so that one lost heartbeat does not matter, and at least for this long.
+const RECENT_MIN: Duration = Duration::from_secs(1);
+
 /// One of a node's two sockets. Where there is only one, both stand for it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Sender {
@@ -54,8 +60,8 @@ impl Throttle {
     /// two heartbeats of a neighbour.
     pub(crate) fn new(capacity: usize, heartbeat_gap: Duration) -> Self {
         Self {
-            recent: (2 * heartbeat_gap).max(Duration::from_secs(1)),
-            check_every: capacity / 8,
+            recent: (2 * heartbeat_gap).max(RECENT_MIN),
+            check_every: capacity / CHECKS_PER_BUFFER,
             sends_since_check: 0,
             half_full: false,
             last_half_full: None,
@@ -104,6 +110,7 @@ impl Throttle {
             return Some(Sender::Main);
         }
         if is_half_full(Sender::Spare) {
+            // The previous datagram may still be waiting for ARP, and a dead host gets room for only one.
             if within(host.sent, ARP_TIMEOUT) {
                 return None;
             }

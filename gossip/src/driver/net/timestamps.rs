@@ -59,6 +59,7 @@ mod system {
             if self.is_reusable(&count, batch) {
                 CACHED.with(|cached| cached[of_family].set(Some(headers)));
             }
+            // A batch that is not full has emptied the queue, which saves the call that would fail with `WouldBlock`.
             Ok(count? < Batch::CAPACITY)
         }
 
@@ -84,7 +85,9 @@ mod system {
     fn fill(headers: &mut Headers, socket: &UdpSocket, batch: &mut Batch) -> io::Result<usize> {
         let mut parts = batch.buffers().each_mut().map(|buffer| [IoSliceMut::new(buffer)]);
         let messages = recvmmsg(socket.as_raw_fd(), headers, &mut parts, MsgFlags::MSG_DONTWAIT, None)?;
-        let (mut received, mut count) = ([None; Batch::CAPACITY], 0);
+        // The messages borrow the buffers of the batch, so they are added to it in a second pass.
+        let mut received = [None; Batch::CAPACITY];
+        let mut count = 0;
         for (slot, message) in received.iter_mut().zip(messages) {
             // The kernel reports every datagram's sender. One without a sender could not be answered, and is skipped.
             *slot = read(&message);

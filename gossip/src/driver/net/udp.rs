@@ -50,7 +50,8 @@ mod system {
 
         /// Ready if there may be something to receive. Otherwise the task is woken when there is, if the socket is watched.
         pub(in super::super) fn poll_readable(&self, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
-            self.watch.as_ref().map_or(Poll::Pending, |watch| watch.poll_read_ready(cx).map_ok(|_| ()))
+            let Some(watch) = &self.watch else { return Poll::Pending };
+            watch.poll_read_ready(cx).map_ok(drop)
         }
 
         /// Whether the runtime has seen a datagram arrive since the socket was last empty. True if the socket is not watched.

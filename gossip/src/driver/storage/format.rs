@@ -21,7 +21,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::State;
+use super::StateFile;
 use crate::NodeId;
 use crate::core::quorum::Durable;
 use crate::core::register::{Ballot, Ballots};
@@ -73,7 +73,7 @@ impl StoredState {
     }
 }
 
-pub(super) fn serialize(state: &State) -> Vec<u8> {
+pub(super) fn serialize(state: &StateFile) -> Vec<u8> {
     let mut body = Vec::with_capacity(160);
     for name in [&*state.cluster, state.id.as_str()] {
         // Both were checked to have at most 64 bytes.
@@ -97,7 +97,7 @@ pub(super) fn serialize(state: &State) -> Vec<u8> {
 }
 
 /// Checks magic, format, length and checksum, in the order that gives the most helpful error.
-pub(super) fn parse(file: &[u8], path: &Path) -> Result<State, StorageError> {
+pub(super) fn parse(file: &[u8], path: &Path) -> Result<StateFile, StorageError> {
     let at = || path.to_owned();
     let length = |found: usize| StorageError::Length { path: path.to_owned(), found: found as u64 };
     let mut head = Cursor(file);
@@ -122,9 +122,9 @@ pub(super) fn parse(file: &[u8], path: &Path) -> Result<State, StorageError> {
     parse_body(&checked[HEAD_LEN..]).ok_or(StorageError::Unknown { path: at() })
 }
 
-fn parse_body(body: &[u8]) -> Option<State> {
+fn parse_body(body: &[u8]) -> Option<StateFile> {
     let mut body = Cursor(body);
-    let state = State {
+    let state = StateFile {
         cluster: body.name()?.to_owned(),
         id: NodeId::new(body.name()?).ok()?,
         storage: StorageId(body.array()?),
@@ -132,8 +132,8 @@ fn parse_body(body: &[u8]) -> Option<State> {
         durable: body.durable()?,
     };
     // A later release may use the same encoding with different rules.
-    let level = state.durable.view.as_ref().map_or(Minor::FIRST, |view| view.cluster_version());
-    (body.0.is_empty() && level <= Minor::LEVEL).then_some(state)
+    let version = state.durable.view.as_ref().map_or(Minor::FIRST, |view| view.cluster_version());
+    (body.0.is_empty() && version <= Minor::LEVEL).then_some(state)
 }
 
 /// The bytes that are left to read.

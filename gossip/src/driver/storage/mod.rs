@@ -28,7 +28,7 @@ const LOCK: &str = "lock";
 #[derive(Debug)]
 pub(crate) struct Storage {
     dir: PathBuf,
-    state: State,
+    state: StateFile,
     /// A separate file, because every write replaces the state file. The OS releases the lock however the process ends.
     _lock: Lock,
 }
@@ -45,8 +45,9 @@ impl Drop for Lock {
     }
 }
 
+/// The contents of the state file.
 #[derive(Debug, Clone, PartialEq, Eq)]
-struct State {
+struct StateFile {
     cluster: String,
     id: NodeId,
     storage: StorageId,
@@ -68,7 +69,7 @@ impl Storage {
         let path = dir.join(STATE);
         let state = match read(&path)? {
             Some(bytes) => parse(&bytes, &path)?,
-            None => State {
+            None => StateFile {
                 cluster: cluster.to_owned(),
                 id: id.clone(),
                 storage: fresh,
@@ -76,6 +77,7 @@ impl Storage {
                 durable: Durable::default(),
             },
         };
+        // The promises in this file were made by one node of one cluster, and no other may vote with them.
         for (what, found, wanted) in
             [("cluster", &*state.cluster, cluster), ("node", state.id.as_str(), id.as_str())]
         {
@@ -102,7 +104,7 @@ impl Storage {
         if self.state.durable.view.is_some() {
             return Err(StorageError::Founded { path: self.dir.join(STATE) });
         }
-        self.replace(State { storage: fresh, durable: Durable::default(), ..self.state.clone() })
+        self.replace(StateFile { storage: fresh, durable: Durable::default(), ..self.state.clone() })
     }
 
     /// Discards a cluster that has lost most voters' storage. This storage gets a new id: the same voters would otherwise
@@ -117,7 +119,7 @@ impl Storage {
             return Ok(());
         }
         let durable = Durable { view, vouch_for_max, ..Durable::default() };
-        self.replace(State { storage: fresh, durable, ..self.state.clone() })
+        self.replace(StateFile { storage: fresh, durable, ..self.state.clone() })
     }
 
     /// Starts a new incarnation under a new storage id, because other nodes have seen later incarnations than this storage
@@ -127,7 +129,7 @@ impl Storage {
         getrandom::fill(&mut fresh.0)
             .map_err(|e| StorageError::io("draw another id for", &self.dir.join(STATE), e.into()))?;
         let durable = Durable { view: self.state.durable.view.clone(), ..Durable::default() };
-        self.begin(seen, State { storage: fresh, durable, ..self.state.clone() })
+        self.begin(seen, StateFile { storage: fresh, durable, ..self.state.clone() })
     }
 
     /// The state that was written last.
@@ -137,11 +139,12 @@ impl Storage {
 
     /// Stores the hard state, and fsyncs it before returning.
     pub(crate) fn store(&mut self, durable: Durable) -> Result<(), StorageError> {
-        self.replace(State { durable, ..self.state.clone() })
+        self.replace(StateFile { durable, ..self.state.clone() })
     }
 
-    fn replace(&mut self, state: State) -> Result<(), StorageError> {
+    fn replace(&mut self, state: StateFile) -> Result<(), StorageError> {
         write(&self.dir, &serialize(&state))?;
+        // After a failed write, the copy in memory must not claim more than the disk holds.
         self.state = state;
         Ok(())
     }
@@ -151,12 +154,12 @@ impl Storage {
         self.begin(seen, self.state.clone())
     }
 
-    fn begin(&mut self, seen: u64, state: State) -> Result<Incarnation, StorageError> {
+    fn begin(&mut self, seen: u64, state: StateFile) -> Result<Incarnation, StorageError> {
         let next = state.incarnation.max(seen).saturating_add(1);
         let incarnation = Incarnation::new(next)
             .map_err(|_| StorageError::Exhausted { path: self.dir.join(STATE), incarnation: next })?;
         let incarnation = state.durable.begins_at(incarnation);
-        self.replace(State { incarnation: incarnation.get(), ..state })?;
+        self.replace(StateFile { incarnation: incarnation.get(), ..state })?;
         Ok(incarnation)
     }
 }
@@ -210,6 +213,7 @@ fn write(dir: &Path, bytes: &[u8]) -> Result<(), StorageError> {
     let mut file = File::create(&temporary).map_err(fail("create", &temporary))?;
     file.write_all(bytes).map_err(fail("write", &temporary))?;
     file.sync_all().map_err(fail("sync", &temporary))?;
+    // The rename comes after the fsync, so a crash leaves either the old file or the complete new one.
     fs::rename(&temporary, &path).map_err(fail("replace", &path))?;
     // Only Unix can fsync a directory.
     #[cfg(unix)]

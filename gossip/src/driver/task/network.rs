@@ -105,7 +105,7 @@ impl Network {
             let plain = &self.outgoing[..transmit.len];
             match &mut self.encryption {
                 Some(encryption) => {
-                    encryption.seal(core, plain, |sealed| self.link.send(transmit.to, sealed))
+                    encryption.seal(core, plain, |sealed| self.link.send(transmit.to, sealed));
                 }
                 None => self.link.send(transmit.to, plain),
             }
