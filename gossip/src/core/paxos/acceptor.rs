@@ -20,7 +20,9 @@ pub struct Ballots {
 impl Ballots {
     /// Handles `Prepare` (phase 1). It repeats a promise for the same ballot, since the first reply may have been lost.
     pub fn prepare(&mut self, ballot: Ballot) -> RegisterMessage {
-        if let Some(promised) = self.promised.filter(|&promised| promised > ballot) {
+        if let Some(promised) = self.promised
+            && promised > ballot
+        {
             return RegisterMessage::Beaten { ballot, promised };
         }
         self.promised = Some(ballot);
@@ -29,10 +31,14 @@ impl Ballots {
 
     /// Handles `Accept` (phase 2).
     pub fn accept(&mut self, ballot: Ballot, delta: &Delta) -> RegisterMessage {
-        if let Some(promised) = self.promised.filter(|&promised| promised > ballot) {
+        if let Some(promised) = self.promised
+            && promised > ballot
+        {
             return RegisterMessage::Beaten { ballot, promised };
         }
-        if self.accepted.as_ref().is_some_and(|(accepted_in, other)| *accepted_in == ballot && other != delta)
+        if let Some((accepted_in, other)) = &self.accepted
+            && *accepted_in == ballot
+            && other != delta
         {
             // The proposer has violated the rule of one value per ballot (P1).
             return RegisterMessage::Beaten { ballot, promised: ballot };

@@ -22,15 +22,17 @@ pub struct Ballot {
 pub struct Round(u64);
 
 impl Round {
+    /// The highest round. It is a round figure far above what retries reach, and leaves room for 2¹⁶ of the largest steps.
     const MAX: u64 = 1 << 32;
 
     /// The next round. `None` at the end of the range.
     #[must_use]
     pub fn next(self) -> Option<Self> {
-        (self.0 < Self::MAX).then(|| Self(self.0 + 1))
+        Self::try_from(self.0 + 1).ok()
     }
 
     /// The largest increase of the round that is accepted in one step, so that one corrupt number cannot exhaust the range.
+    /// With a much smaller step, a voter that was down for days would need many ballots to catch up (P1).
     const JUMP_MAX: u64 = 1 << 16;
 
     /// Whether this round is so far above `known` that it is probably an error.
@@ -88,7 +90,7 @@ pub enum RegisterMessage {
         /// The ballot whose value was accepted.
         ballot: Ballot,
     },
-    /// The negative reply (nack) to `Prepare` or `Accept`: the acceptor has promised a higher ballot.
+    /// A nack, the negative reply to `Prepare` or `Accept`: the acceptor has promised a higher ballot.
     #[doc(alias = "Nack")]
     Beaten {
         /// The ballot that was rejected.

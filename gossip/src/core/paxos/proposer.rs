@@ -32,8 +32,11 @@ pub(crate) struct PaxosContext<'a> {
 
 impl PaxosContext<'_> {
     fn send_all(&mut self, message: &RegisterMessage, wanted: impl Fn(&StorageId) -> bool) {
-        let voters = self.view.electorate.voters.keys().filter(|&voter| wanted(voter));
-        self.messages.extend(voters.map(|&voter| (voter, message.clone())));
+        for voter in self.view.electorate.voters.keys() {
+            if wanted(voter) {
+                self.messages.push((*voter, message.clone()));
+            }
+        }
     }
 }
 
@@ -43,7 +46,7 @@ pub struct Paxos {
     timeout: Duration,
     phase: Phase,
     /// The highest round seen.
-    pub(crate) round: Round,
+    round: Round,
     /// The number of consecutive failed ballots. Each doubles the backoff.
     failed_ballots: u32,
     /// The retransmissions left for this phase's request.
@@ -85,16 +88,36 @@ impl Paxos {
     }
 
     /// How often a request is sent within the first timeout, so that a lost datagram costs only a fraction of it.
+    /// More would mostly repeat requests whose replies are still on their way.
     const SENDS_PER_TIMEOUT: u32 = 3;
     /// How many timeouts a phase lasts beyond the first, for distant voters and slow disks. The request is sent once in each.
+    /// With none, such voters would never decide. With many more, a ballot that has no majority would block the next for long (P4).
     const EXTRA_TIMEOUTS: u32 = 7;
     /// For how many timeouts a voter leaves the next step to the proposer whose request it has just granted.
+    /// That allows one for each phase. With less, distant voters beat each other's ballots. More delays the recovery from a dead proposer.
     const YIELD_TIMEOUTS: u32 = 2;
+    /// How often the backoff doubles at most. It must outgrow the slowest ballot, which has two phases of eight timeouts, or duels
+    /// might never end. Each further doubling would double the delay after an outage (P4).
+    const BACKOFF_DOUBLINGS_MAX: u32 = 6;
+    /// The shortest backoff, as a fraction of the doubled timeout. It gives the winning ballot a head start, and is small so that
+    /// a single lost ballot costs less than a timeout.
+    const BACKOFF_FRACTION_MIN: f64 = 0.1;
+    /// The width of the random part of that fraction. If it were narrow, two proposers would retry together and collide again.
+    /// Both fractions are round figures.
+    const BACKOFF_FRACTION_SPREAD: f64 = 0.4;
 
     fn start_ballot(&mut self, cx: &mut PaxosContext<'_>, proposal: Option<Delta>) {
         let Some(round) = self.highest_round(cx).next() else { return };
         self.round = round;
         let ballot = Ballot { round: self.round, proposer: cx.own, incarnation: cx.incarnation };
+        debug_assert!(
+            round > Round::default(),
+            "only the owner of round 0 uses it, and without a first phase (P6)"
+        );
+        debug_assert!(
+            Some(ballot) > cx.ballots.promised,
+            "a new ballot is above all that its proposer has promised (P1)"
+        );
         self.enter_phase(cx, Phase::Preparing { ballot, proposal, promises: BTreeMap::new() });
     }
 
@@ -106,6 +129,7 @@ impl Paxos {
 
     /// Sends this phase's request to the voters that have not replied to it.
     fn send_request(&mut self, cx: &mut PaxosContext<'_>) {
+        // A reply that is missing after the first timeout is more likely slow than lost, so the pace drops.
         let retry_after = if self.retransmits_left < Self::EXTRA_TIMEOUTS {
             self.timeout
         } else {
@@ -144,9 +168,12 @@ impl Paxos {
         let ballot = *ballot;
         // A value accepted before may have been chosen, so it is proposed unchanged (P3).
         let forced = promises.values().flatten().max_by_key(|(accepted_in, _)| *accepted_in);
-        let Some(value) = forced.map(|(_, value)| value.clone()).or_else(|| proposal.take()) else {
-            self.abandon_ballot();
-            return;
+        let value = if let Some((_, value)) = forced {
+            value.clone()
+        } else if let Some(own) = proposal.take() {
+            own
+        } else {
+            return self.abandon_ballot();
         };
         self.enter_phase(cx, Phase::Accepting { ballot, value, accepted: BTreeSet::new() });
     }
@@ -157,24 +184,25 @@ impl Paxos {
             return None;
         }
         accepted.insert(from);
-        majority(&cx.view.electorate.voters, |voter| accepted.contains(voter)).then(|| value.clone())
+        let is_chosen = majority(&cx.view.electorate.voters, |voter| accepted.contains(voter));
+        if is_chosen { Some(value.clone()) } else { None }
     }
 
     fn on_nack(&mut self, cx: &mut PaxosContext<'_>, replied_to: Ballot) {
-        let own = match &self.phase {
-            Phase::Preparing { ballot, .. } | Phase::Accepting { ballot, .. } => *ballot,
-            Phase::Idle => return,
-        };
-        if replied_to == own {
+        // A late nack for an earlier ballot says nothing about the current one.
+        if let Phase::Preparing { ballot, .. } | Phase::Accepting { ballot, .. } = self.phase
+            && replied_to == ballot
+        {
             self.back_off(cx);
         }
     }
 
     /// Abandons a failed ballot. The backoff is random and grows with each failure, so that two proposers do not duel forever.
     fn back_off(&mut self, cx: &mut PaxosContext<'_>) {
-        self.failed_ballots = (self.failed_ballots + 1).min(6);
-        let longest = self.timeout * (1 << self.failed_ballots);
-        self.not_before = self.not_before.max(cx.now + longest.mul_f64(0.1 + 0.4 * cx.rng.unit()));
+        self.failed_ballots = (self.failed_ballots + 1).min(Self::BACKOFF_DOUBLINGS_MAX);
+        let doubled = self.timeout * (1 << self.failed_ballots);
+        let fraction = Self::BACKOFF_FRACTION_MIN + Self::BACKOFF_FRACTION_SPREAD * cx.rng.unit();
+        self.not_before = self.not_before.max(cx.now + doubled.mul_f64(fraction));
         self.abandon_ballot();
         self.schedule_recovery(cx);
     }
@@ -188,16 +216,20 @@ impl Paxos {
     fn schedule_recovery(&mut self, cx: &mut PaxosContext<'_>) {
         if cx.ballots.accepted.is_some() && self.due.is_none() {
             let earliest = (cx.now + self.timeout).max(self.not_before);
+            // All voters that accepted the value get here at about the same time, and must not all start at once.
             self.due = Some(earliest + self.timeout.mul_f64(cx.rng.unit()));
         }
     }
 
     /// The highest round that this voter has seen or promised.
     fn highest_round(&self, cx: &PaxosContext<'_>) -> Round {
-        let promised = cx.ballots.promised.map(|promised| promised.round);
-        self.round.max(promised.unwrap_or_default())
+        match cx.ballots.promised {
+            Some(promised) => self.round.max(promised.round),
+            None => self.round,
+        }
     }
 
+    /// Lets the acceptor handle a request from `to`, and sends its reply.
     fn reply(
         &mut self,
         cx: &mut PaxosContext<'_>,
@@ -206,10 +238,23 @@ impl Paxos {
     ) {
         let before = cx.ballots.clone().into_owned();
         let message = act(cx.ballots.to_mut());
+        debug_assert!(cx.ballots.promised >= before.promised, "a promise is never taken back (P1)");
+        debug_assert!(
+            cx.ballots.accepted == before.accepted
+                || cx
+                    .ballots
+                    .accepted
+                    .as_ref()
+                    .is_some_and(|(ballot, _)| Some(*ballot) <= cx.ballots.promised),
+            "a ballot that is accepted is not above the promise (P1)"
+        );
         // A ballot of this voter would only beat the one in progress. Retransmissions do not extend the wait.
         if to != cx.own && *cx.ballots != before {
             self.not_before = self.not_before.max(cx.now + Self::YIELD_TIMEOUTS * self.timeout);
-            self.due.take_if(|_| self.phase == Phase::Idle);
+            if self.phase == Phase::Idle {
+                // The recovery is scheduled anew below, after that wait.
+                self.due = None;
+            }
         }
         cx.messages.push((to, message));
         self.schedule_recovery(cx);
@@ -223,6 +268,16 @@ impl Paxos {
         *self = Self { not_before: now, ..Self::new(self.timeout) };
     }
 
+    /// The highest round seen.
+    pub(crate) fn round(&self) -> Round {
+        self.round
+    }
+
+    /// Continues from the round of the previous process of this incarnation, so that no ballot is used twice (P1, H1).
+    pub(crate) fn take_over(&mut self, round: Round) {
+        self.round = round;
+    }
+
     /// Starts a ballot for `delta`, unless a ballot or a backoff is in progress.
     pub(crate) fn try_propose(&mut self, cx: &mut PaxosContext<'_>, delta: Delta) {
         if self.in_progress(cx.now) {
@@ -234,6 +289,10 @@ impl Paxos {
         let ballot = Ballot { round: Round::default(), proposer: cx.own, incarnation: cx.incarnation };
         // The requests leave only once this is persisted, so no later incarnation uses round 0 for another value.
         cx.ballots.to_mut().accept(ballot, &delta);
+        debug_assert!(
+            cx.ballots.accepted.as_ref().is_some_and(|(_, value)| *value == delta),
+            "the owner of round 0 accepts its value before it asks the others (P6)"
+        );
         self.enter_phase(cx, Phase::Accepting { ballot, value: delta, accepted: BTreeSet::new() });
     }
 
@@ -244,6 +303,7 @@ impl Paxos {
         from: StorageId,
         message: &RegisterMessage,
     ) -> Option<Delta> {
+        // The next voters of a joint configuration vouch, but do not vote (D3).
         if !cx.view.electorate.votes(&from) {
             return None;
         }
@@ -269,6 +329,7 @@ impl Paxos {
             }
             RegisterMessage::Accepted { ballot } => return self.on_accepted(cx, from, *ballot),
             RegisterMessage::Beaten { ballot, promised } => {
+                // The next ballot should beat that promise, but one implausible number must not use up the range (P1).
                 self.round = self.round.towards(promised.round);
                 self.on_nack(cx, *ballot);
             }

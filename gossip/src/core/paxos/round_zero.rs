@@ -4,10 +4,13 @@
 //! use this round skips that phase.
 
 use super::acceptor::Ballots;
-use crate::core::types::identity::{NodeId, StorageId};
+use crate::core::types::identity::StorageId;
 use crate::core::view::{Delta, View};
 
 /// For this many views after its tombstone, a voter is taken to be down. A view does not say when it is back.
+///
+/// With fewer, round 0 returns to a dead voter during the failover that follows its eviction. With more, a voter that has rejoined
+/// goes without it for longer. The value is a round figure, but all releases must use the same one.
 const DOWN_FOR_VIEWS: u64 = 16;
 
 /// Whether the voter `own` may propose `delta` in round 0.
@@ -27,10 +30,14 @@ pub(super) fn is_open(view: &View, own: &StorageId, ballots: &Ballots, delta: &D
 
 /// The owner of round 0: the first voter that the view does not show to be down. All releases must compute the same one.
 fn owner(view: &View) -> Option<&StorageId> {
-    let is_down = |name: &NodeId| {
-        let ended = view.gone.get(name).map(|tombstone| tombstone.epoch.get());
-        view.suspended.contains(name)
-            || ended.is_some_and(|ended| view.epoch.get().saturating_sub(ended) < DOWN_FOR_VIEWS)
-    };
-    view.electorate.voters.iter().find(|(_, name)| !is_down(name)).map(|(storage, _)| storage)
+    for (storage, name) in view.electorate.voters.iter() {
+        let ended_recently = view
+            .gone
+            .get(name)
+            .is_some_and(|tombstone| view.epoch.get().saturating_sub(tombstone.epoch.get()) < DOWN_FOR_VIEWS);
+        if !view.suspended.contains(name) && !ended_recently {
+            return Some(storage);
+        }
+    }
+    None
 }

@@ -39,27 +39,34 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Puts a message into an envelope with this node's cluster id and storage id.
+    #[doc(hidden)]
     pub fn envelope(&self, message: Message) -> Envelope {
-        let genesis = self.view().map_or(ClusterId(0), |view| view.genesis);
-        Envelope { genesis, from: self.cx.identity.storage, message }
+        let cluster_id = self.view().map_or(ClusterId(0), |view| view.genesis);
+        Envelope { genesis: cluster_id, from: self.cx.identity.storage, message }
     }
 
     /// Sets whether this node delays the bootstrap until its seeds answer, since they may know of an existing cluster.
     #[doc(alias = "set_waiting")]
+    #[doc(hidden)]
     pub fn set_awaiting_seeds(&mut self, waits: bool) {
         self.bootstrap.set_waiting(waits);
     }
 
     /// Records the epoch that any other node reports. If there is one, a cluster exists and this node bootstraps none.
     #[doc(alias = "hear_of_history")]
+    #[doc(hidden)]
     pub fn note_cluster_epoch(&mut self, epoch: Option<Epoch>) {
         self.bootstrap.note_epoch(epoch);
     }
 
     /// Handles the epoch that a neighbour has stored, and fetches the views that this node lacks.
+    #[doc(hidden)]
     pub fn handle_epoch(&mut self, from: Recipient, epoch: Option<Epoch>) {
         self.bootstrap.note_epoch(epoch);
-        if epoch > self.cx.hard_state.newest_epoch() && epoch.is_some_and(|epoch| self.cx.may_follow(epoch)) {
+        if let Some(epoch) = epoch
+            && Some(epoch) > self.newest_epoch()
+            && self.cx.may_follow(epoch)
+        {
             self.catchup.fetch(&mut self.cx, from);
         }
     }
@@ -81,6 +88,7 @@ impl<R: Register> Quorum<R> {
 
     /// The newest decision, for nodes that have the view before it.
     #[doc(alias = "newest_step")]
+    #[doc(hidden)]
     pub fn newest_decision(&self) -> Option<Message> {
         self.catchup.newest_decision()
     }
@@ -90,6 +98,7 @@ impl<R: Register> Quorum<R> {
 impl<R: Register> Quorum<R> {
     /// Handles the reply to this voter's direct probe. Any incarnation of the subject may have sent it.
     #[doc(alias = "handle_pong")]
+    #[doc(hidden)]
     pub fn handle_probe_reply(&mut self, now: Now, question: u32, id: &NodeId, incarnation: Incarnation) {
         self.advance(now);
         self.eviction.on_probe_reply(&mut self.cx, &self.vouchers, question, id, incarnation);
@@ -97,12 +106,14 @@ impl<R: Register> Quorum<R> {
 
     /// Records that a probe could not be sent, because this node does not know the subject's address.
     #[doc(alias = "handle_uncallable")]
+    #[doc(hidden)]
     pub fn handle_address_unknown(&mut self, question: u32) {
         self.eviction.on_address_unknown(question);
     }
 
     /// Records a local pause of `length`, which does not count as silence of other nodes (S8).
     #[doc(alias = "stalled")]
+    #[doc(hidden)]
     pub fn handle_local_pause(&mut self, length: Duration) {
         self.eviction.on_local_pause(length);
     }
@@ -122,28 +133,38 @@ impl<R: Register> Quorum<R> {
 
     /// Vouches for the sender of a heartbeat that was received at `receipt`. Returns the epoch of the voter
     /// configuration and the length to put into the voucher, or `None` if this node does not vouch for the sender.
+    #[doc(hidden)]
     pub fn vouch(&mut self, whom: &Identity, receipt: Moment) -> Option<(Epoch, LeaseLength)> {
-        self.is_confirmed(receipt).then(|| self.vouchers.give(&self.cx, whom, receipt))?
+        if self.is_confirmed(receipt) { self.vouchers.give(&self.cx, whom, receipt) } else { None }
     }
 
     /// Counts a voucher that acknowledges a heartbeat which this incarnation sent at `sent`.
     ///
     /// The caller has checked that the voucher is bound to this cluster, this incarnation and that voter.
-    pub fn handle_voucher(&mut self, voter: StorageId, electorate: Epoch, length: LeaseLength, sent: Moment) {
-        self.vouchers.receive(&self.cx, voter, electorate, length, sent);
-        self.update_standing();
+    #[doc(hidden)]
+    pub fn handle_voucher(
+        &mut self,
+        voter: StorageId,
+        voter_config: Epoch,
+        length: LeaseLength,
+        sent: Moment,
+    ) {
+        self.vouchers.receive(&self.cx, voter, voter_config, length, sent);
+        self.update_status();
     }
 
     /// Gives this voter its own voucher, which is recorded and counted like any other.
+    #[doc(hidden)]
     pub fn vouch_for_self(&mut self, sent: Moment) {
         if self.is_confirmed(sent)
-            && let Some((electorate, length)) = self.vouchers.give(&self.cx, &self.cx.identity, sent)
+            && let Some((voter_config, length)) = self.vouchers.give(&self.cx, &self.cx.identity, sent)
         {
-            self.handle_voucher(self.cx.identity.storage, electorate, length, sent);
+            self.handle_voucher(self.cx.identity.storage, voter_config, length, sent);
         }
     }
 
     /// Sets whether this node always exchanges heartbeats with the voters, rather than only while it needs a lease.
+    #[doc(hidden)]
     pub fn set_renewing(&mut self, renews: bool) {
         self.vouchers.set_renewing(renews);
     }
@@ -176,37 +197,48 @@ impl<R: Register> Quorum<R> {
     /// Records that a member has refused this incarnation as ended. If it was never in quorum, it merely started too
     /// low.
     #[doc(alias = "hear_of_own_end")]
+    #[doc(hidden)]
     pub fn handle_own_refusal(&mut self) {
         self.vouchers.on_refused(&mut self.cx, &mut self.leases);
     }
 
     /// Whether the incarnation `whom`, which has reported the epoch `shown`, would know if it had been evicted.
     ///
-    /// Once the tombstone floor has passed an incarnation, its tombstone may have been dropped, so other nodes cannot
+    /// Once the low-water mark has passed an incarnation, its tombstone may have been dropped, so other nodes cannot
     /// tell. The incarnation itself knows if it has stored the view that raised the floor, or a later one. It is also
     /// safe if this node has all deltas since `shown`, and none of them ends it.
+    #[doc(hidden)]
     pub fn has_seen_floor(&self, whom: &Identity, shown: Option<Epoch>) -> bool {
-        let Some(view) = self.view().filter(|view| view.floor >= Some(whom.incarnation)) else { return true };
+        let Some(view) = self.view() else { return true };
+        if view.floor < Some(whom.incarnation) {
+            return true;
+        }
         let since = self.vouchers.lifecycle().floor_since();
         shown.is_some_and(|shown| shown >= since || self.catchup.survives(whom, shown, view.epoch))
     }
 
-    /// Whether this incarnation has seen the tombstone floor rise to `floor` without getting a tombstone itself (S4).
+    /// Whether this incarnation has seen the low-water mark rise to `floor` without getting a tombstone itself (S4).
+    #[doc(hidden)]
     pub fn outlives_floor(&self, floor: Incarnation) -> bool {
         self.vouchers.lifecycle().outlives_floor(&self.cx, floor)
     }
 
-    /// Whether this incarnation ignores a refusal for being below the tombstone floor `floor`.
+    /// Whether this incarnation ignores a refusal for being below the low-water mark `floor`.
     ///
     /// It does if it has outlived that floor. If it has not seen that floor yet, it does so for a limited time,
     /// provided that it is in quorum or was once above a floor: the refusing member may be a few views ahead and know
     /// few nodes. Waiting is safe. In quorum, this incarnation cannot be dead (S4); otherwise it may not use a lease
     /// anyway.
     #[doc(alias = "spared_by_floor")]
+    #[doc(hidden)]
     pub fn ignores_floor_refusal(&mut self, floor: Incarnation) -> bool {
         let unseen = self.view().is_some_and(|view| view.floor < Some(floor));
         let waits = unseen && self.vouchers.lifecycle().may_await_floor(self.quorum_status());
-        self.outlives_floor(floor) || (waits && self.catchup.awaits_floor(&self.cx))
+        if self.outlives_floor(floor) {
+            return true;
+        }
+        // The first such refusal starts the wait.
+        waits && self.catchup.awaits_floor(&self.cx)
     }
 }
 
@@ -216,6 +248,7 @@ impl<R: Register> Quorum<R> {
     ///
     /// If the lease is being released, the node requests it again afterwards. Returns false if the node already holds
     /// or requests the lease, or if it has too many leases.
+    #[doc(hidden)]
     pub fn acquire(&mut self, lease: &LeaseName) -> bool {
         self.leases.acquire(&mut self.cx, self.vouchers.quorum_status(), lease)
     }
@@ -223,6 +256,7 @@ impl<R: Register> Quorum<R> {
     /// Releases a lease, or stops requesting it. Returns false if there was nothing to release.
     ///
     /// The handle is invalid before any message is sent.
+    #[doc(hidden)]
     pub fn release(&mut self, lease: &LeaseName) -> bool {
         self.leases.release(&mut self.cx, self.vouchers.quorum_status(), lease)
     }
@@ -230,6 +264,7 @@ impl<R: Register> Quorum<R> {
     /// Releases all leases and, if `on_record`, asks the voters to record that this node has left.
     ///
     /// All handles are invalid before any message is sent.
+    #[doc(hidden)]
     pub fn leave(&mut self, on_record: bool) {
         self.leases.cancel_all(&mut self.cx, self.vouchers.quorum_status());
         if on_record {
@@ -238,7 +273,9 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Asks for these nodes to become the voters.
+    #[doc(hidden)]
     pub fn change_voters(&mut self, voters: Names) {
+        // The epoch is a placeholder. The request is bound to the current configuration each time that it is sent.
         self.submit(RequestKind::Change { voters, since: Epoch::GENESIS });
     }
 
@@ -249,9 +286,8 @@ impl<R: Register> Quorum<R> {
 
     /// Whether a candidate of that change has replied and, if there is a store, has registered.
     pub(crate) fn is_enlisted(&self, name: &NodeId) -> bool {
-        self.reconfig
-            .enlisted(name)
-            .is_some_and(|id| self.store().is_none_or(|store| store.is_registered(id)))
+        let Some(id) = self.reconfig.enlisted(name) else { return false };
+        self.store().is_none_or(|store| store.is_registered(id))
     }
 
     /// Asks for another lease length. A voter proposes it only if its own settings allow that length. No node changes
@@ -261,6 +297,7 @@ impl<R: Register> Quorum<R> {
     ///
     /// [`ConfigError`] if this node's own settings do not allow that length. No request is sent then.
     #[doc(alias = "set_vouch")]
+    #[doc(hidden)]
     pub fn set_lease_length(&mut self, length: Duration) -> Result<(), ConfigError> {
         self.cx.settings.check_vouch(length)?;
         self.leases.set_length(&mut self.cx, self.vouchers.quorum_status(), LeaseLength::clamped(length));
@@ -270,14 +307,16 @@ impl<R: Register> Quorum<R> {
     /// Asks for this cluster version ([`View::cluster_version`]). A voter proposes it only if it hears all voters, and all
     /// support it.
     #[doc(alias = "raise_level")]
-    pub fn raise_cluster_version(&mut self, level: Minor) {
-        if let Some(length) = self.view().map(|view| view.vouch_for.at(level)) {
-            self.submit(RequestKind::SetVouch { length });
+    #[doc(hidden)]
+    pub fn raise_cluster_version(&mut self, version: Minor) {
+        if let Some(view) = self.view() {
+            self.submit(RequestKind::SetVouch { length: view.vouch_for.at(version) });
         }
     }
 
     /// Asks the voters to abort a joint configuration before it times out. No node asks for this on its own initiative.
     #[doc(alias = "unseal")]
+    #[doc(hidden)]
     pub fn abort_reconfig(&mut self) {
         self.submit(RequestKind::Unseal { since: Epoch::GENESIS });
     }
@@ -288,7 +327,7 @@ impl<R: Register> Quorum<R> {
 
     /// The fencing token of a lease whose handle is valid now. It stays valid until [`lease_until`](Self::lease_until).
     pub fn holds(&self, lease: &LeaseName) -> Option<Epoch> {
-        self.leases.token(lease).filter(|_| self.quorum_status() == QuorumStatus::InQuorum)
+        if self.quorum_status() == QuorumStatus::InQuorum { self.leases.token(lease) } else { None }
     }
 
     /// All leases that this node holds, requests or is releasing.

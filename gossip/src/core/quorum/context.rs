@@ -15,6 +15,12 @@ use crate::core::types::identity::Identity;
 use crate::core::types::time::Now;
 use crate::core::view::{Epoch, View};
 
+/// The rank delay in round trips: one each for the earlier voter's query and the two phases of its ballot (D4). With fewer, voters
+/// compete. With more, a verdict is slower when the earlier voter does not act.
+const RANK_DELAY_ROUND_TRIPS: u32 = 3;
+/// The longest rank delay, in ballot timeouts. A phase lasts no longer, so one extreme round trip need not hold up the next voter.
+const RANK_DELAY_TIMEOUTS_MAX: u32 = 8;
+
 #[derive(Debug, Clone)]
 pub(super) struct Context {
     pub(super) identity: Identity,
@@ -48,6 +54,21 @@ impl Context {
         self.hard_state.view()
     }
 
+    /// The epoch of the stored view.
+    pub(super) fn epoch(&self) -> Option<Epoch> {
+        Some(self.view()?.epoch)
+    }
+
+    /// The lease length of the stored view. Zero without a view.
+    pub(super) fn lease_length(&self) -> Duration {
+        self.view().map_or(Duration::ZERO, |view| view.vouch_for.get())
+    }
+
+    /// Whether the stored view has a joint configuration.
+    pub(super) fn is_joint(&self) -> bool {
+        self.view().is_some_and(|view| view.electorate.next.is_some())
+    }
+
     /// The newest view, which may not be stored yet.
     pub(super) fn newest_view(&self) -> Option<&Arc<View>> {
         self.hard_state.newest().view.as_ref()
@@ -55,8 +76,12 @@ impl Context {
 
     /// The stored view, if this node votes under it.
     pub(super) fn voting(&self) -> Option<&Arc<View>> {
-        let may = !self.hard_state.is_broken() && !self.outdated && !self.duplicate;
-        self.view().filter(|view| may && view.electorate.votes(&self.identity.storage))
+        if self.hard_state.is_broken() || self.outdated || self.duplicate {
+            return None;
+        }
+        let view = self.view()?;
+        // The vote belongs to the storage id, so a voter keeps it while it is suspended or evicted (D3).
+        view.electorate.votes(&self.identity.storage).then_some(view)
     }
 
     /// The stored view, if this node votes under it and knows of no later one.
@@ -69,6 +94,7 @@ impl Context {
     pub(super) fn may_follow(&self, epoch: Epoch) -> bool {
         let is_embedded = match self.newest_view() {
             Some(own) => !own.epoch.is_from_store(),
+            // Only a cluster of voters with disks has initial voters.
             None => !self.settings.founders.is_empty(),
         };
         self.has_store || !is_embedded || !epoch.is_from_store()
@@ -96,26 +122,41 @@ impl Context {
     }
 
     /// This voter's rank: the number of voters before it that it trusts and that are not suspended (D4).
-    pub(super) fn rank(&self, view: &View, seen: &dyn Observations) -> u32 {
-        let before = view.electorate.voters.iter().take_while(|(id, _)| **id < self.identity.storage);
-        before.filter(|(id, name)| !view.suspended.contains(name) && seen.trusts(id, name)).count() as u32
+    pub(super) fn rank(&self, view: &View, observations: &dyn Observations) -> u32 {
+        let mut rank = 0;
+        for (storage, name) in view.electorate.voters.iter() {
+            if *storage < self.identity.storage
+                && !view.suspended.contains(name)
+                && observations.trusts(storage, name)
+            {
+                rank += 1;
+            }
+        }
+        rank
     }
 
     /// How long a voter of this rank waits for those before it to act. Each needs a round trip for its query, and
     /// its ballot must have arrived here.
     pub(super) fn rank_delay(&self, rank: u32) -> Duration {
         let timeout = self.settings.ballot_timeout;
-        self.round_trip.saturating_mul(3).clamp(timeout, 8 * timeout) * rank
+        self.round_trip
+            .saturating_mul(RANK_DELAY_ROUND_TRIPS)
+            .clamp(timeout, RANK_DELAY_TIMEOUTS_MAX * timeout)
+            * rank
     }
 
-    pub(super) fn update_round_trip(&mut self, seen: &dyn Observations) {
-        let voters = self.voting().into_iter().flat_map(|view| view.electorate.voters.iter());
-        let round_trips = voters.filter_map(|(storage, name)| seen.round_trip(storage, name));
-        self.round_trip = round_trips.max().unwrap_or_default();
+    pub(super) fn update_round_trip(&mut self, observations: &dyn Observations) {
+        let mut longest = None;
+        if let Some(view) = self.voting() {
+            for (storage, name) in view.electorate.voters.iter() {
+                longest = longest.max(observations.round_trip(storage, name));
+            }
+        }
+        self.round_trip = longest.unwrap_or_default();
     }
 
     /// How long a node must have been deaf or isolated to count as silent: W (T4).
     pub(super) fn deaf_after(&self) -> Duration {
-        self.settings.deaf_after.max(self.view().map_or(Duration::ZERO, |view| view.vouch_for.get()))
+        self.settings.deaf_after.max(self.lease_length())
     }
 }

@@ -7,9 +7,10 @@ use std::time::Duration;
 use super::observations::Observations;
 use crate::core::types::exit_notice::ExitNotice;
 use crate::core::types::identity::Identity;
-use crate::core::view::{Delta, Subject, View};
+use crate::core::view::{Delta, Grant, Subject, View};
 
 /// The maximum number of notices. Beyond that the oldest is dropped, which only makes its eviction as slow as any other.
+/// A voter has no more suspicion rounds than this, so it could not act on more notices at once.
 const NOTICES_MAX: usize = 256;
 
 #[derive(Debug, Clone, Default)]
@@ -29,9 +30,10 @@ impl Exits {
             return false;
         }
         self.notices.insert(subject, (notice.clone(), now));
-        if self.notices.len() > NOTICES_MAX {
-            let oldest = self.notices.iter().min_by_key(|(_, (_, at))| *at).map(|(key, _)| key.clone());
-            oldest.map(|key| self.notices.remove(&key));
+        if self.notices.len() > NOTICES_MAX
+            && let Some((oldest, _)) = self.notices.iter().min_by_key(|(_, (_, at))| *at)
+        {
+            self.notices.remove(&oldest.clone());
         }
         true
     }
@@ -42,11 +44,10 @@ impl Exits {
     }
 
     /// Whether the process of this subject has ended. Not if this node hears another that an eviction would end too.
-    pub(super) fn covers(&self, subject: &Subject, seen: &dyn Observations) -> bool {
-        self.notices.get(subject).is_some_and(|(notice, _)| {
-            let other = |heard: Identity| heard.incarnation <= subject.incarnation && heard != notice.process;
-            !seen.identity(&subject.id).is_some_and(other)
-        })
+    pub(super) fn covers(&self, subject: &Subject, observations: &dyn Observations) -> bool {
+        let Some((notice, _)) = self.notices.get(subject) else { return false };
+        let Some(heard) = observations.identity(&subject.id) else { return true };
+        heard.incarnation > subject.incarnation || heard == notice.process
     }
 
     /// Whether there is a notice about this subject.
@@ -62,16 +63,19 @@ impl Exits {
 
     /// The release of a lease whose owner has ended (X2), and when its notice arrived.
     pub(super) fn next_release(&self, view: &View) -> Option<(Delta, Duration)> {
+        // This runs at every evaluation, and there is rarely a notice.
         if self.notices.is_empty() {
             return None;
         }
-        view.leases.iter().find_map(|(lease, grant)| {
-            let at = self.freed_at(&grant.owner)?;
-            Some((
-                Delta::Release { lease: lease.clone(), owner: grant.owner.clone(), token: grant.token },
-                at,
-            ))
-        })
+        for (lease, Grant { owner, token, .. }) in view.leases.iter() {
+            if let Some(at) = self.freed_at(owner) {
+                return Some((
+                    Delta::Release { lease: lease.clone(), owner: owner.clone(), token: *token },
+                    at,
+                ));
+            }
+        }
+        None
     }
 
     pub(super) fn due(&self) -> Option<Duration> {
@@ -83,7 +87,9 @@ impl Exits {
     }
 
     pub(super) fn hash_state(&self, into: &mut impl Hasher) {
-        self.notices.values().for_each(|(notice, _)| notice.hash(into));
+        for (notice, _) in self.notices.values() {
+            notice.hash(into);
+        }
     }
 }
 

@@ -37,23 +37,31 @@ impl QuorumHandover {
 impl Quorum {
     /// `None` unless this node holds a lease now. `None` also with a store, where a vote ends with its process.
     pub(crate) fn handover(&self) -> Option<QuorumHandover> {
-        let leases: Vec<_> =
-            self.leases().filter_map(|(lease, _)| Some((lease.clone(), self.holds(lease)?))).collect();
-        let view = self.view().filter(|_| !leases.is_empty() && self.store.is_none())?.clone();
+        let mut leases = Vec::new();
+        for (lease, _) in self.leases() {
+            if let Some(token) = self.holds(lease) {
+                leases.push((lease.clone(), token));
+            }
+        }
+        if leases.is_empty() || self.store.is_some() {
+            return None;
+        }
+        let view = self.view()?.clone();
         let vouchers = self.vouchers.received().export();
-        Some(QuorumHandover { view, leases, vouchers, round: self.register.round })
+        Some(QuorumHandover { view, leases, vouchers, round: self.register.round() })
     }
 
     /// Continues from the previous process. If the vouchers have expired meanwhile, the leases are released, as after a
     /// long pause.
     pub(crate) fn take_over(&mut self, handover: QuorumHandover) {
         let Some(view) = self.view().cloned() else { return };
-        self.register.round = handover.round;
+        self.register.take_over(handover.round);
         self.vouchers.take_over(Vouched::import(handover.vouchers), &view);
-        self.update_standing();
+        self.update_status();
         if self.quorum_status() == QuorumStatus::InQuorum {
             self.leases.take_over(handover.leases);
         }
+        // This releases every grant of the view that was not taken over.
         self.leases.on_stored(&mut self.cx, &view, self.vouchers.quorum_status());
     }
 }

@@ -16,23 +16,30 @@ use crate::core::view::{Epoch, InitialVoters, LeaseLength, View};
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default, Serialize, Deserialize)]
 pub struct Durable {
     /// The initial voters that this storage id has agreed to. A storage id agrees to at most one list, ever.
+    #[doc(alias = "initial_voters")]
     pub founders: Option<InitialVoters>,
-    /// The newest view. There is none before all founders have agreed.
+    /// The newest view. There is none before all initial voters have agreed.
     pub view: Option<Arc<View>>,
     /// What this voter has promised and accepted about the next view.
     pub ballots: Ballots,
     /// The longest lease length in any view that this node has ever stored (V3).
+    #[doc(alias = "lease_length_max")]
     pub vouch_for_max: Option<LeaseLength>,
 }
 
 impl Durable {
-    /// The incarnation in which the node starts next: `next`, or a higher one that is above the stored tombstone floor.
+    /// The incarnation in which the node starts next: `next`, or a higher one that is above the stored low-water mark.
     ///
     /// An incarnation at or below the floor would be refused by every member that does not know its name, such as all
     /// members that have just started.
     pub fn begins_at(&self, next: Incarnation) -> Incarnation {
-        let floor = self.view.as_ref().and_then(|view| view.floor);
-        floor.map_or(next, |floor| next.max(floor.next()))
+        if let Some(view) = &self.view
+            && let Some(floor) = view.floor
+        {
+            next.max(floor.next())
+        } else {
+            next
+        }
     }
 }
 
@@ -127,6 +134,7 @@ impl HardState {
     pub fn change<R>(&mut self, change: impl FnOnce(&mut Durable) -> R) -> R {
         let before = self.wanted.clone();
         let result = change(&mut self.wanted);
+        // A retransmitted request changes nothing, and so costs no write.
         if self.wanted != before {
             self.version += 1;
             if !self.disk {
@@ -147,21 +155,29 @@ impl HardState {
         if self.in_flight.is_some() || self.broken || self.is_settled() {
             return None;
         }
-        Some(&self.in_flight.insert((self.version, self.wanted.clone())).1)
+        // One write covers all changes so far, since it holds the whole state.
+        self.in_flight = Some((self.version, self.wanted.clone()));
+        self.writing()
     }
 
     /// The state that is being written.
     pub fn writing(&self) -> Option<&Durable> {
-        self.in_flight.as_ref().map(|(_, durable)| durable)
+        let (_, durable) = self.in_flight.as_ref()?;
+        Some(durable)
     }
 
     /// Handles the outcome of the latest write.
     ///
     /// After a failed write this node follows views in memory only, and sends nothing that requires persisted state.
-    pub fn on_written(&mut self, good: bool) {
+    pub fn on_written(&mut self, succeeded: bool) {
         let Some((version, durable)) = self.in_flight.take() else { return };
-        if good {
-            (self.written_version, self.written) = (version, durable);
+        debug_assert!(
+            self.written_version < version && version <= self.version,
+            "writes complete in the order of the changes (section 14)"
+        );
+        if succeeded {
+            self.written_version = version;
+            self.written = durable;
         } else {
             self.give_up();
         }
@@ -169,8 +185,12 @@ impl HardState {
 
     /// Continues without storage. This node no longer votes or vouches.
     pub fn give_up(&mut self) {
-        (self.broken, self.disk, self.in_flight) = (true, false, None);
-        (self.written_version, self.written) = (self.version, self.wanted.clone());
+        self.broken = true;
+        self.disk = false;
+        self.in_flight = None;
+        // As on a node without storage, the newest view takes effect at once.
+        self.written_version = self.version;
+        self.written = self.wanted.clone();
     }
 
     /// The stored view, if there is one yet.
@@ -180,7 +200,7 @@ impl HardState {
 
     /// The epoch of the newest view known, stored or not.
     pub fn newest_epoch(&self) -> Option<Epoch> {
-        self.wanted.view.as_ref().map(|view| view.epoch)
+        Some(self.wanted.view.as_ref()?.epoch)
     }
 
     /// Hashes the persisted state, the state being written and the newest state.

@@ -15,12 +15,15 @@ pub struct Load {
     /// Views among these outputs.
     pub adopted: usize,
     /// Suspicion rounds, if this node votes.
+    #[doc(alias = "rounds")]
     pub cases: usize,
     /// Observer polls, if this node votes.
+    #[doc(alias = "polls")]
     pub inquiries: usize,
     /// Requests of other nodes that wait for this voter.
     pub requests: usize,
     /// Decisions kept for nodes that are behind.
+    #[doc(alias = "decisions")]
     pub steps: usize,
     /// The size of the snapshots being downloaded and served, in bytes.
     pub snapshots: usize,
@@ -30,9 +33,17 @@ impl<R: Register> Quorum<R> {
     /// The current sizes of the collections.
     #[doc(hidden)]
     pub fn load(&self) -> Load {
-        let ((cases, inquiries), (steps, snapshots)) = (self.eviction.sizes(), self.catchup.sizes());
-        let (outputs, adopted) = (self.cx.outputs.len(), self.cx.outputs.adopted());
-        Load { outputs, adopted, cases, inquiries, requests: self.requests.len(), steps, snapshots }
+        let (cases, inquiries) = self.eviction.sizes();
+        let (steps, snapshots) = self.catchup.sizes();
+        Load {
+            outputs: self.cx.outputs.len(),
+            adopted: self.cx.outputs.adopted(),
+            cases,
+            inquiries,
+            requests: self.requests.len(),
+            steps,
+            snapshots,
+        }
     }
 }
 
@@ -59,6 +70,7 @@ impl<R: Register + Hash> Quorum<R> {
     }
 
     /// The engine that decides views.
+    #[doc(hidden)]
     pub fn register(&self) -> &R {
         &self.register
     }

@@ -31,9 +31,12 @@ use crate::core::types::time::Now;
 use crate::core::view::{ClusterId, Delta, Epoch, View};
 
 /// During a mass failure, messages trigger at most this many evaluations of the rules in one interval.
+/// It is a round figure: fewer would delay each step of a verdict, and more would spend the voter's CPU on scanning its rounds.
 const EVALUATIONS_MAX: u32 = 32;
 
-/// One node's part in the quorum.
+/// One node's part in the quorum: its view, its quorum status and its leases.
+///
+/// A driver reads it through [`Node::quorum`](crate::core::Node::quorum). The answers are as of the last call to the node that took a time.
 #[derive(Debug, Clone)]
 pub struct Quorum<R = Paxos> {
     pub(super) cx: Context,
@@ -68,6 +71,8 @@ pub struct Start<R> {
     pub rng_seed: u64,
 }
 
+// The inputs and outputs, for a simulator that drives a `Quorum` without a `Node`.
+#[doc(hidden)]
 impl<R: Register> Quorum<R> {
     /// Starts at `now`. A node whose storage id is all zero has no storage, and never votes.
     pub fn new(now: Now, start: Start<R>) -> Self {
@@ -100,6 +105,7 @@ impl<R: Register> Quorum<R> {
             deferred: DeferredMessages::default(),
             bootstrap: Bootstrap::default(),
             catchup: Catchup::default(),
+            // The numbers of queries, polls and requests start at random, so that replies to a previous incarnation match nothing.
             eviction: Eviction::new(cx.rng.word() as u32, cx.rng.word() as u32),
             leases: Leases::new(cx.rng.word() >> 16),
             requests: RequestQueue::default(),
@@ -115,7 +121,7 @@ impl<R: Register> Quorum<R> {
     pub fn handle_message(
         &mut self,
         now: Now,
-        seen: &dyn Observations,
+        observations: &dyn Observations,
         sender: Recipient,
         envelope: &Envelope,
     ) {
@@ -124,71 +130,76 @@ impl<R: Register> Quorum<R> {
             self.cx.refused += 1;
             return;
         }
+        // This comes first, so that no message completes a list that it has itself shown to be void (I1).
         self.bootstrap.note_other_cluster(&self.cx, envelope);
-        self.dispatch(seen, sender, envelope);
+        self.dispatch(observations, sender, envelope);
         // A mass failure brings hundreds of suspicion rounds to evaluate, and thousands of messages about them.
         let soon = self.evaluated + self.cx.settings.interval / EVALUATIONS_MAX;
         if self.eviction.is_mass_failure() && now.boot < soon {
             self.evaluation_due = Some(soon);
         } else {
-            self.evaluate(seen);
+            self.evaluate(observations);
         }
     }
 
     /// Handles timers, and reads the node's current opinions.
     ///
     /// Call this at [`poll_timeout`](Self::poll_timeout), once in every interval, and whenever an opinion has changed.
-    pub fn handle_timeout(&mut self, now: Now, seen: &dyn Observations) {
+    pub fn handle_timeout(&mut self, now: Now, observations: &dyn Observations) {
         self.advance(now);
         self.vouchers.forget_expired(now.into());
-        self.cx.update_round_trip(seen);
+        self.cx.update_round_trip(observations);
         if let Some(view) = self.cx.hard_state.view() {
             self.cx.exits.prune(view);
         }
         if self.store.is_none() {
             let before = self.cx.view().cloned();
-            self.bootstrap.handle_timeout(&mut self.cx, seen);
+            self.bootstrap.handle_timeout(&mut self.cx, observations);
             self.on_stored(before.as_deref());
-            self.bootstrap.report_missing(&mut self.cx, seen, !self.leases.is_idle());
+            self.bootstrap.report_missing(&mut self.cx, observations, !self.leases.is_idle());
         }
         // Most nodes do not vote, and this runs in each of their intervals.
         if self.cx.voting().is_some() || self.eviction.sizes() != (0, 0) {
-            let evidence = Evidence { seen, vouchers: &self.vouchers };
+            let evidence = Evidence { observations, vouchers: &self.vouchers };
             self.eviction.update_rounds(&mut self.cx, evidence);
             self.eviction.advance_polls(&mut self.cx, evidence);
         }
         self.run_register(|register, cx| register.handle_timeout(cx));
-        self.evaluate(seen);
+        self.evaluate(observations);
     }
 
-    /// Handles a report that a process has ended (X1). Update `seen` first, so that it no longer trusts that process.
-    pub fn handle_exit(&mut self, now: Now, seen: &dyn Observations, notice: &ExitNotice) {
+    /// Handles a report that a process has ended (X1). Update `observations` first, so that it no longer trusts that process.
+    pub fn handle_exit(&mut self, now: Now, observations: &dyn Observations, notice: &ExitNotice) {
         self.advance(now);
-        let Some(view) = self.cx.view().filter(|_| notice.process != self.cx.identity).cloned() else {
+        // This process evidently runs, whatever a notice says.
+        if notice.process == self.cx.identity {
             return;
-        };
-        if !self.cx.exits.record(notice, &view, now.boot) {
+        }
+        let Some(view) = self.cx.view().cloned() else { return };
+        let is_new = self.cx.exits.record(notice, &view, now.boot);
+        if !is_new {
             return;
         }
         if notice.frees_leases {
             self.vouchers.void(&notice.process);
             self.eviction.defer_round(&self.cx, &view, &notice.process);
         }
-        self.handle_timeout(now, seen);
+        self.handle_timeout(now, observations);
     }
 
-    /// Handles the outcome of the write that [`poll_write`](Self::poll_write) began. `good` is false if it failed.
-    pub fn handle_written(&mut self, now: Now, seen: &dyn Observations, good: bool) {
+    /// Handles the outcome of the write that [`poll_write`](Self::poll_write) began. `succeeded` is false if it failed.
+    pub fn handle_written(&mut self, now: Now, observations: &dyn Observations, succeeded: bool) {
         self.advance(now);
         let before = self.cx.view().cloned();
-        if !good {
+        if !succeeded {
+            // Giving up on the storage releases all waiting outputs, so the messages that rely on this write must go first (P1).
             self.cx.outputs.forget_unwritten(self.cx.hard_state.written_version());
             self.cx.emit(Event::StorageFailed);
         }
-        self.cx.hard_state.on_written(good);
+        self.cx.hard_state.on_written(succeeded);
         self.on_stored(before.as_deref());
         self.replay_deferred();
-        self.evaluate(seen);
+        self.evaluate(observations);
     }
 
     /// Treats the storage as failed, because other nodes show that it was rolled back (I3). This node no longer votes
@@ -204,12 +215,23 @@ impl<R: Register> Quorum<R> {
     /// Takes a reading of the clocks. This precedes any input, so that input cannot renew what has already expired.
     pub fn advance(&mut self, now: Now) {
         self.cx.now = now;
-        self.update_standing();
+        self.update_status();
     }
 
     /// The next output that may leave.
     pub fn poll_output(&mut self) -> Option<Output> {
-        self.cx.outputs.pop(self.cx.hard_state.written_version())
+        let output = self.cx.outputs.pop(self.cx.hard_state.written_version());
+        debug_assert!(
+            match &output {
+                Some(Output::Adopted { view, .. }) =>
+                    self.cx.view().is_some_and(|stored| stored.epoch >= view.epoch),
+                Some(Output::Send { message: Message::Founding { .. }, .. }) =>
+                    self.cx.hard_state.stored().founders.is_some(),
+                _ => true,
+            },
+            "a view or a list of initial voters leaves only after it was written (section 14)"
+        );
+        output
     }
 
     /// The next state to write. [`handle_written`](Self::handle_written) must follow.
@@ -220,17 +242,26 @@ impl<R: Register> Quorum<R> {
     /// The latest time at which to call [`handle_timeout`](Self::handle_timeout).
     pub fn poll_timeout(&self) -> Option<Duration> {
         // The register is paused while the next view is being written.
-        let register =
-            self.cx.deciding().filter(|_| self.store.is_none()).and_then(|_| self.register.poll_timeout());
-        let voter =
-            [register, self.eviction.due(), self.reconfig.due(), self.requests.due(), self.cx.exits.due()];
-        voter.into_iter().chain([self.leases.due(), self.vouchers.due(), self.evaluation_due]).flatten().min()
+        let is_running = self.cx.deciding().is_some() && self.store.is_none();
+        let register = if is_running { self.register.poll_timeout() } else { None };
+        let timers = [
+            register,
+            self.eviction.due(),
+            self.reconfig.due(),
+            self.requests.due(),
+            self.cx.exits.due(),
+            self.leases.due(),
+            self.vouchers.due(),
+            self.evaluation_due,
+        ];
+        timers.into_iter().flatten().min()
     }
 
     /// Whether a message is from this node's cluster, or is of a kind that is accepted from any cluster.
     fn accepts(&self, envelope: &Envelope) -> bool {
         use Message::{Decided, Enlist, Fetch, Founding, Inquire, Misfounded, Snapshot, Testimony};
         match (&envelope.message, self.cx.view()) {
+            // These are sent before the two nodes are known to share a cluster id.
             (Founding { .. } | Misfounded { .. } | Enlist | Fetch { .. }, _) => true,
             (Inquire { .. } | Snapshot { .. } | Decided { .. }, None) => true,
             // An observer that has just joined may have no view yet. The number of the poll identifies its reply.
@@ -239,10 +270,12 @@ impl<R: Register> Quorum<R> {
         }
     }
 
-    fn dispatch(&mut self, seen: &dyn Observations, sender: Recipient, envelope: &Envelope) {
-        let (cx, from) = (&mut self.cx, envelope.from);
-        let evidence = Evidence { seen, vouchers: &self.vouchers };
+    fn dispatch(&mut self, observations: &dyn Observations, sender: Recipient, envelope: &Envelope) {
+        let cx = &mut self.cx;
+        let from = envelope.from;
+        let evidence = Evidence { observations, vouchers: &self.vouchers };
         match envelope.message {
+            // With a store there is neither a bootstrap nor Paxos, so the sender is misconfigured.
             Message::Founding { .. } | Message::Register { .. } if self.store.is_some() => cx.refused += 1,
             Message::Decided { epoch, .. } | Message::Snapshot { epoch, .. } if !cx.may_follow(epoch) => {
                 cx.refused += 1;
@@ -283,12 +316,15 @@ impl<R: Register> Quorum<R> {
                 None => Reconfig::on_enlist(cx, sender),
             },
             Message::Enlisted { ref name } => {
-                self.store.iter_mut().for_each(|store| store.on_enlisted(&from));
+                if let Some(store) = &mut self.store {
+                    store.on_enlisted(&from);
+                }
                 self.reconfig.on_enlisted(cx, from, name);
             }
             Message::Fetch { after, snapshot } => self.catchup.on_fetch(cx, sender, after, snapshot),
             Message::Decided { epoch, before, ref delta } => {
-                if self.catchup.accepts_decision(cx, sender, (epoch, before), delta) {
+                let is_next = self.catchup.accepts_decision(cx, sender, (epoch, before), delta);
+                if is_next {
                     self.learn(delta, false);
                 } else if let Some(store) = &mut self.store
                     && cx.hard_state.newest_epoch().map(Epoch::next) == Some(epoch)
@@ -303,60 +339,82 @@ impl<R: Register> Quorum<R> {
                     self.adopt_snapshot(view);
                 }
             }
-            Message::Request { ref owner, number, ref wish } => {
-                let request = Request { owner: owner.clone(), number, kind: wish.clone(), from: sender };
-                self.requests.on_request(cx, seen, &mut self.catchup, &mut self.reconfig, request);
+            Message::Request { ref owner, number, wish: ref kind } => {
+                let request = Request { owner: owner.clone(), number, kind: kind.clone(), from: sender };
+                self.requests.on_request(cx, observations, &mut self.catchup, &mut self.reconfig, request);
             }
             Message::Denied { number, reason } => self.leases.on_denied(cx, number, reason),
         }
     }
 
     /// Applies the rules to the state that the latest input has left.
-    pub(super) fn evaluate(&mut self, seen: &dyn Observations) {
-        (self.evaluated, self.evaluation_due) = (self.cx.now.boot, None);
-        self.eviction.certify(&mut self.cx, Evidence { seen, vouchers: &self.vouchers });
+    pub(super) fn evaluate(&mut self, observations: &dyn Observations) {
+        self.evaluated = self.cx.now.boot;
+        self.evaluation_due = None;
+        self.eviction.certify(&mut self.cx, Evidence { observations, vouchers: &self.vouchers });
         self.reconfig.announce_progress(&mut self.cx);
-        self.leases.choose_first_voter(&self.cx, seen);
+        self.leases.choose_first_voter(&self.cx, observations);
         self.leases.send_requests(&mut self.cx, self.vouchers.quorum_status());
-        self.propose(seen);
-        self.update_standing();
+        self.propose(observations);
+        self.update_status();
     }
 
-    pub(super) fn update_standing(&mut self) {
-        self.vouchers.update_standing(&mut self.cx, &mut self.leases);
+    pub(super) fn update_status(&mut self) {
+        self.vouchers.update_status(&mut self.cx, &mut self.leases);
     }
 }
 
 /// Consensus.
 impl<R: Register> Quorum<R> {
-    /// Proposes the first delta that is ready, if there is one. Verdicts have priority (D2).
-    fn propose(&mut self, seen: &dyn Observations) {
+    /// Proposes the first delta that is ready, if there is one.
+    fn propose(&mut self, observations: &dyn Observations) {
         // A voter that cannot propose now need not wake up when a reservation ends.
         self.requests.clear_timer();
         self.eviction.clear_timer();
         self.cx.exits.set_due(None);
-        let may_decide = self.run_store(seen);
+        let may_decide = self.run_store(observations);
         let Some(view) = self.cx.voting().cloned() else { return };
         if !may_decide || !self.cx.hard_state.is_settled() || self.register.is_busy(self.cx.now.boot) {
             return;
         }
-        let (cx, evidence) = (&mut self.cx, Evidence { seen, vouchers: &self.vouchers });
+        let Some(delta) = self.next_delta(observations, &view) else { return };
+        match &mut self.store {
+            Some(store) => store.propose(&self.cx, delta),
+            None => self.run_register(|register, cx| register.propose(cx, delta)),
+        }
+    }
+
+    /// The ready delta with the highest priority. Verdicts go before changes of voters, and those before requests (D2).
+    fn next_delta(&mut self, observations: &dyn Observations, view: &View) -> Option<Delta> {
+        let cx = &mut self.cx;
+        let evidence = Evidence { observations, vouchers: &self.vouchers };
         let applies =
             |delta: &Delta| view.after(delta).is_ok() && self.store.iter().all(|store| store.allows(delta));
-        let delta = self.requests.next_failover(cx, seen, &view).filter(applies);
-        let delta =
-            delta.or_else(|| self.eviction.next_urgent_suspension(cx, evidence, &view).filter(applies));
-        let delta = delta.or_else(|| self.eviction.next_eviction(cx, evidence, &view).filter(applies));
-        let delta = delta.or_else(|| Eviction::next_release(cx, evidence, &view).filter(applies));
-        let delta = delta.or_else(|| self.eviction.next_suspension(cx, evidence, &view).filter(applies));
-        let delta = delta.or_else(|| self.reconfig.next_delta(cx, seen, &view).filter(applies));
-        let urgent = |cx: &Context| view.electorate.next.is_some() || self.eviction.is_pending(cx, &view);
-        let delta = delta.or_else(|| self.requests.next_delta(cx, seen, &view, urgent).filter(applies));
-        match (delta, &mut self.store) {
-            (Some(delta), Some(store)) => store.propose(&self.cx, delta),
-            (Some(delta), None) => self.run_register(|register, cx| register.propose(cx, delta)),
-            (None, _) => {}
+        // A failover must not wait for the verdicts on the rest of a lost zone.
+        if let Some(grant) = self.requests.next_failover(cx, observations, view).filter(applies) {
+            return Some(grant);
         }
+        // In a mass failure, suspensions go before evictions, because they take members out of service (M3). The view has room for only so
+        // many, so they cannot starve the evictions.
+        if self.eviction.is_mass_failure()
+            && let Some(verdict) = self.eviction.next_suspension(cx, evidence, view).filter(applies)
+        {
+            return Some(verdict);
+        }
+        if let Some(eviction) = self.eviction.next_eviction(cx, evidence, view).filter(applies) {
+            return Some(eviction);
+        }
+        if let Some(release) = Eviction::next_release(cx, evidence, view).filter(applies) {
+            return Some(release);
+        }
+        if let Some(verdict) = self.eviction.next_suspension(cx, evidence, view).filter(applies) {
+            return Some(verdict);
+        }
+        if let Some(step) = self.reconfig.next_delta(cx, observations, view).filter(applies) {
+            return Some(step);
+        }
+        let urgent = |cx: &Context| view.electorate.next.is_some() || self.eviction.is_pending(cx, view);
+        self.requests.next_delta(cx, observations, view, urgent).filter(applies)
     }
 
     fn on_register(
@@ -374,6 +432,7 @@ impl<R: Register> Quorum<R> {
                 self.catchup.serve(&mut self.cx, sender, Some(base));
             }
         } else if base > view.epoch {
+            // This voter may be writing that view just now. It must not reply before it has stored it (P2).
             self.deferred.keep(from, base, hash, message);
             if self.cx.hard_state.newest_epoch() < Some(base) {
                 self.catchup.fetch(&mut self.cx, sender);
@@ -386,8 +445,8 @@ impl<R: Register> Quorum<R> {
     /// Passes on the deferred messages about the view that has just been stored. The voter that decided the view stored
     /// it slightly earlier, and would retransmit only much later.
     fn replay_deferred(&mut self) {
-        let Some(stored) = self.cx.deciding().map(|view| view.epoch) else { return };
-        for (from, hash, message) in self.deferred.take(stored) {
+        let Some(stored) = self.cx.deciding() else { return };
+        for (from, hash, message) in self.deferred.take(stored.epoch) {
             if hash == self.cx.hash {
                 self.run_register(|register, cx| register.handle_message(cx, from, &message));
             }
@@ -396,7 +455,10 @@ impl<R: Register> Quorum<R> {
 
     /// Calls the register if this node may vote on the next view, and adopts the delta that it decides, if any.
     fn run_register(&mut self, work: impl FnOnce(&mut R, &mut RegisterContext<'_>) -> Option<Delta>) {
-        let Some(view) = self.cx.deciding().filter(|_| self.store.is_none()).cloned() else { return };
+        if self.store.is_some() {
+            return;
+        }
+        let Some(view) = self.cx.deciding().cloned() else { return };
         let mut cx = RegisterContext {
             now: self.cx.now.boot,
             view: &view,
@@ -425,43 +487,64 @@ impl<R: Register> Quorum<R> {
         }
     }
 
-    /// Adopts a verified snapshot. If the tombstone floor has passed this incarnation, the skipped views may have
+    /// Adopts a verified snapshot. If the low-water mark has passed this incarnation, the skipped views may have
     /// evicted it.
     pub(super) fn adopt_snapshot(&mut self, view: View) {
         let floor_before = self.cx.newest_view().and_then(|view| view.floor);
-        let passed =
-            view.floor.filter(|&floor| Some(floor) > floor_before && floor >= self.cx.identity.incarnation);
-        if passed.is_some() && self.catchup.prefers_deltas(&self.cx, &view) {
-            return;
+        let mut too_low = false;
+        if view.floor > floor_before && view.floor >= Some(self.cx.identity.incarnation) {
+            // Deltas would show whether this incarnation was evicted, and so may save it.
+            let waits = self.catchup.prefers_deltas(&self.cx, &view);
+            if waits {
+                return;
+            }
+            too_low = self.vouchers.on_floor_passed_unseen(&mut self.cx, &mut self.leases);
         }
-        let too_low = passed.filter(|_| self.vouchers.on_floor_passed_unseen(&mut self.cx, &mut self.leases));
+        let floor = view.floor;
+        // The log must have no gaps, and its decisions do not lead to this view.
         self.catchup.clear_log();
         self.adopt(Arc::new(view), false);
-        if let Some(floor) = too_low {
+        if too_low && let Some(floor) = floor {
             self.cx.push(Output::BelowFloor { floor });
         }
     }
 
     /// Puts a view into the hard state. It takes effect once it is persisted.
     fn adopt(&mut self, view: Arc<View>, decided_here: bool) {
-        let (stored, before) = (self.cx.view().cloned(), self.cx.newest_view().cloned());
+        let stored = self.cx.view().cloned();
+        let before = self.cx.newest_view().cloned();
+        debug_assert!(
+            before.as_ref().is_none_or(|before| before.genesis == view.genesis && before.epoch <= view.epoch),
+            "a node follows one cluster, and never returns to an earlier view (I1, S1)"
+        );
         self.cx.newest_hash = view.hash();
         self.vouchers.on_learned(&self.cx, &view);
         self.catchup.on_learned();
+        // One write stores the view, drops the ballots about its predecessor (P2) and raises the longest lease length (V3).
         self.cx.hard_state.change(|durable| {
             durable.vouch_for_max = durable.vouch_for_max.max(Some(view.vouch_for.at(Minor::FIRST)));
             durable.ballots = Default::default();
             durable.view = Some(view.clone());
         });
         self.cx.push(Output::Adopted { view, before, decided_here });
+        // Without storage the view counts as written at once.
         self.on_stored(stored.as_deref());
     }
 
     /// Notifies all parts if the stored view is no longer `before`.
     fn on_stored(&mut self, before: Option<&View>) {
-        let changed = |view: &&Arc<View>| before.is_none_or(|before| before.epoch != view.epoch);
-        let Some(view) = self.cx.view().filter(changed).cloned() else { return };
-        let (now, cx) = (self.cx.now.boot, &mut self.cx);
+        let Some(view) = self.cx.view() else { return };
+        debug_assert!(
+            Some(view.epoch) <= self.cx.hard_state.newest_epoch(),
+            "the stored view is never newer than the newest (section 14)"
+        );
+        if before.is_some_and(|before| before.epoch == view.epoch) {
+            return;
+        }
+        let view = view.clone();
+        let cx = &mut self.cx;
+        let now = cx.now.boot;
+        // Hashing a view is expensive, and the stored one is usually the newest.
         cx.hash = if cx.hard_state.newest_epoch() == Some(view.epoch) { cx.newest_hash } else { view.hash() };
         self.vouchers.on_stored(cx, before, &view);
         self.register.rebase(now);
@@ -471,7 +554,8 @@ impl<R: Register> Quorum<R> {
             self.reconfig = Reconfig::new(cx.now.into(), self.vouchers.given().last());
             self.reconfig.start(&view, now);
         }
-        self.update_standing();
+        // The status comes first, because a grant is accepted only in quorum (T1).
+        self.update_status();
         self.leases.on_stored(&mut self.cx, &view, self.vouchers.quorum_status());
     }
 }

@@ -14,7 +14,8 @@ use crate::core::view::{ClusterId, Delta, Epoch, InitialVoters, LeaseLength, Lea
 /// A quorum message with the sender's cluster id and storage id.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Envelope {
-    /// The sender's cluster id. Zero if the sender has none yet.
+    /// The cluster id of the sender. Zero if the sender has none yet.
+    #[doc(alias = "cluster_id")]
     pub genesis: ClusterId,
     /// The sender's storage id. All zero if the sender has no storage.
     pub from: StorageId,
@@ -26,14 +27,17 @@ pub struct Envelope {
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Message {
     /// Bootstrap, between initial voters: the sender has persisted this list.
+    #[doc(alias = "Bootstrap")]
     Founding {
-        /// The list.
+        /// The initial voters.
+        #[doc(alias = "initial_voters")]
         founders: InitialVoters,
         /// Whether the sender has received the same list from all nodes on it.
         complete: bool,
     },
     /// Bootstrap conflict, between nodes with different lists: the names on the sender's list. To a node of another
     /// cluster: the receiver's name, which is that of a voter in the sender's cluster.
+    #[doc(alias = "BootstrapConflict")]
     Misfounded {
         /// The names.
         names: Names,
@@ -47,7 +51,8 @@ pub enum Message {
         /// The message of the register.
         message: RegisterMessage,
     },
-    /// Between voters: a query for the receiver's opinion of a subject, and for its certificate if it has issued one.
+    /// A query between voters, for the receiver's opinion of a subject, and for its certificate if it has issued one.
+    #[doc(alias = "Query")]
     Ask {
         /// The number of the query, which the reply repeats.
         question: u32,
@@ -72,6 +77,7 @@ pub enum Message {
         since: Epoch,
     },
     /// Observer poll: a voter asks an observer for its opinion of a subject.
+    #[doc(alias = "ObserverPoll")]
     Inquire {
         /// The number of the query, which the reply repeats.
         question: u32,
@@ -79,6 +85,7 @@ pub enum Message {
         subject: Subject,
     },
     /// An observer's reply to `Inquire`.
+    #[doc(alias = "ObserverReply")]
     Testimony {
         /// The number of the query.
         question: u32,
@@ -88,7 +95,8 @@ pub enum Message {
         /// reason.
         silent_ms: u32,
     },
-    /// Between the old and new voters of a joint configuration: the sender's progress.
+    /// The sender's progress in a joint configuration, between the old and the new voters.
+    #[doc(alias = "JointProgress")]
     Sealed {
         /// The epoch of the newest view that the sender has stored.
         epoch: Epoch,
@@ -137,7 +145,8 @@ pub enum Message {
         owner: Identity,
         /// The number of its request.
         number: u64,
-        /// What it asks for.
+        /// The kind of the request.
+        #[doc(alias = "kind")]
         wish: RequestKind,
     },
     /// The reply to a request that can never be granted as it is.
@@ -157,7 +166,7 @@ impl Message {
             Self::Register { message: Accept { delta, .. }, .. }
             | Self::Register { message: Promise { accepted: Some((_, delta)), .. }, .. }
             | Self::Decided { delta, .. } => delta.cluster_version(),
-            Self::Request { wish, .. } => wish.raises_to().unwrap_or_default(),
+            Self::Request { wish: kind, .. } => kind.raises_to().unwrap_or_default(),
             _ => Minor::FIRST,
         }
     }
@@ -188,11 +197,13 @@ pub enum RequestKind {
         since: Epoch,
     },
     /// To change the lease length or, if `length` carries a higher cluster version than the view, to raise the version.
+    #[doc(alias = "SetLeaseLength")]
     SetVouch {
         /// The new length.
         length: LeaseLength,
     },
     /// To abort a joint configuration.
+    #[doc(alias = "AbortJoint")]
     Unseal {
         /// The epoch of the joint configuration.
         since: Epoch,
@@ -213,7 +224,9 @@ impl RequestKind {
     /// The cluster version that this request asks for, if it is an upgrade request.
     pub(super) fn raises_to(&self) -> Option<Minor> {
         match self {
-            Self::SetVouch { length } => Some(length.cluster_version()).filter(|level| *level > Minor::FIRST),
+            Self::SetVouch { length } if length.cluster_version() > Minor::FIRST => {
+                Some(length.cluster_version())
+            }
             _ => None,
         }
     }

@@ -1,15 +1,27 @@
-//! One node's part in the decisions and vouchers of a majority of voters.
+//! What a node knows of the voters' decisions: its view, its quorum status and its leases.
 //!
-//! [`Quorum`] takes messages, time and the node's local [`Observations`]. It produces messages, adopted views and
+//! A driver needs three types from this module:
+//!
+//! - [`Quorum`], which [`Node::quorum`](crate::core::Node::quorum) lends out, answers queries. [`Quorum::holds`] gives the fencing token
+//!   of a lease, and [`Quorum::lease_until`] the [`Moment`] from which the lease must not be used.
+//! - [`Wanted`] says whether the node requests, holds or is releasing a lease.
+//! - [`Durable`] is the state that the driver writes to stable storage, and reads back at the next start.
+//!
+//! All input and all commands go through the [`Node`](crate::core::Node). The view and its parts are documented in
+//! [`voters`](crate::voters).
+//!
+//! # Implementation
+//!
+//! The state machine takes messages, time and the node's local observations. It produces messages, adopted views and
 //! events through one queue that waits for stable storage. It does no I/O, keeps no member list and forms no opinions
-//! from heartbeats. Consensus on the next view is left to a [`Register`], which knows none of the rules here.
+//! from heartbeats. Consensus on the next view is left to a `Register`, which knows none of the rules here.
 //!
 //! | folder | subject | uses |
 //! | --- | --- | --- |
 //! | `bootstrap` | agreement on the initial voters | |
 //! | `catchup` | fetching and serving decisions and snapshots | |
 //! | `reconfig` | replacing voters through a joint configuration | |
-//! | `store` | deciding views in an external store, in place of `bootstrap` and the [`Register`] | |
+//! | `store` | deciding views in an external store, in place of `bootstrap` and the `Register` | |
 //! | `leases` | this node's leases and requests, and a voter's queue of requests | `catchup`, `reconfig` |
 //! | `vouchers` | vouchers given and received, and when a holder steps down | `leases` |
 //! | `eviction` | suspending, restoring and evicting nodes | `vouchers` |
@@ -18,6 +30,7 @@
 //! them, and `api` exposes their commands and queries.
 //!
 //! Comments cite the numbered rules (D, V, I, P, T, E, X) of `docs/protocol.md`, which also says why each is needed.
+//! The K rules are in `docs/store-protocol.md`.
 
 mod api;
 mod bootstrap;

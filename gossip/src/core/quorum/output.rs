@@ -28,16 +28,19 @@ pub enum Output {
         /// Whether this node's own ballot decided the view. If so, this node disseminates it.
         decided_here: bool,
     },
-    /// A member must be probed directly, because the poll of its observers was inconclusive.
+    /// A direct probe must be sent to a member, because the poll of its observers was inconclusive.
+    #[doc(alias = "Probe")]
     Call {
         /// The member.
         member: Key,
         /// The number of the poll, which the reply repeats.
         question: u32,
     },
-    /// This incarnation has ended or started too low. The node must restart above the tombstone floor.
+    /// The low-water mark has passed this incarnation, which has ended or started too low. The node must restart above the mark.
+    #[doc(alias = "BelowLowWaterMark")]
     BelowFloor {
-        /// The floor of the view that has just been stored.
+        /// The low-water mark of the view that has just been stored.
+        #[doc(alias = "low_water_mark")]
         floor: Incarnation,
     },
     /// An event for the user.
@@ -52,8 +55,11 @@ pub struct Outputs {
 }
 
 impl Outputs {
+    /// The length from which messages are dropped. It bounds the memory that a hanging write costs, and is a round figure above
+    /// the burst of a voter that sends a query for each of its rounds to nine voters.
     const MAX: usize = 4096;
     /// The maximum number of views that wait for a write. Beyond that, the newest two are merged into one output.
+    /// Each keeps a whole view in memory, while merging hides the views in between from the user. The value is a round figure.
     const ADOPTED_MAX: usize = 64;
 
     /// Queues an output that may leave once `version` is persisted.
@@ -65,24 +71,20 @@ impl Outputs {
             self.queue.remove(at);
             self.dropped += 1;
         }
-        if let Some(output) = self.merged(output, version) {
-            self.queue.push_back((version, output));
-        }
-    }
-
-    /// Merges a view into the newest waiting one if too many wait. Returns any other output.
-    fn merged(&mut self, output: Output, version: u64) -> Option<Output> {
-        let Output::Adopted { view, before, decided_here } = output else { return Some(output) };
-        if self.adopted() >= Self::ADOPTED_MAX {
+        if let Output::Adopted { view, decided_here, .. } = &output
+            && self.adopted() >= Self::ADOPTED_MAX
+        {
+            // The merged output keeps its `before`, so the reader still sees the whole difference.
             for (known_version, known) in self.queue.iter_mut().rev() {
                 if let Output::Adopted { view: known, decided_here: known_here, .. } = known {
-                    (*known, *known_version) = (view, version);
+                    *known = view.clone();
+                    *known_version = version;
                     *known_here |= decided_here;
-                    return None;
+                    return;
                 }
             }
         }
-        Some(Output::Adopted { view, before, decided_here })
+        self.queue.push_back((version, output));
     }
 
     /// The next output whose changes are persisted.
@@ -90,7 +92,8 @@ impl Outputs {
     /// A waiting output does not block others, so the expiry of a lease is reported even while a write hangs.
     pub fn pop(&mut self, written: u64) -> Option<Output> {
         let at = self.queue.iter().position(|(version, _)| *version <= written)?;
-        self.queue.remove(at).map(|(_, output)| output)
+        let (_, output) = self.queue.remove(at)?;
+        Some(output)
     }
 
     /// Drops all messages that wait for a later version than `written`.

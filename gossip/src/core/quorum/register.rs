@@ -56,6 +56,7 @@ pub struct RegisterContext<'a> {
     /// The current incarnation of this voter.
     pub incarnation: Incarnation,
     /// The hard state. A change is persisted before any message that depends on it is sent.
+    #[doc(alias = "hard_state")]
     pub journal: &'a mut HardState,
     /// The queue for messages to others.
     pub outputs: &'a mut Outputs,
@@ -77,6 +78,7 @@ impl RegisterContext<'_> {
         };
         let result = act(&mut cx);
         let PaxosContext { ballots, messages, .. } = cx;
+        // The change comes first, so that the messages below wait for its write (P1).
         if let Cow::Owned(ballots) = ballots {
             self.journal.change(|durable| durable.ballots = ballots);
         }

@@ -29,53 +29,65 @@ impl<R: Register> Quorum<R> {
     }
 
     pub(crate) fn store_status(&self, now: Duration) -> Option<StoreStatus> {
-        self.store().map(|store| store.status(&self.cx, now))
+        Some(self.store()?.status(&self.cx, now))
     }
 
     /// Handles the outcome of a request to the store, and adopts the view of a record that fits.
-    pub(crate) fn handle_store(&mut self, now: Now, seen: &dyn Observations, reply: StoreReply) {
+    pub(crate) fn handle_store(&mut self, now: Now, observations: &dyn Observations, reply: StoreReply) {
         self.advance(now);
-        if let Some(record) = self.store.as_mut().and_then(|store| store.on_reply(&mut self.cx, reply)) {
-            let deltas = self.cx.view().and_then(|view| record.deltas_after(view));
-            for delta in deltas.into_iter().flatten() {
-                self.learn(delta, record.written);
+        if let Some(store) = &mut self.store
+            && let Some(record) = store.on_reply(&mut self.cx, reply)
+        {
+            // Deltas are preferred to the whole view, because they show whether this node was evicted on the way.
+            if let Some(view) = self.cx.view()
+                && let Some(deltas) = record.deltas_after(view)
+            {
+                for delta in deltas {
+                    self.learn(delta, record.written);
+                }
             }
-            if let Some(view) =
-                record.view().filter(|view| Some(view.epoch) > self.cx.hard_state.newest_epoch())
+            if let Some(view) = record.view()
+                && Some(view.epoch) > self.newest_epoch()
             {
                 self.adopt_snapshot(view.clone());
             }
-            self.store.iter_mut().for_each(|store| store.confirm(&self.cx, &record));
+            // A record confirms this node only once its view is stored (K2).
+            if let Some(store) = &mut self.store {
+                store.confirm(&self.cx, &record);
+            }
         }
-        self.evaluate(seen);
+        self.evaluate(observations);
     }
 
     /// Lets the engine make the request that is due. Returns false if this node cannot propose now because of its store: a request
     /// is in progress, or the node hears no majority of the voters (K1).
-    pub(super) fn run_store(&mut self, seen: &dyn Observations) -> bool {
-        let (Some(store), cx) = (&mut self.store, &mut self.cx) else { return true };
-        let decides = cx.voting().is_some_and(|view| {
+    pub(super) fn run_store(&mut self, observations: &dyn Observations) -> bool {
+        let Some(store) = &mut self.store else { return true };
+        let cx = &mut self.cx;
+        let mut decides = false;
+        if let Some(view) = cx.voting() {
             let voters = &view.electorate.voters;
-            let heard =
-                voters.iter().filter(|(id, name)| **id == cx.identity.storage || seen.trusts(id, name));
-            2 * heard.count() > voters.len()
-        });
+            let heard = voters
+                .iter()
+                .filter(|(id, name)| **id == cx.identity.storage || observations.trusts(id, name));
+            decides = 2 * heard.count() > voters.len();
+        }
+        // Nodes without a vote run the engine too, because they may have to take over (K3).
         store.run(cx, decides);
         decides && !store.is_busy(cx.now.boot)
     }
 
     /// Whether this node may give a voucher for a heartbeat that it received at `receipt` (K2).
     pub(super) fn is_confirmed(&self, receipt: Moment) -> bool {
-        let covers = |store: &StoreEngine| {
-            self.view().is_some_and(|view| store.may_vouch(receipt.plus(view.vouch_for.get())))
-        };
-        self.store().is_none_or(covers)
+        let Some(store) = self.store() else { return true };
+        self.view().is_some_and(|view| store.may_vouch(receipt.plus(view.vouch_for.get())))
     }
 
     /// Stops vouching for good, and records that in the store once all vouchers have expired (K5).
     pub(crate) fn retire(&mut self) {
-        let last_voucher = self.vouchers.given().last();
-        self.store.iter_mut().for_each(|store| store.retire(last_voucher));
+        if let Some(store) = &mut self.store {
+            store.retire(self.vouchers.given().last());
+        }
     }
 
     pub(crate) fn has_retired(&self) -> bool {

@@ -23,6 +23,7 @@ pub struct Subject {
 /// with up to 64, if their names are short enough.
 pub type Subjects = Table<NodeId, Incarnation, SMALL_MAX>;
 
+/// So many subjects fit in a datagram whatever their names. Releases before cluster version 2 reject more.
 const SMALL_MAX: usize = 8;
 /// As many as can be suspended at once. That is less than the half of the tombstones that an eviction leaves alone.
 const LARGE_MAX: usize = 64;
@@ -32,12 +33,15 @@ const BYTES_MAX: usize = 1_000;
 impl Subjects {
     /// The first of `subjects` that fit in one delta at this cluster version.
     pub(crate) fn first_of<'a>(subjects: impl IntoIterator<Item = &'a Subject>, version: Minor) -> Self {
-        let (mut chosen, mut bytes) = (Table::<_, _, LARGE_MAX>::default(), 0);
+        let mut chosen = Table::<_, _, LARGE_MAX>::default();
+        let mut bytes = 0;
         for Subject { id, incarnation } in subjects.into_iter().take(Self::max_at(version)) {
             bytes += pack(&(id, incarnation)).len();
-            if bytes >= BYTES_MAX || !chosen.insert(id.clone(), *incarnation) {
+            if bytes >= BYTES_MAX {
                 break;
             }
+            let fits = chosen.insert(id.clone(), *incarnation);
+            debug_assert!(fits, "no cluster version allows more subjects than the table holds (M3)");
         }
         chosen.with_limit()
     }
@@ -50,8 +54,11 @@ impl Subjects {
 fn deserialize_subjects<'de, D: Deserializer<'de>>(from: D) -> Result<Subjects, D::Error> {
     let subjects = Table::<NodeId, Incarnation, LARGE_MAX>::deserialize(from)?;
     let fits = subjects.len() <= SMALL_MAX || pack(&subjects).len() <= BYTES_MAX;
-    fits.then(|| subjects.with_limit())
-        .ok_or_else(|| de::Error::custom("the subjects of a delta are too long"))
+    if fits {
+        Ok(subjects.with_limit())
+    } else {
+        Err(de::Error::custom("the subjects of a delta are too long"))
+    }
 }
 
 /// The name of a lease: 1 to 64 bytes of UTF-8 without control characters, like a [`NodeId`].

@@ -13,8 +13,10 @@ pub struct Epoch(u64);
 
 impl Epoch {
     /// The epoch of the first view.
+    #[doc(alias = "FIRST")]
     pub const GENESIS: Self = Self(0);
-    /// The largest epoch that a node accepts.
+    /// The largest epoch that a node accepts. It is far above the Unix time in milliseconds, to which a takeover jumps, and far
+    /// below where arithmetic on epochs could overflow.
     pub const MAX: Self = Self(1 << 48);
 
     /// The lowest epoch that a takeover gives a view. It is the Unix time in milliseconds in 2004, so a wall clock gives more.
@@ -81,20 +83,24 @@ impl std::str::FromStr for ClusterId {
     type Err = IdError;
 
     fn from_str(text: &str) -> Result<Self, IdError> {
-        let digits = text.len() == 16 && text.bytes().all(|byte| byte.is_ascii_hexdigit());
-        let number = u64::from_str_radix(text, 16).ok().filter(|_| digits);
-        number.map(Self).ok_or_else(|| IdError::History { text: text.chars().take(40).collect() })
+        // `from_str_radix` alone would also accept a sign, and fewer digits.
+        let is_well_formed = text.len() == 16 && text.bytes().all(|byte| byte.is_ascii_hexdigit());
+        match u64::from_str_radix(text, 16) {
+            Ok(number) if is_well_formed => Ok(Self(number)),
+            _ => Err(IdError::History { text: text.chars().take(40).collect() }),
+        }
     }
 }
 
 impl Serialize for ClusterId {
     fn serialize<S: serde::Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+        // A hash uses all its bits, so a variable-length integer would only be longer.
         self.0.to_le_bytes().serialize(to)
     }
 }
 
 impl<'de> Deserialize<'de> for ClusterId {
     fn deserialize<D: serde::Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        <[u8; 8]>::deserialize(from).map(|b| Self(u64::from_le_bytes(b)))
+        Ok(Self(u64::from_le_bytes(Deserialize::deserialize(from)?)))
     }
 }

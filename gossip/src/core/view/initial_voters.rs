@@ -18,6 +18,7 @@ pub struct InitialVoters {
     /// The voters.
     pub voters: Voters,
     /// The lease length.
+    #[doc(alias = "lease_length")]
     pub vouch_for: LeaseLength,
 }
 

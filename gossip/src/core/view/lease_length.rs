@@ -18,15 +18,17 @@ use crate::codec::Minor;
 #[derive(Debug, Clone, Copy)]
 pub struct LeaseLength {
     ms: u32,
+    /// The cluster version. The name shows in the `Debug` output of every view.
     level: Minor,
 }
 
 impl LeaseLength {
-    /// The shortest length.
+    /// The shortest length: five of the shortest heartbeat intervals, so that a lost heartbeat does not end a lease.
     pub const MIN: Duration = Duration::from_millis(50);
-    /// The longest length.
+    /// The longest length. It is a round figure that bounds how long a failover, and a voter's wait after a restart, can take.
     pub const MAX: Duration = Duration::from_secs(600);
 
+    /// The longest length needs 20 bits. This leaves a whole byte for the version, and is part of the wire format.
     const LENGTH_BITS: u32 = 24;
 
     /// Creates a lease length in whole milliseconds, clamped to the valid range.
@@ -47,8 +49,8 @@ impl LeaseLength {
 
     /// The same length with another cluster version.
     #[must_use]
-    pub(crate) fn at(self, level: Minor) -> Self {
-        Self { level, ..self }
+    pub(crate) fn at(self, version: Minor) -> Self {
+        Self { level: version, ..self }
     }
 }
 
@@ -108,8 +110,10 @@ impl<'de> Deserialize<'de> for LeaseLength {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         let encoded = u32::deserialize(from)?;
         let length = Self::try_from(encoded & ((1 << Self::LENGTH_BITS) - 1)).map_err(de::Error::custom)?;
-        let level = u8::try_from(encoded >> Self::LENGTH_BITS).ok().and_then(Minor::new);
-        level.map(|level| length.at(level)).ok_or_else(|| de::Error::custom("cluster version above 15"))
+        match u8::try_from(encoded >> Self::LENGTH_BITS).ok().and_then(Minor::new) {
+            Some(version) => Ok(length.at(version)),
+            None => Err(de::Error::custom("cluster version above 15")),
+        }
     }
 }
 

@@ -14,10 +14,16 @@ use crate::core::types::identity::{Identity, Incarnation, NodeId};
 use crate::hash;
 
 /// The maximum number of suspensions in a view.
+///
+/// With fewer, a mass failure needs more decisions. All of them can be evicted at once, so they must stay below half of [`GONE_MAX`] (M3).
 pub const SUSPENDED_MAX: usize = 64;
 /// The maximum number of tombstones in a view. Beyond it, an old one is dropped and the low-water mark ([`View::floor`]) rises.
+///
+/// With fewer, members that were away briefly would miss tombstones. With more, every view costs more to copy, hash and write.
 pub const GONE_MAX: usize = 512;
 /// The maximum number of leases in a view.
+///
+/// It is a round figure. Every decision writes the whole view, and the largest view must fit in a snapshot.
 pub const LEASES_MAX: usize = 128;
 
 /// Why an incarnation ended.
@@ -69,13 +75,16 @@ pub struct View {
     #[doc(alias = "cluster_id")]
     pub genesis: ClusterId,
     /// The voter configuration, which decides the next view.
+    #[doc(alias = "voter_config")]
     pub electorate: VoterConfig,
     /// The lease length for new vouchers. It also carries the cluster version ([`cluster_version`](Self::cluster_version)).
+    #[doc(alias = "lease_length")]
     pub vouch_for: LeaseLength,
     /// The tombstones of nodes that were evicted or have left.
     #[doc(alias = "tombstones")]
     pub gone: Table<NodeId, Tombstone, GONE_MAX>,
     /// The low-water mark: at least the highest incarnation dropped from `gone`. An unknown node must join above it.
+    #[doc(alias = "low_water_mark")]
     pub floor: Option<Incarnation>,
     /// The suspended nodes, for which voters do not vouch.
     pub suspended: Table<NodeId, Suspension, SUSPENDED_MAX>,
@@ -94,23 +103,26 @@ pub enum Inapplicable {
     /// Another node holds the lease.
     Held,
     /// An earlier incarnation of the leaving node still owns a lease.
+    #[doc(alias = "EarlierIncarnation")]
     EarlierLife,
     /// A voter cannot leave before it is replaced.
     Votes,
     /// The view's table for this kind of entry is full, or the delta has more subjects than the cluster version allows.
     Full,
-    /// The cluster version cannot be raised during a joint configuration.
+    /// The configuration is joint, so the cluster version cannot be raised.
+    #[doc(alias = "Joint")]
     Sealed,
 }
 
 impl View {
     /// Creates the first view of a cluster.
-    pub fn genesis(id: ClusterId, voters: Voters, vouch_for: LeaseLength) -> Self {
+    #[doc(alias = "first")]
+    pub fn genesis(id: ClusterId, voters: Voters, lease_length: LeaseLength) -> Self {
         Self {
             epoch: Epoch::GENESIS,
             genesis: id,
             electorate: VoterConfig { since: Epoch::GENESIS, voters, next: None },
-            vouch_for,
+            vouch_for: lease_length,
             gone: Table::default(),
             floor: None,
             suspended: Table::default(),
@@ -132,13 +144,15 @@ impl View {
     }
 
     /// Whether a tombstone covers this incarnation of a node. A tombstone also covers all earlier incarnations.
+    #[doc(alias = "has_tombstone")]
     pub fn is_gone(&self, id: &NodeId, incarnation: Incarnation) -> bool {
         self.gone.get(id).is_some_and(|gone| incarnation <= gone.incarnation)
     }
 
     /// The suspension that covers this incarnation of a node, if any.
     pub fn suspension(&self, id: &NodeId, incarnation: Incarnation) -> Option<Suspension> {
-        self.suspended.get(id).copied().filter(|s| incarnation <= s.incarnation)
+        let suspension = *self.suspended.get(id)?;
+        (incarnation <= suspension.incarnation).then_some(suspension)
     }
 
     /// Whether this incarnation is neither suspended nor covered by a tombstone. Only then may it be granted a lease, or get
@@ -166,7 +180,9 @@ impl View {
     /// # Errors
     ///
     /// [`Inapplicable`] if the delta is invalid for this view.
+    #[doc(hidden)]
     pub fn after(&self, delta: &Delta) -> Result<Arc<Self>, Inapplicable> {
+        // The steps below work on the new view, so the epoch that they record is the new one. An error discards their changes.
         let mut next = Self { epoch: self.epoch.next(), ..self.clone() };
         match delta {
             Delta::Suspend(subjects) | Delta::Evict(subjects)
@@ -174,9 +190,9 @@ impl View {
             {
                 return Err(Inapplicable::Full);
             }
-            Delta::Suspend(subjects) => next.suspend(subjects.iter())?,
+            Delta::Suspend(subjects) => next.suspend(subjects)?,
             Delta::Restore(subject) => next.restore(subject)?,
-            Delta::Evict(subjects) => next.evict(subjects.iter())?,
+            Delta::Evict(subjects) => next.evict(subjects)?,
             Delta::Acquire { lease, owner, request } => next.grant(lease, owner, *request)?,
             Delta::Release { lease, owner, token } => next.release(lease, owner, *token)?,
             Delta::Leave(subject) => next.leave(subject)?,
@@ -185,19 +201,35 @@ impl View {
             Delta::Change => next.leave_joint(true)?,
             Delta::SetVouch(length) => next.set_length_or_version(*length)?,
         }
+        debug_assert!(
+            next.epoch == self.epoch.next() && next.genesis == self.genesis,
+            "a view has the next epoch and the same cluster id as its predecessor (S1)"
+        );
+        debug_assert!(
+            next.cluster_version() >= self.cluster_version(),
+            "the cluster version never decreases (section 18)"
+        );
+        debug_assert!(next.floor >= self.floor, "the low-water mark never decreases (S2)");
+        debug_assert!(
+            match delta {
+                Delta::Acquire { lease, .. } =>
+                    !self.leases.contains(lease)
+                        && next.leases.get(lease).is_some_and(|grant| grant.token == next.epoch),
+                _ => true,
+            },
+            "only a free lease is granted, and its token is the epoch of the grant (S5)"
+        );
         Ok(Arc::new(next))
     }
 
-    fn suspend<'a>(
-        &mut self,
-        subjects: impl Iterator<Item = (&'a NodeId, &'a Incarnation)>,
-    ) -> Result<(), Inapplicable> {
-        for (id, &incarnation) in subjects {
+    fn suspend(&mut self, subjects: &Subjects) -> Result<(), Inapplicable> {
+        for (id, &incarnation) in subjects.iter() {
             if !self.is_good(id, incarnation) {
                 return Err(Inapplicable::Moot);
             }
             let suspension = Suspension { incarnation, since: self.epoch };
-            if !self.suspended.insert(id.clone(), suspension) {
+            let fits = self.suspended.insert(id.clone(), suspension);
+            if !fits {
                 return Err(Inapplicable::Full);
             }
         }
@@ -213,11 +245,9 @@ impl View {
         Ok(())
     }
 
-    fn evict<'a>(
-        &mut self,
-        subjects: impl Iterator<Item = (&'a NodeId, &'a Incarnation)>,
-    ) -> Result<(), Inapplicable> {
-        for (id, &incarnation) in subjects {
+    fn evict(&mut self, subjects: &Subjects) -> Result<(), Inapplicable> {
+        for (id, &incarnation) in subjects.iter() {
+            // The certificates were about exactly this suspension (D1).
             if self.suspended.get(id).is_none_or(|s| s.incarnation != incarnation) {
                 return Err(Inapplicable::Moot);
             }
@@ -235,8 +265,12 @@ impl View {
         if votes(&self.electorate.voters) || self.electorate.next.as_ref().is_some_and(votes) {
             return Err(Inapplicable::Votes);
         }
-        let earlier = |grant: &Grant| grant.owner.id == *id && grant.owner.incarnation < *incarnation;
-        if self.leases.iter().any(|(_, grant)| earlier(grant)) {
+        // The tombstone would free that lease, whose handle may still be valid. Only an eviction proves that it is not (S5).
+        if self
+            .leases
+            .iter()
+            .any(|(_, Grant { owner, .. })| owner.id == *id && owner.incarnation < *incarnation)
+        {
             return Err(Inapplicable::EarlierLife);
         }
         self.add_tombstone(id, *incarnation, Cause::Left);
@@ -252,9 +286,16 @@ impl View {
         if self.gone.is_full() && !self.gone.contains(id) {
             self.drop_old_tombstone();
         }
-        let gone = Tombstone { incarnation, cause, epoch: self.epoch };
-        let fits = self.gone.insert(id.clone(), gone);
+        let tombstone = Tombstone { incarnation, cause, epoch: self.epoch };
+        let fits = self.gone.insert(id.clone(), tombstone);
         debug_assert!(fits, "a tombstone was dropped to make room");
+        debug_assert!(
+            !self
+                .leases
+                .iter()
+                .any(|(_, Grant { owner, .. })| owner.id == *id && self.is_gone(id, owner.incarnation)),
+            "a tombstone frees all leases of the incarnations that it covers (S5)"
+        );
     }
 
     /// Drops the tombstone with the lowest incarnation among the older half, and raises the low-water mark.
@@ -273,11 +314,14 @@ impl View {
         let (older, newest, _) = by_age.select_nth_unstable(last);
         let older = older.iter().chain([&*newest]);
         let lowest = older.min_by_key(|(epoch, incarnation, id)| (*incarnation, *epoch, *id));
-        let Some((incarnation, id)) = lowest.map(|&(_, incarnation, id)| (incarnation, id.clone())) else {
-            return;
-        };
+        let Some(&(_, incarnation, id)) = lowest else { return };
+        let id = id.clone();
         self.gone.remove(&id);
         self.floor = self.floor.map(Incarnation::next).max(Some(incarnation));
+        debug_assert!(
+            self.floor >= Some(incarnation),
+            "the low-water mark covers every dropped tombstone (S2)"
+        );
     }
 
     fn grant(&mut self, lease: &LeaseName, owner: &Identity, request: u64) -> Result<(), Inapplicable> {
@@ -288,10 +332,12 @@ impl View {
             return Err(Inapplicable::Held);
         }
         let grant = Grant { owner: owner.clone(), request, token: self.epoch };
-        if self.leases.insert(lease.clone(), grant) { Ok(()) } else { Err(Inapplicable::Full) }
+        let fits = self.leases.insert(lease.clone(), grant);
+        if fits { Ok(()) } else { Err(Inapplicable::Full) }
     }
 
     fn release(&mut self, lease: &LeaseName, owner: &Identity, token: Epoch) -> Result<(), Inapplicable> {
+        // The token keeps a late duplicate from releasing a later grant to the same process (T1).
         if self.leases.get(lease).is_none_or(|grant| grant.owner != *owner || grant.token != token) {
             return Err(Inapplicable::Moot);
         }
@@ -310,6 +356,7 @@ impl View {
 
     fn leave_joint(&mut self, commit: bool) -> Result<(), Inapplicable> {
         let next = self.electorate.next.take().ok_or(Inapplicable::Moot)?;
+        // An abort also begins a new configuration, so that requests and reports about the joint one become stale.
         self.electorate.since = self.epoch;
         if commit {
             self.electorate.voters = next;
@@ -319,11 +366,12 @@ impl View {
 
     /// Sets the lease length or raises the cluster version. It never does both, so an upgrade cannot undo a change of the length.
     fn set_length_or_version(&mut self, wanted: LeaseLength) -> Result<(), Inapplicable> {
-        let level = self.cluster_version();
+        let version = self.cluster_version();
         self.vouch_for = match wanted.cluster_version() {
-            higher if higher > level && self.electorate.next.is_some() => return Err(Inapplicable::Sealed),
-            higher if higher > level => self.vouch_for.at(higher),
-            Minor::FIRST if wanted != self.vouch_for => wanted.at(level),
+            // Only the current voters were checked for their support of the version.
+            higher if higher > version && self.electorate.next.is_some() => return Err(Inapplicable::Sealed),
+            higher if higher > version => self.vouch_for.at(higher),
+            Minor::FIRST if wanted != self.vouch_for => wanted.at(version),
             _ => return Err(Inapplicable::Moot),
         };
         Ok(())

@@ -5,9 +5,10 @@ use std::marker::PhantomData;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
-/// A map of at most `MAX` entries, sorted by key. Only the [`Subjects`](super::Subjects) of a delta can have more.
+/// A map of at most `MAX` entries, sorted by key.
 ///
 /// It is a sorted vector, because the tables are small and equal contents must serialise and hash to equal bytes.
+// Only the `Subjects` of a delta can have more entries, through `with_limit`.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Table<K, V, const MAX: usize>(Vec<(K, V)>);
 
@@ -35,12 +36,13 @@ impl<K: Ord, V, const MAX: usize> Table<K, V, MAX> {
 
     /// The value of a key.
     pub fn get(&self, key: &K) -> Option<&V> {
-        self.position(key).map(|at| &self.0[at].1)
+        let at = self.position(key).ok()?;
+        Some(&self.0[at].1)
     }
 
-    /// The position of a key in the sorted vector.
-    fn position(&self, key: &K) -> Option<usize> {
-        self.0.binary_search_by(|(k, _)| k.cmp(key)).ok()
+    /// The position of a key in the sorted vector or, as the error, where it would be inserted.
+    fn position(&self, key: &K) -> Result<usize, usize> {
+        self.0.binary_search_by(|(k, _)| k.cmp(key))
     }
 
     /// Whether the table has this key.
@@ -51,7 +53,7 @@ impl<K: Ord, V, const MAX: usize> Table<K, V, MAX> {
     /// Sets the value of a key. Returns false, and changes nothing, if the key is new and the table is full.
     #[must_use]
     pub fn insert(&mut self, key: K, value: V) -> bool {
-        match self.0.binary_search_by(|(k, _)| k.cmp(&key)) {
+        match self.position(&key) {
             Ok(at) => self.0[at].1 = value,
             Err(_) if self.is_full() => return false,
             Err(at) => self.0.insert(at, (key, value)),
@@ -61,7 +63,7 @@ impl<K: Ord, V, const MAX: usize> Table<K, V, MAX> {
 
     /// Removes an entry, and returns its value.
     pub fn remove(&mut self, key: &K) -> Option<V> {
-        let at = self.position(key)?;
+        let at = self.position(key).ok()?;
         Some(self.0.remove(at).1)
     }
 
@@ -118,6 +120,7 @@ where
                 // Do not preallocate from `count`, so that a false count cannot cause a large allocation.
                 let mut entries: Vec<(K, V)> = Vec::new();
                 while let Some(entry) = seq.next_element::<(K, V)>()? {
+                    // Look-ups rely on the order, and equal tables must have one encoding.
                     if entries.len() >= MAX || entries.last().is_some_and(|(last, _)| *last >= entry.0) {
                         return Err(de::Error::custom("too many entries, or out of order"));
                     }

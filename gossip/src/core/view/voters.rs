@@ -6,7 +6,7 @@ use super::epoch::Epoch;
 use super::table::Table;
 use crate::core::types::identity::{NodeId, StorageId};
 
-/// The maximum number of voters, chosen so that a list of them fits in one datagram.
+/// The maximum number of voters, chosen so that a list of them fits in one datagram. Nine voters tolerate four failures.
 pub const VOTERS_MAX: usize = 9;
 /// A set of voters: the storage id of each, with the name of its node.
 pub type Voters = Table<StorageId, NodeId, VOTERS_MAX>;

@@ -10,8 +10,9 @@ use crate::core::types::identity::{NodeId, StorageId};
 use crate::core::view::{InitialVoters, LeaseLength, Names};
 
 /// The time between two checks: long enough for nodes that are started together, by hand or by a supervisor.
+/// A longer time would leave the operator without an explanation. The value is a round figure.
 const CHECK_INTERVAL: Duration = Duration::from_secs(10);
-/// Conflicts with at most this many storage ids are reported, so that the reports end.
+/// Conflicts with at most this many storage ids are reported, so that the reports end. It is a round figure above the number of voters.
 const CONFLICTS_MAX: usize = 16;
 
 #[derive(Debug, Clone, Default)]
@@ -33,17 +34,22 @@ impl Diagnostics {
     }
 
     /// Reports what has been missing at two consecutive checks, and again when the names change.
-    pub(super) fn report_missing(&mut self, cx: &mut Context, now: Option<Vec<NodeId>>, awaits_view: bool) {
+    pub(super) fn report_missing(
+        &mut self,
+        cx: &mut Context,
+        missing: Option<Vec<NodeId>>,
+        awaits_view: bool,
+    ) {
         self.next_check = cx.now.boot + CHECK_INTERVAL;
         self.view_awaited = if awaits_view { self.view_awaited.saturating_add(1) } else { 0 };
+        // This is reported once, at the second check in a row.
         if self.view_awaited == 2 {
             return cx.emit(Event::HistoryAwaited);
         }
-        let (Some(before), Some(now)) = (std::mem::replace(&mut self.missing, now.clone()), now) else {
-            return;
-        };
-        let none_configured = before.is_empty() && now.is_empty();
-        let mut names: Vec<NodeId> = now.into_iter().filter(|name| before.contains(name)).collect();
+        let before = std::mem::replace(&mut self.missing, missing.clone());
+        let (Some(before), Some(mut names)) = (before, missing) else { return };
+        let none_configured = before.is_empty() && names.is_empty();
+        names.retain(|name| before.contains(name));
         names.sort_unstable();
         if (none_configured || !names.is_empty()) && self.reported.as_ref() != Some(&names) {
             self.reported = Some(names.clone());
@@ -84,8 +90,13 @@ impl Diagnostics {
         };
         if due {
             self.conflicts.insert(by, their_lease.is_some());
-            let (their_lease, our_lease) = (their_lease.map(LeaseLength::get), our_lease.get());
-            cx.emit(Event::FoundersDiffer { by, theirs, ours, their_lease, our_lease });
+            cx.emit(Event::FoundersDiffer {
+                by,
+                theirs,
+                ours,
+                their_lease: their_lease.map(LeaseLength::get),
+                our_lease: our_lease.get(),
+            });
         }
     }
 }

@@ -16,7 +16,10 @@ use crate::core::types::identity::{NodeId, StorageId};
 use crate::core::view::{ClusterId, Epoch, InitialVoters, Names, View, Voters};
 
 /// For how many intervals a sole initial voter listens for an existing cluster before it creates one (I5).
+/// The voters of such a cluster contact it every five intervals, so this allows for one lost request. It delays every first start.
 const LISTEN_INTERVALS: u32 = 10;
+/// The number of intervals between two announcements of the list. It is a round figure, which sets what a lost one costs.
+const ANNOUNCE_INTERVALS: u32 = 2;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Bootstrap {
@@ -48,7 +51,7 @@ impl Bootstrap {
     }
 
     /// Until there is a cluster: persists the list of initial voters, and announces it to the others.
-    pub(super) fn handle_timeout(&mut self, cx: &mut Context, seen: &dyn Observations) {
+    pub(super) fn handle_timeout(&mut self, cx: &mut Context, observations: &dyn Observations) {
         if self.is_over(cx) || cx.settings.founders.is_empty() || cx.now.boot < self.next_announcement {
             return;
         }
@@ -57,11 +60,13 @@ impl Bootstrap {
         {
             return;
         }
-        self.next_announcement = cx.now.boot + 2 * cx.settings.interval;
+        self.next_announcement = cx.now.boot + ANNOUNCE_INTERVALS * cx.settings.interval;
         if own_list(cx).is_none() {
-            let Some(list) = gather(cx, seen).filter(|_| !self.cluster_exists && !self.waiting) else {
+            // An existing cluster has priority, and a seed that has not answered yet may know of one (I1).
+            if self.cluster_exists || self.waiting {
                 return;
-            };
+            }
+            let Some(list) = gather(cx, observations) else { return };
             self.agree(cx, list);
         }
         announce(cx, None);
@@ -70,6 +75,7 @@ impl Bootstrap {
 
     /// Persists the list. This storage id will never agree to another.
     fn agree(&mut self, cx: &mut Context, list: InitialVoters) {
+        debug_assert!(own_list(cx).is_none(), "a storage id agrees to at most one list (I1)");
         cx.hard_state.change(|durable| durable.founders = Some(list));
         self.agreed.clear();
     }
@@ -92,7 +98,8 @@ impl Bootstrap {
     /// The only cluster that this node may follow, if it has agreed to a list: that of the list or, if the list is
     /// void, the one that made it void.
     pub(super) fn bound_cluster(&self, cx: &Context) -> Option<ClusterId> {
-        own_list(cx).map(|list| self.void.unwrap_or_else(|| list.id()))
+        let list = own_list(cx)?;
+        Some(self.void.unwrap_or_else(|| list.id()))
     }
 
     pub(super) fn on_announcement(
@@ -157,7 +164,10 @@ impl Bootstrap {
 
     /// Creates view 0 if all nodes on the list have agreed to it.
     fn try_create_view(&mut self, cx: &mut Context) {
-        let Some(list) = own_list(cx).filter(|_| !self.is_over(cx)) else { return };
+        if self.is_over(cx) {
+            return;
+        }
+        let Some(list) = own_list(cx) else { return };
         // This node's own agreement counts once it is persisted.
         let stored = cx.hard_state.stored().founders.as_ref() == Some(list);
         if !list.voters.keys().all(|id| *id == cx.identity.storage && stored || self.agreed.contains(id)) {
@@ -175,32 +185,49 @@ impl Bootstrap {
 
     /// Periodically tells the user what the bootstrap is waiting for. `has_requests` says whether this node needs
     /// voters.
-    pub(super) fn report_missing(&mut self, cx: &mut Context, seen: &dyn Observations, has_requests: bool) {
+    pub(super) fn report_missing(
+        &mut self,
+        cx: &mut Context,
+        observations: &dyn Observations,
+        has_requests: bool,
+    ) {
         if self.diagnostics.is_due(cx) {
             let awaits_view = self.cluster_exists && cx.newest_view().is_none() && !cx.outdated;
-            self.diagnostics.report_missing(cx, self.missing(cx, seen, has_requests), awaits_view);
+            self.diagnostics.report_missing(cx, self.missing(cx, observations, has_requests), awaits_view);
         }
     }
 
     /// The initial voters that the bootstrap waits for. `None` if there is a cluster, if something else prevents one,
     /// or if this node does not need one.
-    fn missing(&self, cx: &Context, seen: &dyn Observations, has_requests: bool) -> Option<Vec<NodeId>> {
-        let (configured, own) = (&cx.settings.founders, &cx.identity);
+    fn missing(
+        &self,
+        cx: &Context,
+        observations: &dyn Observations,
+        has_requests: bool,
+    ) -> Option<Vec<NodeId>> {
+        let configured = &cx.settings.founders;
+        let own = &cx.identity;
         if self.is_over(cx) || self.cluster_exists {
             return None;
         }
-        let names: Vec<NodeId> = if let Some(list) = own_list(cx) {
-            let silent =
-                list.voters.iter().filter(|(id, _)| !self.agreed.contains(id) && **id != own.storage);
-            silent.map(|(_, name)| name.clone()).collect()
+        let mut names = Vec::new();
+        if let Some(list) = own_list(cx) {
+            for (id, name) in list.voters.iter() {
+                if !self.agreed.contains(id) && *id != own.storage {
+                    names.push(name.clone());
+                }
+            }
         } else if configured.contains(&own.id) {
-            let heard =
-                |name: &NodeId| seen.identity(name).is_some_and(|it| it.storage != StorageId::default());
-            configured.iter().filter(|name| !heard(name)).cloned().collect()
+            for name in configured {
+                // A node without storage cannot vote, so it is as good as missing.
+                if observations.identity(name).is_none_or(|heard| heard.storage == StorageId::default()) {
+                    names.push(name.clone());
+                }
+            }
         } else {
             // A node that is not an initial voter cannot tell which of them are missing.
-            return has_requests.then(|| configured.clone());
-        };
+            return if has_requests { Some(configured.clone()) } else { None };
+        }
         (!names.is_empty()).then_some(names)
     }
 
@@ -215,22 +242,26 @@ fn own_list(cx: &Context) -> Option<&InitialVoters> {
 }
 
 /// The list of initial voters, once this node has heard each of them directly and so knows their storage ids.
-fn gather(cx: &Context, seen: &dyn Observations) -> Option<InitialVoters> {
-    let (own, configured) = (&cx.identity, &cx.settings.founders);
+fn gather(cx: &Context, observations: &dyn Observations) -> Option<InitialVoters> {
+    let own = &cx.identity;
+    let configured = &cx.settings.founders;
     let mut voters = Voters::default();
     for name in configured {
-        let storage = if *name == own.id { own.storage } else { seen.identity(name)?.storage };
-        if storage == StorageId::default() || !voters.insert(storage, name.clone()) {
+        let storage = if *name == own.id { own.storage } else { observations.identity(name)?.storage };
+        let fits = voters.insert(storage, name.clone());
+        if !fits || storage == StorageId::default() {
             return None;
         }
     }
+    // The list is shorter if two names have the same storage id, as after a data directory was copied.
     let complete = configured.contains(&own.id) && voters.len() == configured.len();
     complete.then_some(InitialVoters { voters, vouch_for: cx.settings.vouch_for })
 }
 
 /// Whether a list matches this node's configuration, and has its storage id.
 fn is_configured(cx: &Context, list: &InitialVoters) -> bool {
-    let (mut configured, mut names) = (cx.settings.founders.clone(), list.names());
+    let mut configured = cx.settings.founders.clone();
+    let mut names = list.names();
     configured.sort_unstable();
     names.sort_unstable();
     configured == names
@@ -241,12 +272,18 @@ fn is_configured(cx: &Context, list: &InitialVoters) -> bool {
 /// Announces this node's list to all other nodes on it, or only to `to`.
 fn announce(cx: &mut Context, to: Option<Recipient>) {
     let cluster = cx.newest_view().map(|view| view.genesis);
+    let Some(list) = own_list(cx) else { return };
     // If this node follows another cluster, its list was void and is no longer announced.
-    let Some(list) = own_list(cx).filter(|list| cluster.is_none_or(|id| id == list.id())) else { return };
-    let others = list.voters.iter().filter(|(storage, _)| **storage != cx.identity.storage);
-    let all = || others.map(|(_, name)| Recipient::Member(name.key())).collect();
+    if cluster.is_some_and(|id| id != list.id()) {
+        return;
+    }
     let message = Message::Founding { founders: list.clone(), complete: cluster.is_some() };
-    for to in to.map_or_else(all, |to| vec![to]) {
-        cx.send(to, message.clone());
+    if let Some(to) = to {
+        return cx.send(to, message);
+    }
+    for (storage, name) in list.voters.clone().iter() {
+        if *storage != cx.identity.storage {
+            cx.send(Recipient::Member(name.key()), message.clone());
+        }
     }
 }

@@ -16,14 +16,20 @@ use crate::core::view::{ClusterId, Delta, Epoch, View};
 use crate::hash;
 
 /// The maximum number of decisions kept. A node that is further behind gets a snapshot.
+/// It is a round figure. Fewer would send snapshots, which can end an incarnation, after short gaps. More cost memory on every node.
 const LOG_MAX: usize = 64;
 /// The maximum number of decisions sent in reply to one fetch.
+/// Fewer would take more round trips, and more would let one small datagram cause a large burst.
 const BATCH_MAX: usize = 8;
 /// How far ahead of the newest view a decision may be in order to be kept.
+/// It covers two bursts of views in a mass failure (M4), and bounds the memory that decisions which cannot be checked yet take.
 const EARLY_MAX: u64 = 32;
 /// For how many ballot timeouts a node looks for deltas before it accepts a snapshot or refusal that ends its
-/// incarnation.
+/// incarnation. It is a round figure: time to try many peers, while an incarnation that has really ended rejoins only that much later.
 const DELTA_WAIT_TIMEOUTS: u32 = 10;
+/// A node fetches at most this often in a ballot timeout unless it gets a reply. Every heartbeat may show a higher epoch, so a higher
+/// rate would fetch the same views from many peers. A lower one would make a lost fetch cost more.
+const FETCHES_PER_TIMEOUT: u32 = 2;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Catchup {
@@ -59,16 +65,19 @@ impl Catchup {
     /// Requests the missing views, unless this node has only just done so.
     pub(super) fn fetch(&mut self, cx: &mut Context, from: Recipient) {
         if cx.now.boot >= self.not_before && !cx.outdated {
-            self.not_before = cx.now.boot + cx.settings.ballot_timeout / 2;
-            let (after, snapshot) = (cx.hard_state.newest_epoch(), self.snapshots.position());
-            cx.send(from, Message::Fetch { after, snapshot });
+            self.not_before = cx.now.boot + cx.settings.ballot_timeout / FETCHES_PER_TIMEOUT;
+            cx.send(
+                from,
+                Message::Fetch { after: cx.hard_state.newest_epoch(), snapshot: self.snapshots.position() },
+            );
         }
     }
 
     /// Fetches from one voter. When thousands of nodes die, a node without neighbours would otherwise miss so many
     /// views that it could not tell whether one of them evicted it.
     pub(super) fn poll_voter(&mut self, cx: &mut Context, turn: u64) {
-        let Some(voters) = cx.view().map(|view| &view.electorate.voters) else { return };
+        let Some(view) = cx.view() else { return };
+        let voters = &view.electorate.voters;
         let Some(&voter) = voters.keys().nth(turn as usize % voters.len().max(1)) else { return };
         // This fetch is speculative, so it must not delay one from a node that is known to have a newer view.
         let not_before = std::mem::take(&mut self.not_before);
@@ -105,7 +114,9 @@ impl Catchup {
     pub(super) fn take_early(&mut self, cx: &Context) -> Option<Delta> {
         let next = cx.hard_state.newest_epoch()?.next();
         self.early.retain(|epoch, _| *epoch >= next);
-        self.early.remove(&next).filter(|(before, _)| *before == cx.newest_hash).map(|(_, delta)| delta)
+        let (before, delta) = self.early.remove(&next)?;
+        // The hash could not be checked when the decision arrived.
+        (before == cx.newest_hash).then_some(delta)
     }
 
     /// Logs a decision about the newest view, and returns the next view.
@@ -119,6 +130,10 @@ impl Catchup {
             self.mark_outdated(cx);
             return None;
         }
+        debug_assert!(
+            self.log.back().is_none_or(|last| last.epoch.next() == view.epoch),
+            "the log has no gaps, so it shows every eviction since its first entry (V2)"
+        );
         if self.log.len() >= LOG_MAX {
             self.log.pop_front();
         }
@@ -153,16 +168,23 @@ impl Catchup {
             self.mark_outdated(cx);
             return None;
         }
+        // A node that is bound to no cluster yet follows the first that it meets, and no other (I1).
         let cluster = cx.newest_view().map(|known| known.genesis).or(cluster);
-        let view =
-            view.filter(|v| v.epoch == epoch && v.hash() == hash && cluster.is_none_or(|id| id == v.genesis));
-        cx.refused += u64::from(view.is_none());
-        view
+        if let Some(view) = view
+            && view.epoch == epoch
+            && view.hash() == hash
+            && cluster.is_none_or(|id| id == view.genesis)
+        {
+            return Some(view);
+        }
+        cx.refused += 1;
+        None
     }
 
     /// Stays at the current view, because this release cannot read the next one.
     fn mark_outdated(&mut self, cx: &mut Context) {
-        if !std::mem::replace(&mut cx.outdated, true) {
+        if !cx.outdated {
+            cx.outdated = true;
             self.snapshots.cancel_download();
             cx.emit(Event::Outdated { id: cx.identity.id.clone(), reads: Minor::OURS });
         }
@@ -183,7 +205,8 @@ impl Catchup {
 
     pub(super) fn on_learned(&mut self) {
         self.snapshots.cancel_download();
-        (self.snapshot_wait_until, self.refusal_wait_until) = (None, None);
+        self.snapshot_wait_until = None;
+        self.refusal_wait_until = None;
     }
 
     pub(super) fn clear_log(&mut self) {
@@ -217,14 +240,19 @@ impl Catchup {
 
     /// Sends what follows the view `after`: the next decisions, or the first part of a snapshot.
     pub(super) fn serve(&mut self, cx: &mut Context, to: Recipient, after: Option<Epoch>) {
-        let Some(stored) = cx.view().map(|view| view.epoch).filter(|epoch| Some(*epoch) > after) else {
+        // Only the stored view is served, because the newest one has not taken effect here yet (section 14).
+        let Some(stored) = cx.epoch() else { return };
+        if Some(stored) <= after {
             return;
-        };
+        }
         let next = after.map(Epoch::next);
-        let mut batch =
-            self.log.iter().filter(|entry| Some(entry.epoch) >= next && entry.epoch <= stored).peekable();
-        if batch.peek().is_some_and(|first| Some(first.epoch) == next) {
-            batch.take(BATCH_MAX).for_each(|entry| cx.send(to, entry.message()));
+        // The log has no gaps, so it has all that the node lacks if it has the next decision.
+        if let Some(first) = self.log.iter().position(|entry| Some(entry.epoch) == next) {
+            for entry in self.log.range(first..).take(BATCH_MAX) {
+                if entry.epoch <= stored {
+                    cx.send(to, entry.message());
+                }
+            }
         } else {
             self.snapshots.send_part(cx, to, after, 0, LOG_MAX);
         }
@@ -246,5 +274,6 @@ impl Catchup {
 
 /// Whether a wait for deltas is still running. The first call starts it.
 fn still_waits(cx: &Context, until: &mut Option<Duration>) -> bool {
-    cx.now.boot < *until.get_or_insert(cx.now.boot + DELTA_WAIT_TIMEOUTS * cx.settings.ballot_timeout)
+    let until = *until.get_or_insert(cx.now.boot + DELTA_WAIT_TIMEOUTS * cx.settings.ballot_timeout);
+    cx.now.boot < until
 }

@@ -9,10 +9,10 @@ use crate::core::view::{Delta, View};
 
 impl Eviction {
     /// The release of a lease whose owner has ended, once it is this voter's turn (X2).
-    pub(crate) fn next_release(cx: &mut Context, ev: Evidence<'_>, view: &View) -> Option<Delta> {
+    pub(crate) fn next_release(cx: &mut Context, evidence: Evidence<'_>, view: &View) -> Option<Delta> {
         let (release, noticed) = cx.exits.next_release(view)?;
         // All voters get the notice at about the same time, so they propose in rank order.
-        let due = noticed + cx.rank_delay(cx.rank(view, ev.seen));
+        let due = noticed + cx.rank_delay(cx.rank(view, evidence.observations));
         if cx.now.boot < due {
             cx.exits.set_due(Some(due));
             return None;
@@ -25,6 +25,7 @@ impl Eviction {
     pub(crate) fn defer_round(&mut self, cx: &Context, view: &View, process: &Identity) {
         if view.leases.iter().any(|(_, grant)| grant.owner == *process) {
             let round = self.round(&subject_of(process), cx.now.boot);
+            // A round that has begun is not held up.
             if round.queries.is_empty() {
                 round.opened = cx.now.boot + cx.settings.ballot_timeout;
             }

@@ -16,15 +16,18 @@ use crate::core::types::opinion::Opinion;
 use crate::core::view::{Subject, VOTERS_MAX};
 
 /// How often the observers are polled within one ballot timeout, and the subject probed within another, so that one
-/// lost datagram does not change the outcome.
+/// lost datagram does not change the outcome. More tries would mostly repeat requests whose replies are still on their way.
 const TRIES: u32 = 3;
+/// A query that waits for the minimum silence (D7) comes an interval divided by this later. Without a margin the silence could
+/// fall just short, which costs another poll. A larger one delays the eviction.
+const SILENCE_MARGIN_DIVISOR: u32 = 8;
 
 impl Eviction {
     /// Polls the observers of a subject on behalf of a voter's query.
     pub(super) fn start_poll(
         &mut self,
         cx: &mut Context,
-        ev: Evidence<'_>,
+        evidence: Evidence<'_>,
         by: (Recipient, u32),
         of: &Subject,
     ) {
@@ -35,10 +38,15 @@ impl Eviction {
             }
         } else if self.polls.len() < ROUNDS_MAX {
             self.last_poll = self.last_poll.wrapping_add(1);
-            let (number, until, observers) = (self.last_poll, cx.now.boot, ev.seen.observers(of));
-            let poll = ObserverPoll { number, until, observers, askers: vec![by], ..ObserverPoll::default() };
+            let poll = ObserverPoll {
+                number: self.last_poll,
+                until: cx.now.boot,
+                observers: evidence.observations.observers(of),
+                askers: vec![by],
+                ..ObserverPoll::default()
+            };
             self.polls.insert(of.clone(), poll);
-            self.advance_polls(cx, ev);
+            self.advance_polls(cx, evidence);
         }
     }
 
@@ -46,7 +54,7 @@ impl Eviction {
     pub(crate) fn on_observer_reply(
         &mut self,
         cx: &mut Context,
-        ev: Evidence<'_>,
+        evidence: Evidence<'_>,
         from: Recipient,
         number: u32,
         reply: (Opinion, Duration),
@@ -58,7 +66,7 @@ impl Eviction {
             poll.replies.insert(observer, reply);
             if let Some(opinion) = poll.majority() {
                 let subject = subject.clone();
-                self.conclude_from_silence(cx, ev, &subject, opinion);
+                self.conclude_from_silence(cx, evidence, &subject, opinion);
             }
         }
     }
@@ -72,7 +80,8 @@ impl Eviction {
         incarnation: Incarnation,
     ) {
         let probed = self.polls.iter().find(|(subject, poll)| poll.has_probed(number) && subject.id == *id);
-        let Some(subject) = probed.map(|(subject, _)| subject.clone()) else { return };
+        let Some((subject, _)) = probed else { return };
+        let subject = subject.clone();
         if incarnation > subject.incarnation {
             // A later incarnation has replied, so this one has ended. There is no silence to wait for.
             self.conclude(cx, &subject, Opinion::Suspect);
@@ -90,12 +99,20 @@ impl Eviction {
 
     /// Takes the next step in each poll whose timer is due: polls the observers again, probes the subject, or
     /// concludes. A subject without observers is probed at once.
-    pub(crate) fn advance_polls(&mut self, cx: &mut Context, ev: Evidence<'_>) {
+    pub(crate) fn advance_polls(&mut self, cx: &mut Context, evidence: Evidence<'_>) {
         let now = cx.now.boot;
-        let due = self.polls.iter().filter(|(_, poll)| poll.until <= now);
-        for subject in due.map(|(subject, _)| subject.clone()).collect::<Vec<_>>() {
+        // Concluding a poll removes it, so the subjects are collected first.
+        let mut due = Vec::new();
+        for (subject, poll) in &self.polls {
+            if poll.until <= now {
+                due.push(subject.clone());
+            }
+        }
+        for subject in due {
             // This voter may have begun to observe the subject itself. Its own opinion is then the answer.
-            if let Some(own) = cx.voting().and_then(|view| ev.opinion(cx, view, &subject)) {
+            if let Some(view) = cx.voting()
+                && let Some(own) = evidence.opinion(cx, view, &subject)
+            {
                 self.conclude_observed(cx, &subject, own);
                 continue;
             }
@@ -104,24 +121,32 @@ impl Eviction {
             let polled = poll.tries >= TRIES || poll.observers.is_empty();
             // An eviction needs probes of its own: a suspended node may have come back between those of the sweep.
             let suspended = cx.voting().is_some_and(|view| subject.suspended_since(view).is_some());
-            let absent = || mass_failure && !suspended && ev.seen.absent_since(&subject).is_some();
-            let probed = (poll.probes >= TRIES
-                || (polled || poll.replies.len() >= poll.observers.len()) && absent())
-            .then(|| match poll.after_failed_probes() {
-                // No probe was sent: this voter has just started, and does not know the members yet.
-                Opinion::Suspect if poll.address_unknown && now < cx.started + cx.deaf_after() => {
-                    Opinion::Unsure
-                }
-                opinion => opinion,
-            });
-            if let Some(opinion) = poll.unanimous().filter(|_| polled).or(probed) {
-                self.conclude_from_silence(cx, ev, &subject, opinion);
+            // In a mass failure, the unanswered probes of the sweep replace those that would end the poll (M2).
+            let all_asked = polled || poll.replies.len() >= poll.observers.len();
+            let probed = poll.probes >= TRIES
+                || (all_asked
+                    && mass_failure
+                    && !suspended
+                    && evidence.observations.absent_since(&subject).is_some());
+            let mut outcome = if polled { poll.unanimous() } else { None };
+            if outcome.is_none() && probed {
+                outcome = Some(match poll.after_failed_probes() {
+                    // No probe was sent: this voter has just started, and does not know the members yet.
+                    Opinion::Suspect if poll.address_unknown && now < cx.started + cx.deaf_after() => {
+                        Opinion::Unsure
+                    }
+                    opinion => opinion,
+                });
+            }
+            if let Some(opinion) = outcome {
+                self.conclude_from_silence(cx, evidence, &subject, opinion);
                 continue;
             }
             let question = poll.number;
             poll.until = now + cx.settings.ballot_timeout / TRIES;
             if polled {
                 poll.probes += 1;
+                // A probe depends on no hard state, so it waits for no write.
                 cx.outputs.push(Output::Call { member: subject.id.key(), question }, 0);
             } else {
                 poll.tries += 1;
@@ -143,7 +168,7 @@ impl Eviction {
     fn conclude_from_silence(
         &mut self,
         cx: &mut Context,
-        ev: Evidence<'_>,
+        evidence: Evidence<'_>,
         subject: &Subject,
         opinion: Opinion,
     ) {
@@ -151,36 +176,47 @@ impl Eviction {
         if opinion != Opinion::Suspect {
             return self.conclude_observed(cx, subject, opinion);
         }
-        if ev.is_recovering(cx, &view) {
+        if evidence.is_recovering(cx, &view) {
             return self.conclude(cx, subject, Opinion::Unsure);
         }
-        let (now, silent) = (cx.now.boot, self.polls.get(subject).and_then(ObserverPoll::silence));
-        let absent = ev.seen.absent_since(subject).unwrap_or(now);
+        let now = cx.now.boot;
+        let silent = self.polls.get(subject).and_then(ObserverPoll::silence);
+        let absent = evidence.observations.absent_since(subject).unwrap_or(now);
         self.conclude(cx, subject, opinion);
         let Some(round) = self.rounds.get_mut(subject) else { return };
         // Only probes can be unanswered. The observers' replies do not count here.
-        round.unanswered_since = silent.is_none().then(|| round.unanswered_since.unwrap_or(now).min(absent));
-        let since = silent.map_or(round.unanswered_since.unwrap_or(now), |silent| now.saturating_sub(silent));
+        let since = if let Some(silent) = silent {
+            round.unanswered_since = None;
+            now.saturating_sub(silent)
+        } else {
+            let since = round.unanswered_since.unwrap_or(now).min(absent);
+            round.unanswered_since = Some(since);
+            since
+        };
         let long_enough = since + view.vouch_for.get();
         if now >= long_enough {
-            self.certify_polled(cx, ev.vouchers, subject);
+            self.certify_polled(cx, evidence.vouchers, subject);
         } else if subject.suspended_since(&view).is_some() {
             // Query again when the silence is long enough, with a margin because the next reply may take longer.
-            round.next_query = round.next_query.min(long_enough + cx.settings.interval / 8);
+            round.next_query =
+                round.next_query.min(long_enough + cx.settings.interval / SILENCE_MARGIN_DIVISOR);
         }
     }
 
     /// Concludes a poll, and ends the subject's silence unless the outcome is *suspect*.
     fn conclude_observed(&mut self, cx: &mut Context, subject: &Subject, opinion: Opinion) {
         self.conclude(cx, subject, opinion);
-        if let Some(round) = self.rounds.get_mut(subject).filter(|_| opinion != Opinion::Suspect) {
+        if opinion != Opinion::Suspect
+            && let Some(round) = self.rounds.get_mut(subject)
+        {
             round.unanswered_since = None;
         }
     }
 
     /// Closes a poll, and answers all voters that wait for it.
     fn conclude(&mut self, cx: &mut Context, subject: &Subject, opinion: Opinion) {
-        for (to, question) in self.polls.remove(subject).into_iter().flat_map(|poll| poll.askers) {
+        let Some(poll) = self.polls.remove(subject) else { return };
+        for (to, question) in poll.askers {
             cx.send(to, Message::Answer { question, subject: subject.clone(), opinion });
         }
     }

@@ -14,9 +14,14 @@ use crate::core::view::{Epoch, SUSPENDED_MAX, Subject, Subjects, View, majority}
 /// the voter can measure the silence of the next subjects while it decides on these.
 pub(super) const ROUNDS_MAX: usize = 4 * SUSPENDED_MAX;
 /// The number of intervals between two queries in a round that is old or takes turns with others.
+/// It is a round figure. Fewer would let one broken link cause steady traffic, and more would delay a verdict that becomes possible late.
 pub(super) const SLOW_QUERY_INTERVALS: u32 = 10;
 /// More rounds than this indicate a mass failure.
+/// Proposals are then batched (M3). A lower value would delay the verdicts on a few crashes, and a higher one would let voters compete.
 const MASS_FAILURE_ROUNDS: usize = 16;
+/// A delta waits a ballot timeout divided by this for more subjects (M3). That is time for answers that are already on their way,
+/// and short compared with the ballot that it saves.
+const BATCH_WAIT_DIVISOR: u32 = 4;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Eviction {
@@ -71,8 +76,11 @@ impl Eviction {
 
     /// The round of a subject, opened at `now` if there is none. The subject must be suspended, or it must be its turn.
     pub(super) fn round(&mut self, subject: &Subject, now: Duration) -> &mut SuspicionRound {
-        let new = || SuspicionRound { opened: now, next_query: now, ..SuspicionRound::default() };
-        self.rounds.entry(subject.clone()).or_insert_with(new)
+        self.rounds.entry(subject.clone()).or_insert_with(|| SuspicionRound {
+            opened: now,
+            next_query: now,
+            ..SuspicionRound::default()
+        })
     }
 
     /// Whether many nodes seem to have failed together.
@@ -91,17 +99,23 @@ impl Eviction {
         room: usize,
         (since, rank): (Duration, u32),
     ) -> Option<Subjects> {
+        // Not all subjects may fit, so lease owners and voters go first (M3).
         ready.sort_by_cached_key(|subject| !is_urgent(view, subject));
         let subjects = Subjects::first_of(ready.iter().take(room), view.cluster_version());
         let is_full = subjects.len() < ready.len()
             || subjects.len() >= Subjects::max_at(view.cluster_version()).min(room);
-        let waits = self.is_mass_failure() && !is_full;
-        let due =
-            since + cx.rank_delay(rank) + if waits { cx.settings.ballot_timeout / 4 } else { Duration::ZERO };
-        if cx.now.boot < due && self.is_mass_failure() {
-            self.proposal_due = Some(self.proposal_due.map_or(due, |other| other.min(due)));
+        let mut due = since + cx.rank_delay(rank);
+        if self.is_mass_failure() && !is_full {
+            due += cx.settings.ballot_timeout / BATCH_WAIT_DIVISOR;
         }
-        (cx.now.boot >= due).then_some(subjects)
+        if cx.now.boot >= due {
+            return Some(subjects);
+        }
+        // Outside a mass failure the wait is for earlier voters only, and the next tick is soon enough.
+        if self.is_mass_failure() {
+            self.proposal_due = Some(self.proposal_due.unwrap_or(due).min(due));
+        }
+        None
     }
 
     pub(crate) fn clear_timer(&mut self) {
@@ -115,14 +129,20 @@ impl Eviction {
     pub(crate) fn on_stored(&mut self, before: Option<&View>, view: &View, now: Duration) {
         // Evictions are making progress, so the first voter gets its head start again. Other views do not restart that
         // wait, or an eviction that the first voter cannot propose would be starved by lease requests.
-        self.eviction_ready.take_if(|_| before.is_none_or(|before| before.gone != view.gone));
+        if self.eviction_ready.is_some() && before.is_none_or(|before| before.gone != view.gone) {
+            self.eviction_ready = None;
+        }
+        let suspensions_changed = before.is_some_and(|before| before.suspended != view.suspended);
         // Evictions do not restart the wait of a suspension, which they would starve.
-        let suspends = |before: &View| before.suspended != view.suspended && before.gone == view.gone;
-        self.suspension_ready.take_if(|_| before.is_none_or(suspends));
-        if before.is_some_and(|before| before.suspended != view.suspended) {
+        if self.suspension_ready.is_some()
+            && before.is_none_or(|before| suspensions_changed && before.gone == view.gone)
+        {
+            self.suspension_ready = None;
+        }
+        if suspensions_changed {
             self.last_verdict = Some(now);
         }
-        let earlier = |subject: &Subject| before.and_then(|before| subject.suspended_since(before));
+        let earlier = |subject: &Subject| subject.suspended_since(before?);
         self.polls.retain(|subject, _| earlier(subject) == subject.suspended_since(view));
         for (subject, round) in &mut self.rounds {
             if earlier(subject) != subject.suspended_since(view) {
@@ -131,15 +151,19 @@ impl Eviction {
                 round.next_query = now;
                 // A new suspension continues the silence that led to it. A restoration ends the silence, even if it was
                 // stored together with the next suspension.
-                round.unanswered_since.take_if(|_| earlier(subject).is_some());
+                if earlier(subject).is_some() {
+                    round.unanswered_since = None;
+                }
             }
         }
     }
 
     /// Subtracts a pause of this voter from the silence of the nodes that it probes.
     pub(crate) fn on_local_pause(&mut self, length: Duration) {
-        for since in self.rounds.values_mut().filter_map(|round| round.unanswered_since.as_mut()) {
-            *since += length;
+        for round in self.rounds.values_mut() {
+            if let Some(since) = &mut round.unanswered_since {
+                *since += length;
+            }
         }
     }
 
@@ -161,8 +185,7 @@ impl Eviction {
 
 /// Whether a subject owns a lease or votes. Such subjects go first if there is no room for all.
 pub(super) fn is_urgent(view: &View, subject: &Subject) -> bool {
-    let mut owners = view.leases.iter().map(|(_, grant)| &grant.owner.id);
-    owners.any(|owner| *owner == subject.id)
+    view.leases.iter().any(|(_, grant)| grant.owner.id == subject.id)
         || view.electorate.voters.iter().any(|(_, name)| *name == subject.id)
 }
 

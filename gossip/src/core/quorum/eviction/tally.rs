@@ -52,7 +52,9 @@ impl ObserverPoll {
     /// For how long no observer that suspects the subject has heard it. `None` if the observers are inconclusive, so
     /// that failed probes are the only evidence against the subject.
     pub(super) fn silence(&self) -> Option<Duration> {
-        self.majority().or_else(|| self.unanimous()).filter(|&opinion| opinion == Opinion::Suspect)?;
+        if self.majority().or(self.unanimous()) != Some(Opinion::Suspect) {
+            return None;
+        }
         let suspecting = self.replies.values().filter(|(reply, _)| *reply == Opinion::Suspect);
         suspecting.map(|(_, silent)| *silent).min()
     }
@@ -60,11 +62,15 @@ impl ObserverPoll {
     /// The outcome if the subject has not answered this voter's probes either. A probe or its reply may have been lost,
     /// so this does not break a tie between the observers.
     pub(super) fn after_failed_probes(&self) -> Opinion {
-        let (suspect, trust) = (self.count(Opinion::Suspect), self.count(Opinion::Trust));
-        match () {
-            () if trust == 0 || suspect > trust => Opinion::Suspect,
-            () if trust > suspect && 2 * (suspect + trust) >= self.observers.len() => Opinion::Trust,
-            () => Opinion::Unsure,
+        let suspect = self.count(Opinion::Suspect);
+        let trust = self.count(Opinion::Trust);
+        // If no observer trusts the subject, they may all have died with it.
+        if trust == 0 || suspect > trust {
+            Opinion::Suspect
+        } else if trust > suspect && 2 * (suspect + trust) >= self.observers.len() {
+            Opinion::Trust
+        } else {
+            Opinion::Unsure
         }
     }
 }

@@ -11,16 +11,22 @@ use crate::core::events::event::Event;
 use crate::core::quorum::context::Context;
 use crate::core::quorum::message::{Message, Recipient, RequestKind};
 use crate::core::quorum::observations::Observations;
-use crate::core::types::identity::{Identity, NodeId, StorageId};
+use crate::core::types::identity::Identity;
 use crate::core::types::quorum_status::{Denial, LeaseState, QuorumStatus};
 use crate::core::view::{Epoch, Grant, LEASES_MAX, LeaseLength, LeaseName, Names, View, Voters};
 
 /// A request for other voters or for a higher cluster version expires after this time, so that it cannot take effect
 /// when the operator no longer expects it.
+/// It is a round figure that leaves time for a candidate to start, or for a voter to restart.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// How often a node tells all voters that it waits for a held lease, so that one lost datagram does not cost its place.
+/// Each further announcement would cost a datagram to every voter from every waiter (T5).
 const ANNOUNCEMENTS: u8 = 3;
+
+/// After how many ballot timeouts a node repeats its requests, to the next voter. That allows one for each phase of a ballot.
+/// With fewer, two voters would compete for one request. With more, a dead voter would delay it for longer (L3).
+const RETRY_TIMEOUTS: u32 = 2;
 
 /// The local state of a lease.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -78,26 +84,33 @@ impl Leases {
         Self { last_number, ..Self::default() }
     }
 
-    pub(crate) fn acquire(&mut self, cx: &mut Context, standing: QuorumStatus, lease: &LeaseName) -> bool {
+    pub(crate) fn acquire(&mut self, cx: &mut Context, status: QuorumStatus, lease: &LeaseName) -> bool {
         let full = self.wanted.len() >= LEASES_MAX;
         match self.wanted.get_mut(lease) {
-            Some(Wanted::Return { again, .. }) => !std::mem::replace(again, true),
+            Some(Wanted::Return { again: again @ false, .. }) => {
+                *again = true;
+                true
+            }
             None if !full => {
                 self.want(lease.clone());
-                self.send_now(cx, standing);
+                self.send_now(cx, status);
                 true
             }
             _ => false,
         }
     }
 
-    pub(crate) fn release(&mut self, cx: &mut Context, standing: QuorumStatus, lease: &LeaseName) -> bool {
+    pub(crate) fn release(&mut self, cx: &mut Context, status: QuorumStatus, lease: &LeaseName) -> bool {
         match self.wanted.get_mut(lease) {
             // If the lease is granted after all, the grant matches no request and is released at once.
-            Some(Wanted::Grant { .. }) => self.wanted.remove(lease).is_some(),
+            Some(Wanted::Grant { .. }) => {
+                self.wanted.remove(lease);
+                true
+            }
             Some(&mut Wanted::Held { token }) => {
+                // The handle ends before any other node is told that the lease is free (T1).
                 self.wanted.insert(lease.clone(), Wanted::Return { token, again: false });
-                self.send_now(cx, standing);
+                self.send_now(cx, status);
                 true
             }
             Some(Wanted::Return { again, .. }) => std::mem::take(again),
@@ -106,14 +119,14 @@ impl Leases {
     }
 
     /// Releases all leases, and drops all other requests.
-    pub(crate) fn cancel_all(&mut self, cx: &mut Context, standing: QuorumStatus) {
+    pub(crate) fn cancel_all(&mut self, cx: &mut Context, status: QuorumStatus) {
         for lease in self.wanted.keys().cloned().collect::<Vec<_>>() {
-            self.release(cx, standing, &lease);
+            self.release(cx, status, &lease);
         }
         self.pending.clear();
     }
 
-    pub(crate) fn set_length(&mut self, cx: &mut Context, standing: QuorumStatus, length: LeaseLength) {
+    pub(crate) fn set_length(&mut self, cx: &mut Context, status: QuorumStatus, length: LeaseLength) {
         // A request for the current length would never complete, since no view follows from it. It would stay pending
         // and undo a later change by another node.
         if cx.view().is_some_and(|view| view.vouch_for == length) {
@@ -121,24 +134,24 @@ impl Leases {
                 .retain(|p| !matches!(p.kind, RequestKind::SetVouch { .. }) || p.kind.raises_to().is_some());
             cx.emit(Event::RequestDenied { reason: Denial::Unchanged });
         } else {
-            self.submit(cx, standing, RequestKind::SetVouch { length });
+            self.submit(cx, status, RequestKind::SetVouch { length });
         }
     }
 
     /// Submits a request, which replaces any earlier one about the same thing.
-    pub(crate) fn submit(&mut self, cx: &mut Context, standing: QuorumStatus, kind: RequestKind) {
-        let of_voters =
-            |kind: &RequestKind| matches!(kind, RequestKind::Change { .. } | RequestKind::Unseal { .. });
-        let class = |kind: &RequestKind| (std::mem::discriminant(kind), kind.raises_to().is_some());
-        self.pending.retain(|p| !(of_voters(&p.kind) && of_voters(&kind) || class(&p.kind) == class(&kind)));
-        let (number, voters) = (self.next_number(), cx.view().map(|view| view.electorate.voters.clone()));
+    pub(crate) fn submit(&mut self, cx: &mut Context, status: QuorumStatus, kind: RequestKind) {
+        self.pending.retain(|earlier| !replaces(&kind, &earlier.kind));
+        let number = self.next_number();
+        let voters = cx.view().map(|view| view.electorate.voters.clone());
         self.pending.push(PendingRequest { number, kind, voters, since: cx.now.boot });
-        self.send_now(cx, standing);
+        self.send_now(cx, status);
     }
 
     /// Continues with the leases of the previous process of this incarnation (H1).
     pub(crate) fn take_over(&mut self, leases: Vec<(LeaseName, Epoch)>) {
-        self.wanted.extend(leases.into_iter().map(|(lease, token)| (lease, Wanted::Held { token })));
+        for (lease, token) in leases {
+            self.wanted.insert(lease, Wanted::Held { token });
+        }
     }
 
     pub(crate) fn token(&self, lease: &LeaseName) -> Option<Epoch> {
@@ -158,10 +171,12 @@ impl Leases {
     }
 
     pub(crate) fn requested_voters(&self) -> Option<(&Names, Duration)> {
-        self.pending.iter().find_map(|request| match &request.kind {
-            RequestKind::Change { voters, .. } => Some((voters, request.since)),
-            _ => None,
-        })
+        for request in &self.pending {
+            if let RequestKind::Change { voters, .. } = &request.kind {
+                return Some((voters, request.since));
+            }
+        }
+        None
     }
 
     pub(crate) fn due(&self) -> Option<Duration> {
@@ -170,7 +185,9 @@ impl Leases {
 
     pub(crate) fn hash_state(&self, into: &mut impl Hasher) {
         (&self.wanted, self.last_number).hash(into);
-        self.pending.iter().for_each(|p| (p.number, &p.kind, &p.voters).hash(into));
+        for request in &self.pending {
+            (request.number, &request.kind, &request.voters).hash(into);
+        }
     }
 
     fn want(&mut self, lease: LeaseName) {
@@ -188,15 +205,20 @@ impl Leases {
 /// The effects of the quorum status and of new views.
 impl Leases {
     /// Handles a change of the quorum status. Outside the quorum, all handles become invalid for good.
-    pub(crate) fn on_standing(&mut self, cx: &mut Context, standing: QuorumStatus) {
-        let how = if standing == QuorumStatus::Evicted { LeaseState::Lost } else { LeaseState::Expired };
-        for (lease, wanted) in self.wanted.iter_mut().filter(|_| standing != QuorumStatus::InQuorum) {
+    pub(crate) fn on_status(&mut self, cx: &mut Context, status: QuorumStatus) {
+        // A change can make a request due: a release outside the quorum, or a request for a lease in it.
+        self.due = Some(cx.now.boot);
+        let how = match status {
+            QuorumStatus::InQuorum => return,
+            QuorumStatus::Evicted => LeaseState::Lost,
+            _ => LeaseState::Expired,
+        };
+        for (lease, wanted) in &mut self.wanted {
             if let Wanted::Held { token } = *wanted {
                 *wanted = Wanted::Return { token, again: false };
                 report(cx, lease, Some(token), how);
             }
         }
-        self.due = Some(cx.now.boot);
     }
 
     /// Warns that all held leases expire in `remaining`. With `None`, withdraws that warning.
@@ -211,10 +233,12 @@ impl Leases {
     }
 
     /// Applies a newly stored view, which may grant, revoke or release leases, and complete other requests.
-    pub(crate) fn on_stored(&mut self, cx: &mut Context, view: &View, standing: QuorumStatus) {
+    pub(crate) fn on_stored(&mut self, cx: &mut Context, view: &View, status: QuorumStatus) {
         let own = cx.identity.clone();
-        for (lease, grant) in view.leases.iter().filter(|(_, grant)| grant.owner == own) {
-            self.on_grant(cx, standing, lease, grant);
+        for (lease, grant) in view.leases.iter() {
+            if grant.owner == own {
+                self.on_grant(cx, status, lease, grant);
+            }
         }
         let owns = |lease: &LeaseName, token: Epoch| {
             view.leases.get(lease).is_some_and(|grant| grant.owner == own && grant.token == token)
@@ -235,6 +259,13 @@ impl Leases {
                 Wanted::Grant { .. } => {}
             }
         }
+        debug_assert!(
+            self.iter().all(|(lease, wanted)| match wanted {
+                Wanted::Held { token } => status == QuorumStatus::InQuorum && owns(lease, token),
+                _ => true,
+            }),
+            "a handle is valid only in quorum, and while the stored view has its grant (T1)"
+        );
         self.pending.retain(|request| !request.is_done(&own, view));
         self.drop_superseded(cx, view);
         if self.is_idle() {
@@ -247,11 +278,11 @@ impl Leases {
     }
 
     /// Handles a lease that the view grants to this process. Any grant but the requested one is released at once.
-    fn on_grant(&mut self, cx: &mut Context, standing: QuorumStatus, lease: &LeaseName, grant: &Grant) {
+    fn on_grant(&mut self, cx: &mut Context, status: QuorumStatus, lease: &LeaseName, grant: &Grant) {
         let token = grant.token;
         let next = match self.wanted.get(lease) {
             Some(&Wanted::Grant { request })
-                if request == grant.request && standing == QuorumStatus::InQuorum =>
+                if request == grant.request && status == QuorumStatus::InQuorum =>
             {
                 report(cx, lease, Some(token), LeaseState::Granted);
                 Wanted::Held { token }
@@ -277,7 +308,9 @@ impl Leases {
 
     /// Drops the pending requests that match, and reports the reason if there were any.
     fn deny(&mut self, cx: &mut Context, reason: Denial, matches: impl Fn(&PendingRequest) -> bool) {
-        if self.pending.extract_if(.., |request| matches(request)).count() > 0 {
+        let before = self.pending.len();
+        self.pending.retain(|request| !matches(request));
+        if self.pending.len() < before {
             cx.emit(Event::RequestDenied { reason });
         }
     }
@@ -285,6 +318,7 @@ impl Leases {
     /// Drops a request for other voters once the voters have changed in another way. The newest decision stands.
     fn drop_superseded(&mut self, cx: &mut Context, view: &View) {
         let Some(request) = self.pending.iter_mut().find(|request| request.changes_voters()) else { return };
+        // A request that was made before the first view refers to the voters of that view.
         let voters = request.voters.get_or_insert_with(|| view.electorate.voters.clone());
         if view.electorate.next.is_none() && *voters != view.electorate.voters {
             self.deny(cx, Denial::Overtaken, PendingRequest::changes_voters);
@@ -293,7 +327,8 @@ impl Leases {
 
     /// Drops expired requests for a higher cluster version, and for other voters unless the change is in progress.
     fn drop_expired(&mut self, cx: &mut Context) {
-        let (now, joint) = (cx.now.boot, cx.view().is_some_and(|view| view.electorate.next.is_some()));
+        let now = cx.now.boot;
+        let joint = cx.is_joint();
         let expired = |request: &PendingRequest| now >= request.since + REQUEST_TIMEOUT;
         self.deny(cx, Denial::Lapsed, |request| !joint && request.changes_voters() && expired(request));
         self.deny(cx, Denial::Lapsed, |request| request.kind.raises_to().is_some() && expired(request));
@@ -302,88 +337,116 @@ impl Leases {
 
 /// Sending requests.
 impl Leases {
-    fn send_now(&mut self, cx: &mut Context, standing: QuorumStatus) {
+    fn send_now(&mut self, cx: &mut Context, status: QuorumStatus) {
         self.due = Some(cx.now.boot);
-        self.send_requests(cx, standing);
+        self.send_requests(cx, status);
     }
 
     /// Sends all requests that can be granted now to one voter, if the retry timer is due.
-    pub(crate) fn send_requests(&mut self, cx: &mut Context, standing: QuorumStatus) {
-        let (now, timeout) = (cx.now.boot, 2 * cx.settings.ballot_timeout);
-        self.announce(cx, standing);
-        if self.due.take_if(|due| *due <= now).is_none() {
+    pub(crate) fn send_requests(&mut self, cx: &mut Context, status: QuorumStatus) {
+        let now = cx.now.boot;
+        let timeout = RETRY_TIMEOUTS * cx.settings.ballot_timeout;
+        self.announce(cx, status);
+        if self.due.is_none_or(|due| now < due) {
             return;
         }
+        self.due = None;
         self.drop_expired(cx);
         let Some(view) = cx.view().cloned() else {
+            // The voters are not known yet.
             self.due = (!self.is_idle()).then_some(now + timeout);
             return;
         };
-        let requests = self.requests(&view, standing);
+        let requests = self.requests(&view, status);
         if requests.is_empty() {
             return self.reset_voter();
         }
-        if standing == QuorumStatus::Evicted {
+        // Voters ignore an evicted incarnation, and the eviction has freed its leases.
+        if status == QuorumStatus::Evicted {
             return;
         }
         self.due = Some(now + timeout);
-        if *self.tried_since.get_or_insert(now) + timeout <= now {
-            (self.tries, self.tried_since) = (self.tries + 1, Some(now));
+        // Each new view makes the requests due too, so a timer of its own says when to try the next voter (L3).
+        let tried_since = *self.tried_since.get_or_insert(now);
+        if tried_since + timeout <= now {
+            self.tries += 1;
+            self.tried_since = Some(now);
         }
         let voters = &view.electorate.voters;
         let turn = (self.first_voter + self.tries) % voters.len().max(1);
         let Some(&voter) = voters.keys().nth(turn) else {
             return;
         };
-        for (number, wish) in requests {
-            cx.send(Recipient::Voter(voter), Message::Request { owner: cx.identity.clone(), number, wish });
+        for (number, kind) in requests {
+            cx.send(
+                Recipient::Voter(voter),
+                Message::Request { owner: cx.identity.clone(), number, wish: kind },
+            );
         }
     }
 
     /// Sends the request for a lease that another node holds to all voters, which record its place in the queue (T5).
-    fn announce(&mut self, cx: &mut Context, standing: QuorumStatus) {
+    fn announce(&mut self, cx: &mut Context, status: QuorumStatus) {
         self.announcements.retain(|lease, (left, not_before)| {
             let Some(&Wanted::Grant { request: number }) = self.wanted.get(lease) else { return false };
             // The lease may be free by the time that the request arrives, and a grant outside the quorum is lost.
-            let due = standing == QuorumStatus::InQuorum && cx.now.boot >= *not_before;
-            if let Some(view) = cx.view().filter(|view| due && view.leases.contains(lease)).cloned() {
-                let (owner, wish) = (cx.identity.clone(), RequestKind::Acquire { lease: lease.clone() });
-                cx.send_voters(&view, &Message::Request { owner, number, wish });
-                (*left, *not_before) = (*left - 1, cx.now.boot + cx.settings.ballot_timeout);
+            let due = status == QuorumStatus::InQuorum && cx.now.boot >= *not_before;
+            if due
+                && let Some(view) = cx.view()
+                && view.leases.contains(lease)
+            {
+                let view = view.clone();
+                let kind = RequestKind::Acquire { lease: lease.clone() };
+                cx.send_voters(&view, &Message::Request { owner: cx.identity.clone(), number, wish: kind });
+                *left -= 1;
+                *not_before = cx.now.boot + cx.settings.ballot_timeout;
             }
             *left > 0
         });
     }
 
-    fn requests(&self, view: &View, standing: QuorumStatus) -> Vec<(u64, RequestKind)> {
-        let leases = self.iter().filter_map(|(lease, wanted)| match wanted {
-            // Request only a free lease, and only in quorum: a grant that arrives outside the quorum is lost.
-            Wanted::Grant { request }
-                if standing == QuorumStatus::InQuorum && !view.leases.contains(lease) =>
-            {
-                Some((request, RequestKind::Acquire { lease: lease.clone() }))
+    fn requests(&self, view: &View, status: QuorumStatus) -> Vec<(u64, RequestKind)> {
+        let mut requests = Vec::new();
+        for (lease, wanted) in self.iter() {
+            match wanted {
+                // Request only a free lease, and only in quorum: a grant that arrives outside the quorum is lost.
+                Wanted::Grant { request }
+                    if status == QuorumStatus::InQuorum && !view.leases.contains(lease) =>
+                {
+                    requests.push((request, RequestKind::Acquire { lease: lease.clone() }));
+                }
+                // A release needs no number, because its token identifies it.
+                Wanted::Return { token, .. } => {
+                    requests.push((0, RequestKind::Release { lease: lease.clone(), token }));
+                }
+                Wanted::Grant { .. } | Wanted::Held { .. } => {}
             }
-            Wanted::Return { token, .. } => Some((0, RequestKind::Release { lease: lease.clone(), token })),
-            Wanted::Grant { .. } | Wanted::Held { .. } => None,
-        });
+        }
         // Name the current voter configuration each time, since a request may outlive the one that it began under.
-        let others = self.pending.iter().map(|p| (p.number, p.kind.clone().bound_to(view.electorate.since)));
-        leases.chain(others).collect()
+        for request in &self.pending {
+            requests.push((request.number, request.kind.clone().bound_to(view.electorate.since)));
+        }
+        requests
     }
 
     /// Chooses the voter that gets requests first: the first that this node trusts and that is not suspended, as in D4.
-    pub(crate) fn choose_first_voter(&mut self, cx: &Context, seen: &dyn Observations) {
+    pub(crate) fn choose_first_voter(&mut self, cx: &Context, observations: &dyn Observations) {
         // Changing the order during an attempt could skip a voter again and again (L3).
-        let Some(view) = cx.view().filter(|_| self.tried_since.is_none()) else { return };
-        let is_up = |(storage, name): (&StorageId, &NodeId)| {
-            !view.suspended.contains(name) && (*storage == cx.identity.storage || seen.trusts(storage, name))
-        };
-        self.first_voter = view.electorate.voters.iter().position(is_up).unwrap_or_default();
+        if self.tried_since.is_some() {
+            return;
+        }
+        let Some(view) = cx.view() else { return };
+        let first_up = view.electorate.voters.iter().position(|(storage, name)| {
+            !view.suspended.contains(name)
+                && (*storage == cx.identity.storage || observations.trusts(storage, name))
+        });
+        self.first_voter = first_up.unwrap_or_default();
     }
 
     /// Sends the next request to the first voter again, which so receives the requests of all nodes.
     fn reset_voter(&mut self) {
-        (self.tries, self.tried_since) = (0, None);
+        self.tries = 0;
+        self.tried_since = None;
     }
 }
 
@@ -410,6 +473,17 @@ impl PendingRequest {
             }
             RequestKind::Acquire { .. } | RequestKind::Release { .. } => false,
         }
+    }
+}
+
+/// Whether two requests are about the same thing, so that the later one replaces the earlier.
+fn replaces(later: &RequestKind, earlier: &RequestKind) -> bool {
+    use RequestKind::{Change, SetVouch, Unseal};
+    match (later, earlier) {
+        (Change { .. } | Unseal { .. }, Change { .. } | Unseal { .. }) => true,
+        // This kind stands for two requests: another lease length, and a higher cluster version.
+        (SetVouch { .. }, SetVouch { .. }) => later.raises_to().is_some() == earlier.raises_to().is_some(),
+        _ => std::mem::discriminant(later) == std::mem::discriminant(earlier),
     }
 }
 

@@ -11,12 +11,16 @@ use crate::core::quorum::context::Context;
 use crate::core::quorum::message::{Message, Recipient, RequestKind};
 use crate::core::quorum::observations::Observations;
 use crate::core::quorum::reconfig::Reconfig;
-use crate::core::types::identity::{Identity, NodeId, StorageId};
+use crate::core::types::identity::{Identity, NodeId};
 use crate::core::types::quorum_status::Denial;
 use crate::core::view::{Delta, Inapplicable, Subject, View};
 
 /// The maximum length of the queue. Beyond that a request is dropped, and its sender retries.
+/// There is room for a grant and a release of every lease that a view can hold. Each request scans the queue, so it is no longer.
 const QUEUE_MAX: usize = 256;
+/// For how many ballot timeouts a request is kept. Its sender turns to another voter after two, so much less would drop requests
+/// that are still wanted. Much more would grant leases that have been given up. The value is a round figure.
+const KEPT_TIMEOUTS: u32 = 8;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct RequestQueue {
@@ -41,7 +45,7 @@ impl RequestQueue {
     pub(crate) fn on_request(
         &mut self,
         cx: &mut Context,
-        seen: &dyn Observations,
+        observations: &dyn Observations,
         catchup: &mut Catchup,
         reconfig: &mut Reconfig,
         request: Request,
@@ -55,7 +59,7 @@ impl RequestQueue {
         // Once the floor has passed an incarnation, its tombstone may have been dropped. It gets a lease only if this
         // voter hears it.
         let passed = acquires && view.floor >= Some(owner.incarnation);
-        let forgotten = passed && seen.identity(&owner.id).as_ref() != Some(owner);
+        let forgotten = passed && observations.identity(&owner.id).as_ref() != Some(owner);
         if forgotten || view.is_gone(&owner.id, owner.incarnation) || view.outranks(owner).is_some() {
             // The sender does not know yet that it needs a new incarnation. The newest view tells it.
             if Minor::announced(owner.boot).can_be_sent(view.cluster_version()) {
@@ -68,7 +72,7 @@ impl RequestQueue {
         // others refuse would block all later decisions (P3).
         let refused = match (kind.raises_to(), kind) {
             // The cluster would lose a voter that does not support the version.
-            (Some(version), _) => !voters_support(cx, seen, &view, version),
+            (Some(version), _) => !voters_support(cx, observations, &view, version),
             (None, RequestKind::SetVouch { length }) => cx.settings.check_vouch(length.get()).is_err(),
             _ => false,
         };
@@ -76,6 +80,7 @@ impl RequestQueue {
             return;
         }
         match kind {
+            // The delta needs the storage ids of these voters, which are collected first.
             RequestKind::Change { voters, .. } => {
                 return reconfig.on_request(cx, &view, (*from, *number), voters);
             }
@@ -84,8 +89,9 @@ impl RequestQueue {
         }
         let known =
             self.queue.iter().position(|(r, _)| (&r.owner, r.number, &r.kind) == (owner, *number, kind));
-        let entry = (request, cx.now.boot + 8 * cx.settings.ballot_timeout);
+        let entry = (request, cx.now.boot + KEPT_TIMEOUTS * cx.settings.ballot_timeout);
         if let Some(at) = known {
+            // A repeated request keeps its place.
             self.queue[at] = entry;
         } else {
             self.make_room();
@@ -98,32 +104,36 @@ impl RequestQueue {
         if self.queue.len() < QUEUE_MAX {
             return;
         }
+        // Each node maps to the number of its requests, and the position of its oldest.
         let mut of: BTreeMap<&NodeId, (usize, usize)> = BTreeMap::new();
         for (at, (request, _)) in self.queue.iter().enumerate() {
             of.entry(&request.owner.id).or_insert((0, at)).0 += 1;
         }
-        let oldest = of.into_values().max_by_key(|(count, at)| (*count, std::cmp::Reverse(*at)));
-        oldest.and_then(|(_, at)| self.queue.remove(at));
+        if let Some((_, oldest)) = of.into_values().max_by_key(|(count, at)| (*count, std::cmp::Reverse(*at)))
+        {
+            self.queue.remove(oldest);
+        }
     }
 
     /// The grant of a lease that an eviction has freed, if one is requested. It goes before all other deltas (D2).
     pub(crate) fn next_failover(
         &mut self,
         cx: &mut Context,
-        seen: &dyn Observations,
+        observations: &dyn Observations,
         view: &View,
     ) -> Option<Delta> {
-        let is_failover = |lease| self.waiters.was_freed_by_eviction(lease);
-        let at = self
-            .queue
-            .iter()
-            .position(|(r, _)| matches!(&r.kind, RequestKind::Acquire { lease } if is_failover(lease)))?;
+        let at = self.queue.iter().position(|(request, _)| matches!(&request.kind, RequestKind::Acquire { lease } if self.waiters.was_freed_by_eviction(lease)))?;
+        // The request moves to the front, and the others keep their order.
         self.queue.make_contiguous()[..=at].rotate_right(1);
         // If that request is dropped, the next one keeps its place and the time that it has waited.
         let held_back = self.held_back;
-        let delta = self.next_delta(cx, seen, view, |_| false);
+        let delta = self.next_delta(cx, observations, view, |_| false);
         self.held_back = held_back;
-        delta.filter(|delta| matches!(delta, Delta::Acquire { lease, .. } if self.waiters.was_freed_by_eviction(lease)))
+        // That request may have been dropped, and any other must wait for the verdicts.
+        match &delta {
+            Some(Delta::Acquire { lease, .. }) if self.waiters.was_freed_by_eviction(lease) => delta,
+            _ => None,
+        }
     }
 
     /// The delta of the first request that can be granted, unless it must wait. Drops the requests before it. `urgent`
@@ -131,7 +141,7 @@ impl RequestQueue {
     pub(crate) fn next_delta(
         &mut self,
         cx: &mut Context,
-        seen: &dyn Observations,
+        observations: &dyn Observations,
         view: &View,
         urgent: impl Fn(&Context) -> bool,
     ) -> Option<Delta> {
@@ -142,19 +152,24 @@ impl RequestQueue {
             let Request { owner, kind, .. } = request;
             let valid = (can_follow(owner, view) || !matches!(kind, RequestKind::Acquire { .. }))
                 // A voter may have been downgraded since the request arrived.
-                && kind.raises_to().is_none_or(|version| voters_support(cx, seen, view, version))
+                && kind.raises_to().is_none_or(|version| voters_support(cx, observations, view, version))
                 && !kind.is_stale(view.electorate.since)
                 // Another process of the same name may own a lease, which this request must not end (I2).
                 && view.outranks(owner).is_none();
-            let outcome = request.delta().filter(|_| valid).map(|delta| view.after(&delta).map(|_| delta));
-            if let Some(Ok(delta)) = outcome {
-                return self.may_propose(cx, &delta, urgent).then_some(delta);
+            if valid && let Some(delta) = request.delta() {
+                match view.after(&delta) {
+                    Ok(_) => {
+                        let is_due = self.may_propose(cx, &delta, urgent);
+                        return is_due.then_some(delta);
+                    }
+                    Err(reason) => {
+                        if let Some(reason) = denial(reason) {
+                            cx.send(request.from, Message::Denied { number: request.number, reason });
+                        }
+                    }
+                }
             }
-            let (to, number) = (request.from, request.number);
             self.queue.pop_front();
-            if let Some(reason) = outcome.and_then(Result::err).and_then(denial) {
-                cx.send(to, Message::Denied { number, reason });
-            }
         }
     }
 
@@ -166,7 +181,7 @@ impl RequestQueue {
         };
         let rivals = self.queue.iter().enumerate().filter(|(_, (request, _))| request.kind == *kind);
         let first = rivals.min_by_key(|(_, (request, _))| self.waiters.since(lease, &request.owner.id));
-        if let Some(at) = first.map(|(at, _)| at) {
+        if let Some((at, _)) = first {
             self.queue.swap(0, at);
         }
     }
@@ -174,11 +189,19 @@ impl RequestQueue {
     /// Whether this delta may be proposed now. A grant waits while the lease is reserved for an earlier waiter, and for
     /// one ballot timeout while a verdict or a change of voters is pending (D2).
     fn may_propose(&mut self, cx: &Context, delta: &Delta, urgent: impl Fn(&Context) -> bool) -> bool {
-        let (now, timeout) = (cx.now.boot, cx.settings.ballot_timeout);
+        let now = cx.now.boot;
+        let timeout = cx.settings.ballot_timeout;
         if let Delta::Acquire { lease, owner, .. } = delta {
             self.reserved = self.waiters.reserved(lease, self.waiters.since(lease, &owner.id), now, timeout);
-            if self.reserved.is_some() || (urgent(cx) && now < *self.held_back.get_or_insert(now) + timeout) {
+            if self.reserved.is_some() {
                 return false;
+            }
+            if urgent(cx) {
+                // The wait is bounded, so that a verdict which never comes cannot starve the grants (L3).
+                let held_back = *self.held_back.get_or_insert(now);
+                if now < held_back + timeout {
+                    return false;
+                }
             }
         }
         self.held_back = None;
@@ -209,7 +232,9 @@ impl RequestQueue {
     }
 
     pub(crate) fn hash_state(&self, into: &mut impl Hasher) {
-        self.queue.iter().for_each(|(request, _)| request.hash(into));
+        for (request, _) in &self.queue {
+            request.hash(into);
+        }
     }
 }
 
@@ -232,13 +257,17 @@ impl Request {
 }
 
 /// Whether this voter hears all others with their storage ids, and all support this cluster version.
-fn voters_support(cx: &Context, seen: &dyn Observations, view: &View, version: Minor) -> bool {
-    let supports = |(storage, name): (&StorageId, &NodeId)| {
-        let heard = seen.identity(name).filter(|heard| heard.storage == *storage);
-        let able = || heard.is_some_and(|heard| Minor::announced(heard.boot) >= version);
-        *storage == cx.identity.storage || (seen.trusts(storage, name) && able())
-    };
-    version <= Minor::LEVEL && view.electorate.voters.iter().all(supports)
+fn voters_support(cx: &Context, observations: &dyn Observations, view: &View, version: Minor) -> bool {
+    version <= Minor::LEVEL
+        && view.electorate.voters.iter().all(|(storage, name)| {
+            if *storage == cx.identity.storage {
+                return true;
+            }
+            let Some(heard) = observations.identity(name) else { return false };
+            heard.storage == *storage
+                && observations.trusts(storage, name)
+                && Minor::announced(heard.boot) >= version
+        })
 }
 
 /// Whether a process can read the views after this one. Otherwise it would never learn that it owns a lease, and the

@@ -35,35 +35,48 @@ struct Waiter {
 }
 
 impl Waiters {
-    /// The maximum size of each map. Beyond that, the oldest entry is dropped.
+    /// The maximum size of each map. Beyond that, the oldest entry is dropped, which costs a node its place but not its grant (T5).
+    /// It matches the length of the request queue, and bounds the scan for each view.
     const MAX: usize = 256;
 
     /// Records a request for a lease. A new request of the same node goes to the end of the queue.
     pub(super) fn enqueue(&mut self, lease: &LeaseName, owner: &Identity, number: u64, now: Duration) {
         let new = Waiter { request: (owner.incarnation, number), first: now, last: now };
         let known = self.asked.entry((lease.clone(), owner.id.clone())).or_insert(new);
-        *known = if new.request > known.request { new } else { Waiter { last: now, ..*known } };
-        if self.asked.len() > Self::MAX {
-            let oldest = self.asked.iter().min_by_key(|(_, waiter)| waiter.last).map(|(key, _)| key.clone());
-            oldest.map(|key| self.asked.remove(&key));
+        if new.request > known.request {
+            *known = new;
+        } else {
+            known.last = now;
+        }
+        if self.asked.len() > Self::MAX
+            && let Some((oldest, _)) = self.asked.iter().min_by_key(|(_, waiter)| waiter.last)
+        {
+            self.asked.remove(&oldest.clone());
         }
     }
 
     /// Records the leases that a new view grants or frees, and drops the waiters that it has a tombstone for.
     pub(super) fn adopt(&mut self, before: Option<&View>, view: &View, now: Duration) {
         self.asked.retain(|(lease, id), Waiter { request: (incarnation, _), .. }| {
-            let owns = |owner: &Identity| owner.id == *id && owner.incarnation >= *incarnation;
-            !view.is_gone(id, *incarnation) && !view.leases.get(lease).is_some_and(|grant| owns(&grant.owner))
+            let is_granted = view
+                .leases
+                .get(lease)
+                .is_some_and(|Grant { owner, .. }| owner.id == *id && owner.incarnation >= *incarnation);
+            !is_granted && !view.is_gone(id, *incarnation)
         });
         self.freed.retain(|lease, _| !view.leases.contains(lease));
-        let held = before.into_iter().flat_map(|before| before.leases.iter());
-        for (lease, Grant { owner, .. }) in held.filter(|(lease, _)| !view.leases.contains(lease)) {
+        let Some(before) = before else { return };
+        for (lease, Grant { owner, .. }) in before.leases.iter() {
+            if view.leases.contains(lease) {
+                continue;
+            }
             let by_eviction = view.is_gone(&owner.id, owner.incarnation);
             self.freed.insert(lease.clone(), Freed { at: now, grantable: None, by_eviction });
-            if self.freed.len() > Self::MAX {
-                let oldest =
-                    self.freed.iter().min_by_key(|(_, freed)| freed.at).map(|(lease, _)| lease.clone());
-                oldest.map(|lease| self.freed.remove(&lease));
+            // A lease that is never requested again would otherwise stay here for ever.
+            if self.freed.len() > Self::MAX
+                && let Some((oldest, _)) = self.freed.iter().min_by_key(|(_, freed)| freed.at)
+            {
+                self.freed.remove(&oldest.clone());
             }
         }
     }
@@ -75,8 +88,9 @@ impl Waiters {
 
     /// Whether a node waits for a lease that `view` has freed since `before`.
     pub(super) fn awaits_freed(&self, node: &NodeId, before: &View, view: &View) -> bool {
-        let mut freed = before.leases.keys().filter(|lease| !view.leases.contains(lease));
-        freed.any(|lease| self.asked.contains_key(&(lease.clone(), node.clone())))
+        before.leases.keys().any(|lease| {
+            !view.leases.contains(lease) && self.asked.contains_key(&(lease.clone(), node.clone()))
+        })
     }
 
     /// Since when a node has waited for a lease.
@@ -93,11 +107,14 @@ impl Waiters {
         now: Duration,
         grace: Duration,
     ) -> Option<Duration> {
-        let Freed { at: freed, grantable, .. } = self.freed.get_mut(lease)?;
+        let freed = self.freed.get_mut(lease)?;
+        let freed_at = freed.at;
         // If the first voter is down, all requests reach this one late, so the time counts from the first of them.
-        let (freed, until) = (*freed, *grantable.get_or_insert(now) + grace);
+        let grantable = *freed.grantable.get_or_insert(now);
+        let until = grantable + grace;
+        // A waiter that has asked again since the lease became free is in the request queue, and needs no reservation.
         let expected = |(of, _): &(LeaseName, NodeId), waiter: &Waiter| {
-            of == lease && waiter.first < since && waiter.last <= freed
+            of == lease && waiter.first < since && waiter.last <= freed_at
         };
         if now >= until {
             // Those nodes no longer want the lease.

@@ -12,18 +12,28 @@ use super::context::Context;
 use super::message::{Message, Recipient};
 use super::observations::Observations;
 use crate::codec::Minor;
-use crate::core::types::identity::{Identity, NodeId, StorageId};
+use crate::core::types::identity::{NodeId, StorageId};
 use crate::core::types::quorum_status::Denial;
 use crate::core::types::time::Moment;
 use crate::core::view::{Delta, Epoch, Names, View, Voters, majority};
 
 /// A joint configuration is aborted if no switch follows within this many lease lengths.
+/// The switch needs about one, so this round figure leaves room for restarts. While it lasts, leases depend on two majorities.
 const ABORT_AFTER_LEASES: u32 = 20;
 /// A new voter counts towards the switch if it has reported its progress within this many intervals.
+/// That allows for one lost report. With more, the switch would be prepared for voters that have died.
 const FRESH_INTERVALS: u32 = 5;
-/// A new voter is lost if it is not heard and has sent no report for this many intervals. Reports are two intervals
-/// apart.
+/// A new voter is lost if it is not heard and has sent no report for this many intervals. With fewer, a few lost
+/// reports would abort the change. With more, no node would be in quorum for longer after most new voters have died.
 const LOST_INTERVALS: u32 = 10;
+/// The number of intervals between two reports. Two must fit in [`FRESH_INTERVALS`], and each goes to all old and new voters.
+const REPORT_INTERVALS: u32 = 2;
+/// For how many ballot timeouts a voter collects the storage ids of candidates. It is a round figure: enough for a slow reply,
+/// and short enough that a repeated request soon asks again after a lost one.
+const ENLIST_TIMEOUTS: u32 = 8;
+/// How often in a ballot timeout the new voters are probed before the switch. Replies count only until the next probe, so a higher
+/// rate would miss distant voters, and a lower one would count voters that have died since.
+const PROBES_PER_TIMEOUT: u32 = 2;
 
 /// This node's part in a change of voters. It is reset with each voter configuration.
 #[derive(Debug, Clone, Default)]
@@ -70,15 +80,27 @@ impl Reconfig {
     }
 
     /// On a voter: starts to collect the storage ids of the requested voters.
-    pub(super) fn on_request(&mut self, cx: &mut Context, view: &View, by: (Recipient, u64), names: &Names) {
+    pub(super) fn on_request(
+        &mut self,
+        cx: &mut Context,
+        view: &View,
+        (to, number): (Recipient, u64),
+        names: &Names,
+    ) {
         if names.is_empty() {
-            return cx.send(by.0, Message::Denied { number: by.1, reason: Denial::Voters });
+            return cx.send(to, Message::Denied { number, reason: Denial::Voters });
         }
+        // The requester repeats its request, which must not discard the replies so far.
         if view.electorate.next.is_some() || self.candidates.as_ref().is_some_and(|c| c.names == *names) {
             return;
         }
-        let (found, until) = (Voters::default(), cx.now.boot + 8 * cx.settings.ballot_timeout);
-        self.candidates = Some(Candidates { names: names.clone(), found, until, requester: Some(by) });
+        let until = cx.now.boot + ENLIST_TIMEOUTS * cx.settings.ballot_timeout;
+        self.candidates = Some(Candidates {
+            names: names.clone(),
+            found: Voters::default(),
+            until,
+            requester: Some((to, number)),
+        });
         for name in names.keys() {
             cx.send(Recipient::Member(name.key()), Message::Enlist);
         }
@@ -87,11 +109,20 @@ impl Reconfig {
     /// On a voter: collects the storage ids of the voters that it has chosen itself, and asks again for those that are missing.
     /// A node's request has priority.
     pub(super) fn on_choice(&mut self, cx: &mut Context, names: Option<&Names>) {
-        self.candidates.take_if(|c| c.requester.is_none() && Some(&c.names) != names);
+        if let Some(earlier) = &self.candidates
+            && earlier.requester.is_none()
+            && Some(&earlier.names) != names
+        {
+            self.candidates = None;
+        }
         let Some(names) = names else { return };
-        let until = cx.now.boot + 8 * cx.settings.ballot_timeout;
-        let new = || Candidates { names: names.clone(), found: Voters::default(), until, requester: None };
-        let candidates = self.candidates.get_or_insert_with(new);
+        let until = cx.now.boot + ENLIST_TIMEOUTS * cx.settings.ballot_timeout;
+        let candidates = self.candidates.get_or_insert_with(|| Candidates {
+            names: names.clone(),
+            found: Voters::default(),
+            until,
+            requester: None,
+        });
         if candidates.requester.is_none() {
             candidates.until = until;
             for name in names.keys().filter(|name| self.enlisted(name).is_none()) {
@@ -102,7 +133,8 @@ impl Reconfig {
 
     /// The storage id with which a candidate has replied.
     pub(super) fn enlisted(&self, name: &NodeId) -> Option<&StorageId> {
-        self.candidates.as_ref()?.found.iter().find(|(_, found)| *found == name).map(|(id, _)| id)
+        let (storage, _) = self.candidates.as_ref()?.found.iter().find(|(_, found)| *found == name)?;
+        Some(storage)
     }
 
     /// On a candidate: replies with its name and storage id. A node without storage cannot vote.
@@ -113,8 +145,10 @@ impl Reconfig {
     }
 
     pub(super) fn on_enlisted(&mut self, cx: &Context, storage: StorageId, name: &NodeId) {
-        let next = cx.view().and_then(|view| view.electorate.next.as_ref());
-        if next.is_some_and(|next| next.contains(&storage)) {
+        if let Some(view) = cx.view()
+            && let Some(next) = &view.electorate.next
+            && next.contains(&storage)
+        {
             self.present.insert(storage);
         }
         if let Some(candidates) = &mut self.candidates
@@ -131,11 +165,12 @@ impl Reconfig {
     pub(super) fn next_delta(
         &mut self,
         cx: &mut Context,
-        seen: &dyn Observations,
+        observations: &dyn Observations,
         view: &View,
     ) -> Option<Delta> {
-        let Some(next) = &view.electorate.next else { return self.enter_joint(cx, seen, view) };
-        let (now, joint) = (cx.now.boot, view.electorate.since);
+        let Some(next) = &view.electorate.next else { return self.enter_joint(cx, observations, view) };
+        let now = cx.now.boot;
+        let joint = view.electorate.since;
         let ago = |intervals: u32| now.saturating_sub(intervals * cx.settings.interval);
         let reported =
             |voter: &StorageId, within| self.reported_at.get(voter).is_some_and(|at| *at >= ago(within));
@@ -147,31 +182,45 @@ impl Reconfig {
                 && reported(voter, FRESH_INTERVALS)
         };
         let alive = |voter: &StorageId| {
-            let heard = next.get(voter).is_some_and(|name| seen.trusts(voter, name));
+            let heard = next.get(voter).is_some_and(|name| observations.trusts(voter, name));
             heard || *voter == cx.identity.storage || reported(voter, LOST_INTERVALS)
         };
+        // The new voters first get time to learn of the joint configuration and to report.
         let lost = self.stored_at.boot <= ago(LOST_INTERVALS) && !majority(next, alive);
         let deadline = self.stored_at.plus(ABORT_AFTER_LEASES * view.vouch_for.get());
-        let delta = match () {
-            () if majority(&view.electorate.voters, certified) && majority(next, stored) => Delta::Change,
-            () if lost || deadline.passed_on_both(cx.now.into()) => Delta::Unseal,
-            () => return None,
-        };
-        let due = now >= *self.ready_since.get_or_insert(now) + cx.rank_delay(cx.rank(view, seen));
-        (due && (delta != Delta::Change || self.are_present(cx, next))).then_some(delta)
+        let may_switch = majority(&view.electorate.voters, certified) && majority(next, stored);
+        if !may_switch && !lost && !deadline.passed_on_both(cx.now.into()) {
+            return None;
+        }
+        // All voters get the reports at about the same time, so they propose in rank order.
+        let ready_since = *self.ready_since.get_or_insert(now);
+        if now < ready_since + cx.rank_delay(cx.rank(view, observations)) {
+            return None;
+        }
+        if !may_switch {
+            return Some(Delta::Unseal);
+        }
+        self.probe_next_voters(cx, next);
+        majority(next, |voter| self.present.contains(voter)).then_some(Delta::Change)
     }
 
     /// The delta that enters the joint configuration, once all candidates have replied.
-    fn enter_joint(&mut self, cx: &mut Context, seen: &dyn Observations, view: &View) -> Option<Delta> {
-        self.candidates.take_if(|candidates| cx.now.boot >= candidates.until);
-        let Candidates { names, found, requester, .. } = self.candidates.as_mut()?;
+    fn enter_joint(
+        &mut self,
+        cx: &mut Context,
+        observations: &dyn Observations,
+        view: &View,
+    ) -> Option<Delta> {
+        let Candidates { names, found, until, requester } = self.candidates.as_mut()?;
+        if cx.now.boot >= *until {
+            self.candidates = None;
+            return None;
+        }
         // A reply may be a late duplicate from lost storage, or from before the cluster version was raised. Drop it if
         // the process heard under that name has another storage id, or does not support the version.
         found.retain(|storage, name| {
-            let unfit = |heard: Identity| {
-                heard.storage != *storage || Minor::announced(heard.boot) < view.cluster_version()
-            };
-            !seen.identity(name).is_some_and(unfit)
+            let Some(heard) = observations.identity(name) else { return true };
+            heard.storage == *storage && Minor::announced(heard.boot) >= view.cluster_version()
         });
         if found.len() < names.len() {
             return None;
@@ -189,42 +238,54 @@ impl Reconfig {
 
     /// Probes the new voters right before the switch. The vote can then pass to dead nodes only if they die during the
     /// ballot itself, which is indistinguishable from dying right after it.
-    fn are_present(&mut self, cx: &mut Context, next: &Voters) -> bool {
-        let (now, own) = (cx.now.boot, cx.identity.storage);
-        if self.probed_at.is_none_or(|at| now > at + cx.settings.ballot_timeout / 2) {
-            self.probed_at = Some(now);
-            self.present = next.contains(&own).then_some(own).into_iter().collect();
-            for &voter in next.keys().filter(|&&voter| voter != own) {
+    fn probe_next_voters(&mut self, cx: &mut Context, next: &Voters) {
+        let now = cx.now.boot;
+        if self.probed_at.is_some_and(|at| now <= at + cx.settings.ballot_timeout / PROBES_PER_TIMEOUT) {
+            return;
+        }
+        self.probed_at = Some(now);
+        self.present.clear();
+        for &voter in next.keys() {
+            if voter == cx.identity.storage {
+                self.present.insert(voter);
+            } else {
                 cx.send(Recipient::Voter(voter), Message::Enlist);
             }
         }
-        majority(next, |voter| self.present.contains(voter))
     }
 
     /// Reports to all old and new voters which view this node has stored, and whether its earlier vouchers have
     /// expired.
     pub(super) fn announce_progress(&mut self, cx: &mut Context) {
-        let (now, own) = (cx.now.boot, cx.identity.storage);
+        let now = cx.now.boot;
+        let own = cx.identity.storage;
         let Some(view) = cx.view() else { return };
         let config = &view.electorate;
-        let Some(next) = config.next.as_ref().filter(|_| config.vouches(&own) && !cx.hard_state.is_broken())
-        else {
-            self.due = None;
-            return;
+        let next = match &config.next {
+            Some(next) if config.vouches(&own) && !cx.hard_state.is_broken() => next,
+            _ => {
+                self.due = None;
+                return;
+            }
         };
         if self.due.is_some_and(|due| now < due) {
             return;
         }
-        self.due = Some(now + 2 * cx.settings.interval);
+        self.due = Some(now + REPORT_INTERVALS * cx.settings.interval);
+        // Only the old voters certify, because only their vouchers can date from before the joint configuration.
         let certifies = self.vouchers_expire.passed_on_both(cx.now.into()) && config.votes(&own);
         let message = Message::Sealed { epoch: view.epoch, certified: certifies.then_some(config.since) };
+        // A voter may be in both sets, and gets one report.
         for voter in config.voters.keys().chain(next.keys()).copied().collect::<BTreeSet<_>>() {
             cx.send(Recipient::Voter(voter), message.clone());
         }
     }
 
     pub(super) fn on_progress(&mut self, cx: &Context, from: StorageId, at: Epoch, certified: Option<Epoch>) {
-        if cx.view().is_some_and(|view| view.electorate.next.is_some() && view.electorate.vouches(&from)) {
+        if let Some(view) = cx.view()
+            && view.electorate.next.is_some()
+            && view.electorate.vouches(&from)
+        {
             // The newer of two reports counts, in whatever order they arrive.
             let known = self.progress.entry(from).or_insert((at, certified));
             *known = (at, certified).max(*known);
@@ -234,8 +295,8 @@ impl Reconfig {
 
     pub(super) fn hash_state(&self, cx: &Context, into: &mut impl Hasher) {
         // The expiry of earlier vouchers matters only in a joint configuration.
-        let (now, joint) = (cx.now.into(), cx.view().is_some_and(|view| view.electorate.next.is_some()));
-        (joint && !self.vouchers_expire.passed_on_both(now))
+        let now = cx.now.into();
+        (cx.is_joint() && !self.vouchers_expire.passed_on_both(now))
             .then(|| self.vouchers_expire.left(now))
             .hash(into);
         self.progress.hash(into);

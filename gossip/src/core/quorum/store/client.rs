@@ -10,13 +10,20 @@ use crate::core::types::store::{StoreCounters, StoreError, StoreReply, StoreRequ
 use crate::core::types::time::Moment;
 use crate::core::view::View;
 
-/// The delay after an error doubles from the first of these to the second, unless the store asks for more, up to the third.
+/// The delay after a first error, which doubles with each further one. It is a round figure: a store that fails at once is not
+/// asked in a tight loop, and a single error hardly delays a decision.
 const BACKOFF_MIN: Duration = Duration::from_millis(100);
+/// The longest such delay. It comes off the outage that leases outlast, while a shorter one would burden a store that is recovering.
 const BACKOFF_MAX: Duration = Duration::from_secs(1);
+/// The fraction of that delay that is random, so that nodes which failed together do not retry together. The rest is always waited.
+const BACKOFF_SPREAD: f64 = 0.5;
+/// The longest delay that the store can ask for. It is half the default grace period, so that one such reply ends no lease.
 const RETRY_AFTER_MAX: Duration = Duration::from_secs(30);
-/// How many swaps in a row may conflict before the node backs off.
+/// How many swaps in a row may conflict before the node backs off. A few conflicts are normal when several voters act at once, and
+/// must not delay a failover. The value is a round figure.
 const CONFLICTS_WITHOUT_BACKOFF: u64 = 4;
-/// For how long a failed write counts as the store's state, although reads succeed.
+/// For how long a failed write counts as the store's state, although reads succeed. It spans several retries, so that the state does
+/// not flap between them. A longer time would report an error that is over.
 const WRITE_ERROR_KEPT: Duration = Duration::from_secs(5);
 
 #[derive(Debug, Clone, Default)]
@@ -75,6 +82,10 @@ impl Client {
     }
 
     fn begin(&mut self, cx: &Context, request: StoreRequest, written: Option<Record>) {
+        debug_assert!(
+            self.pending.is_none(),
+            "a node makes one request at a time, so each reply has the time of its own request (K2)"
+        );
         self.unsent = Some(request);
         self.pending = Some(Pending { sent: cx.now.into(), view: cx.view().cloned(), written });
     }
@@ -90,7 +101,11 @@ impl Client {
         cluster: &str,
         reply: StoreReply,
     ) -> Option<Observed> {
-        let Pending { sent, view, written } = self.pending.take_if(|_| self.unsent.is_none())?;
+        // A reply cannot belong to a request that the driver has not taken yet.
+        if self.unsent.is_some() {
+            return None;
+        }
+        let Pending { sent, view, written } = self.pending.take()?;
         let wrote = written.is_some();
         let found = match (reply, written) {
             (StoreReply::Read(None), None) => Ok(None),
@@ -106,9 +121,16 @@ impl Client {
             (StoreReply::Failed(error), _) => Err(error),
             _ => Err(StoreError::new("the driver has answered another kind of request than it was given")),
         };
-        let found = found.map_err(|error| self.on_error(cx, error, wrote)).ok()?;
-        self.on_success(cx, wrote);
-        Some(Observed { found, sent, view, written: wrote })
+        match found {
+            Ok(found) => {
+                self.on_success(cx, wrote);
+                Some(Observed { found, sent, view, written: wrote })
+            }
+            Err(error) => {
+                self.on_error(cx, error, wrote);
+                None
+            }
+        }
     }
 
     /// A conflict usually means that another node has made progress, so this one reads at once. A long series gets a backoff.
@@ -124,11 +146,13 @@ impl Client {
     fn on_success(&mut self, cx: &mut Context, wrote: bool) {
         self.last_success = Some(cx.now.boot);
         if wrote {
-            (self.conflicts, self.write_failed) = (0, None);
+            self.conflicts = 0;
+            self.write_failed = None;
         }
         if self.write_failed.is_none_or(|at| cx.now.boot >= at + WRITE_ERROR_KEPT) {
             self.backoff = Duration::ZERO;
-            if self.error.take().is_some() {
+            if self.error.is_some() {
+                self.error = None;
                 cx.emit(Event::StoreRecovered);
             }
         }
@@ -136,11 +160,16 @@ impl Client {
 
     fn on_error(&mut self, cx: &mut Context, error: StoreError, wrote: bool) {
         self.counters.errors += 1;
-        self.write_failed = wrote.then_some(cx.now.boot).or(self.write_failed);
+        if wrote {
+            self.write_failed = Some(cx.now.boot);
+        }
         self.backoff = (2 * self.backoff).clamp(BACKOFF_MIN, BACKOFF_MAX);
         let asked = error.retry_after().unwrap_or_default().min(RETRY_AFTER_MAX);
-        self.not_before = cx.now.boot + asked.max(self.backoff.mul_f64(0.5 + 0.5 * cx.rng.unit()));
-        if self.error.replace(error.clone()).is_none() {
+        let fraction = 1.0 - BACKOFF_SPREAD + BACKOFF_SPREAD * cx.rng.unit();
+        self.not_before = cx.now.boot + asked.max(self.backoff.mul_f64(fraction));
+        // The user hears of an outage once, not of every retry.
+        let earlier = self.error.replace(error.clone());
+        if earlier.is_none() {
             cx.emit(Event::StoreFailed { error });
         }
     }

@@ -8,6 +8,7 @@ use std::time::Duration;
 use crate::core::view::{ClusterId, View};
 
 /// The longest time for which a node waits for the voters to write a deleted record again.
+/// Running voters read ten times or more in that time. A longer wait would keep a misconfigured node running (K8).
 const WAIT_MAX: Duration = Duration::from_secs(60);
 
 #[derive(Debug, Clone, Default)]
@@ -45,11 +46,13 @@ impl ClusterCheck {
                 Err(Mismatch::WrongStore(own.genesis))
             }
             (_, Some(stored)) => {
-                (self.seen, self.lacking_since) = (Some(stored.genesis), None);
+                self.seen = Some(stored.genesis);
+                self.lacking_since = None;
                 Ok(())
             }
             (Some(own), None) if !is_verified => {
-                let has_waited = sent >= *self.lacking_since.get_or_insert(sent) + grace.min(WAIT_MAX);
+                let lacking_since = *self.lacking_since.get_or_insert(sent);
+                let has_waited = sent >= lacking_since + grace.min(WAIT_MAX);
                 // Voters with disks will never write a record.
                 if has_waited || !own.epoch.is_from_store() {
                     return Err(Mismatch::WrongStore(own.genesis));

@@ -20,7 +20,10 @@ impl Confirmation {
 
     /// The latest time at which a voucher may expire.
     pub(super) fn until(&self, grace: Duration) -> Option<Moment> {
-        self.sent.filter(|_| !self.is_retiring()).map(|sent| sent.plus(grace))
+        if self.is_retiring() {
+            return None;
+        }
+        Some(self.sent?.plus(grace))
     }
 
     /// Whether a voucher that expires then is within the grace period on both clocks.

@@ -12,6 +12,7 @@ use crate::core::types::time::Moment;
 use crate::core::view::{Epoch, LeaseLength};
 
 /// An operator's order expires this long after its wait, so that it cannot take effect unexpectedly.
+/// It is a round figure that outlasts a few failed requests to the store (K9).
 const ORDER_TIMEOUT: Duration = Duration::from_secs(30);
 
 #[derive(Debug, Clone, Default)]
@@ -38,12 +39,17 @@ impl EndedVoters {
     pub(super) fn review_order(&mut self, cx: &Context, record: &Record, configuration: Option<Epoch>) {
         let has_expired =
             self.order_due(cx, record).is_some_and(|due| cx.now.boot >= due.boot + ORDER_TIMEOUT);
-        self.order.take_if(|(of, _)| *of != configuration || has_expired);
+        if let Some((of, _)) = self.order
+            && (of != configuration || has_expired)
+        {
+            self.order = None;
+        }
     }
 
     /// When the order may be carried out, if there is one.
     pub(super) fn order_due(&self, cx: &Context, record: &Record) -> Option<Moment> {
-        self.order.map(|(_, given)| vouchers_expire(cx, record, given))
+        let (_, given) = self.order?;
+        Some(vouchers_expire(cx, record, given))
     }
 
     pub(super) fn note_predecessor(&mut self, storage: StorageId, now: Moment) {
@@ -51,17 +57,21 @@ impl EndedVoters {
     }
 
     pub(super) fn predecessor(&self) -> Option<&StorageId> {
-        self.predecessor.as_ref().map(|(storage, _)| storage)
+        let (storage, _) = self.predecessor.as_ref()?;
+        Some(storage)
     }
 
     /// The retired registration of the previous process, if it still counts as a voter and its vouchers have expired.
     pub(super) fn retirement(&self, cx: &Context, record: &Record) -> Option<(StorageId, Registration)> {
         let (storage, proved) = self.predecessor?;
-        let registration = record.voters.get(&storage).filter(|registration| !registration.retired)?;
+        let registration = record.voters.get(&storage)?;
+        if registration.retired {
+            return None;
+        }
         let votes = record.view.as_ref()?.electorate.vouches(&storage);
         // A lost record may lack views with longer leases.
         let is_due = !record.is_lost() && vouchers_expire(cx, record, proved).passed_on_both(cx.now.into());
-        (votes && is_due).then(|| (storage, Registration { retired: true, ..registration.clone() }))
+        (votes && is_due).then_some((storage, Registration { retired: true, ..registration.clone() }))
     }
 }
 

@@ -36,7 +36,14 @@ use crate::core::types::time::Moment;
 use crate::core::view::{Delta, Epoch, View};
 
 /// A voter that was not confirmed for half a grace period, or for this long, asks to be replaced.
+/// The replacement must be done while it can still vouch, but a short outage should not change the voters. This limit is half the
+/// default grace period, and applies to longer ones (K6).
 const UNCONFIRMED_MAX: Duration = Duration::from_secs(30);
+/// The largest fraction by which a read comes early, at random, so that voters do not read in step. More would only add reads.
+const READ_SPREAD: f64 = 0.1;
+/// After a reply, the next read waits at least the read period divided by this. Without a gap, a voter with a slow store could
+/// never propose. A longer one would make its confirmations older.
+const READ_GAP_DIVISOR: u32 = 4;
 
 /// The state of one process. It continues across incarnations.
 #[derive(Debug, Clone)]
@@ -119,7 +126,8 @@ impl StoreEngine {
 
     /// Reads as soon as possible, because the record may have changed.
     pub(crate) fn read_again(&mut self) {
-        (self.current, self.read_due) = (None, Duration::ZERO);
+        self.current = None;
+        self.read_due = Duration::ZERO;
     }
 
     pub(crate) fn order_takeover(&mut self, configuration: Option<Epoch>, now: Moment) {
@@ -137,7 +145,9 @@ impl StoreEngine {
     }
 
     pub(crate) fn note_wall_clock(&mut self, wall: Option<Duration>, boot: Duration) {
-        self.wall = wall.map(|wall| (wall, boot)).or(self.wall);
+        if let Some(wall) = wall {
+            self.wall = Some((wall, boot));
+        }
     }
 
     pub(super) fn retire(&mut self, last_voucher: Moment) {
@@ -168,6 +178,7 @@ impl StoreEngine {
     /// Handles the outcome of a request. If the record fits, the caller adopts its view and then calls
     /// [`confirm`](Self::confirm).
     pub(super) fn on_reply(&mut self, cx: &mut Context, reply: StoreReply) -> Option<Fitting> {
+        // After a conflict or an error the version is not used again. A usable reply overrides this below.
         self.read_again();
         let errors = self.client.counters.errors;
         let observed = self.client.on_reply(cx, self.cluster.as_str(), reply);
@@ -180,7 +191,7 @@ impl StoreEngine {
         let Observed { found, sent, view, written } = observed?;
         let (version, record) = found.unzip();
         let theirs = record.as_ref().and_then(|record| record.view.as_deref());
-        let own = cx.view().map(|view| &**view);
+        let own = cx.view().map(Arc::as_ref);
         if let Err(mismatch) = self.cluster_check.observe(own, theirs, sent.boot, self.grace) {
             self.mismatch = Some(mismatch);
             return None;
@@ -189,13 +200,14 @@ impl StoreEngine {
             // This node has only now learnt where the voters are. With a slow store it would claim before it has tried them.
             self.set_situation(Situation { lacks_voters: false, ..self.situation });
         }
+        // The record is compared with the view at the time of the request. A later one may have arrived over UDP since.
         let lost = record.as_ref().is_none_or(|record| !fits(record, view.as_deref()));
         let epoch = theirs.map(|view| view.epoch).max(view.map(|view| view.epoch));
         self.current = Some(Current { version, epoch, expires: cx.now.boot + READ_PERIOD_MAX, lost });
-        let period = read_period(self.grace).mul_f64(1.0 - 0.1 * cx.rng.unit());
+        let period = read_period(self.grace).mul_f64(1.0 - READ_SPREAD * cx.rng.unit());
         let jitter = if is_voter(cx) { Duration::ZERO } else { self.situation.jitter.mul_f64(cx.rng.unit()) };
         // If a request takes longer than the period, reads must still leave a gap in which a voter can propose.
-        self.read_due = (sent.boot + period).max(cx.now.boot + period / 4) + jitter;
+        self.read_due = (sent.boot + period).max(cx.now.boot + period / READ_GAP_DIVISOR) + jitter;
 
         let mut record = record.unwrap_or_default();
         if lost {
@@ -207,13 +219,13 @@ impl StoreEngine {
         let before = std::mem::replace(&mut self.record, record);
         self.claim.observe(cx, self.grace, sent.boot, (&before, &self.record));
         self.count(cx, &before, written);
-        (!lost).then(|| Fitting { record: self.record.clone(), sent, written })
+        if lost { None } else { Some(Fitting { record: self.record.clone(), sent, written }) }
     }
 
     /// Counts and reports what this node's own write has achieved, even if its reply was lost.
     fn count(&mut self, cx: &mut Context, before: &Record, written: bool) {
         let Some(view) = &self.record.view else { return };
-        let is_new = cx.view().is_none_or(|own| own.epoch < view.epoch);
+        let is_new = cx.epoch() < Some(view.epoch);
         if is_new && view.epoch == self.record.last_takeover && view.electorate.votes(&cx.identity.storage) {
             self.client.counters.takeovers += 1;
             cx.emit(Event::TakenOver { epoch: view.epoch });
@@ -224,7 +236,8 @@ impl StoreEngine {
 
     /// Extends the time for which this node may vouch, if the record allows that (K2).
     pub(super) fn confirm(&mut self, cx: &Context, Fitting { record, sent, .. }: &Fitting) {
-        let stored = cx.view().map(|view| view.epoch) >= record.view.as_ref().map(|view| view.epoch);
+        let stored = cx.epoch() >= record.epoch();
+        // A claim states the registered grace periods, so a takeover would not wait for a longer one (K3).
         let registered = record.voters.get(&cx.identity.storage).is_some_and(|own| own.grace >= self.grace);
         if stored && registered && record.claim.is_none() {
             self.confirmation.confirm(*sent);
@@ -249,8 +262,8 @@ impl Fitting {
     /// The deltas that lead from `view` to the record's view, if it has all of them.
     pub(super) fn deltas_after(&self, view: &View) -> Option<impl Iterator<Item = &Delta> + use<'_>> {
         let decisions = self.record.decisions_after(view)?;
-        let follows = decisions.first().is_some_and(|(before, _)| *before == view.hash());
-        follows.then(|| decisions.iter().map(|(_, delta)| delta))
+        let (before, _) = decisions.first()?;
+        (*before == view.hash()).then_some(decisions.iter().map(|(_, delta)| delta))
     }
 }
 
@@ -258,7 +271,10 @@ impl Fitting {
 /// as new, because nothing is decided on it.
 fn fits(record: &Record, own: Option<&View>) -> bool {
     let Some(own) = own else { return true };
-    let Some(view) = record.view.as_deref().filter(|view| view.epoch >= own.epoch) else { return false };
+    let Some(view) = record.view.as_deref() else { return false };
+    if view.epoch < own.epoch {
+        return false;
+    }
     record.is_lost()
         || match record.decisions_after(own) {
             Some([]) => view == own,
@@ -275,22 +291,31 @@ fn is_voter(cx: &Context) -> bool {
 impl StoreEngine {
     /// Makes the request that is due, if any. `decides` says whether this node is a voter that hears a majority of the voters.
     pub(super) fn run(&mut self, cx: &mut Context, decides: bool) {
-        let (now, epoch) = (cx.now.boot, cx.view().map(|view| view.epoch));
+        let now = cx.now.boot;
         self.note_wall_clock(cx.now.wall, now);
         let configuration = self.newest_view(cx).map(|view| view.electorate.since);
         self.ended.review_order(cx, &self.record, configuration);
-        self.current.take_if(|current| now >= current.expires || epoch > current.epoch);
+        if let Some(current) = &self.current
+            && (now >= current.expires || cx.epoch() > current.epoch)
+        {
+            self.current = None;
+        }
         if self.is_busy(now) {
             return;
         }
-        self.enlisted_by.take_if(|_| !self.situation.willing);
-        if let Some(Current { version, lost, .. }) = self.current.clone().filter(|_| self.may_write(cx)) {
+        if !self.situation.willing {
+            self.enlisted_by = None;
+        }
+        if self.may_write(cx)
+            && let Some(Current { version, lost, .. }) = self.current.clone()
+        {
             let next = if lost { Some(self.mark_lost(cx)) } else { self.next_record(cx, decides) };
             if let Some(record) = next {
                 return self.client.swap(cx, version, record);
             }
             // While a claim stands the candidate is not confirmed. The voter asks again.
-            if let Some(voter) = self.enlisted_by.take()
+            let enlisted_by = self.enlisted_by.take();
+            if let Some(voter) = enlisted_by
                 && self.record.claim.is_none()
                 && self.is_registered(&cx.identity.storage)
             {
@@ -304,6 +329,7 @@ impl StoreEngine {
 
     fn wants_to_read(&self, cx: &Context) -> bool {
         let now = Moment::from(cx.now);
+        // Other nodes learn views over UDP and do not poll, so an idle cluster puts almost no load on the store.
         let polls = is_voter(cx)
             || self.situation.lacks_voters
             || self.claim.is_pending()
@@ -322,12 +348,12 @@ impl StoreEngine {
     /// The record to write in place of one that was deleted or rolled back: the newest view known, with a claim that no voter
     /// can remove (K3). Other nodes may have stored later views, so nothing may be decided on it.
     fn mark_lost(&self, cx: &mut Context) -> Record {
-        let earlier = self.record.claim.as_ref();
         let grace = self.grace.max(self.record.longest_grace());
-        let claim = match earlier.filter(|claim| claim.record_lost && claim.grace >= grace) {
-            Some(claim) => claim.clone(),
-            None => {
-                let grace = grace.max(earlier.map_or(Duration::ZERO, |claim| claim.grace));
+        let claim = match &self.record.claim {
+            // A new claim would restart the wait of every node.
+            Some(claim) if claim.record_lost && claim.grace >= grace => claim.clone(),
+            earlier => {
+                let grace = earlier.as_ref().map_or(grace, |claim| claim.grace.max(grace));
                 takeover::claim(cx, self.situation.addr, grace, true)
             }
         };
@@ -343,13 +369,17 @@ impl StoreEngine {
 
     /// The record to write next for any reason but a decision.
     fn next_record(&self, cx: &mut Context, decides: bool) -> Option<Record> {
-        let (record, now, storage) = (&self.record, Moment::from(cx.now), cx.identity.storage);
+        let record = &self.record;
+        let now = Moment::from(cx.now);
+        let storage = cx.identity.storage;
         let Situation { addr, willing, lacks_voters, .. } = self.situation;
         let own = Registration { addr, grace: self.grace, retired: self.confirmation.has_retired(now) };
         let removes_claim = decides && !record.is_lost() && !record.is_vacant();
+        // A voter that hears a majority cancels a takeover, however long the claim has stood (K3).
         let waited = self.claim.has_waited(now) && !removes_claim;
         if self.is_order_due(cx) || (willing && (record.is_vacant() || waited)) {
             let view = self.newest_view(cx).cloned();
+            // The wall clock may be unreadable just now, so it counts on from the latest reading (K4).
             let wall = self.wall.map(|(wall, at)| wall + now.boot.saturating_sub(at));
             return Some(takeover::take_over(cx, self.cluster.clone(), view.as_deref(), own, wall));
         }
@@ -360,19 +390,20 @@ impl StoreEngine {
             (is_voter(cx) || self.enlisted_by.is_some()) && record.voters.get(&storage) != Some(&own);
         match &record.claim {
             _ if record.view.is_none() => None,
+            // A retirement is recorded even under a claim, because it can spare the others the wait (K5).
             _ if registers && own.retired => Some(record.with_voter(storage, own)),
-            Some(_) => removes_claim.then(|| Record { claim: None, ..record.clone() }),
+            Some(_) if removes_claim => Some(Record { claim: None, ..record.clone() }),
             None if registers => Some(record.with_voter(storage, own)),
             None if willing && lacks_voters && !decides && self.claim.may_claim(now.boot) => {
                 let claim = takeover::claim(cx, addr, record.longest_grace(), false);
                 Some(Record { claim: Some(claim), ..record.clone() })
             }
-            None => None,
+            _ => None,
         }
     }
 
     fn may_write(&self, cx: &Context) -> bool {
-        self.cluster_check.may_write(cx.view().map(|view| &**view))
+        self.cluster_check.may_write(cx.view().map(Arc::as_ref))
     }
 
     fn is_order_due(&self, cx: &Context) -> bool {
@@ -386,6 +417,7 @@ impl StoreEngine {
     /// Whether a delta may be proposed. Next voters must be registered, so that a takeover waits for their grace periods.
     pub(super) fn allows(&self, delta: &Delta) -> bool {
         let Delta::Seal(next) = delta else { return true };
+        // Without a current record, proposing only causes a read, after which this is checked again.
         self.current.is_none() || next.keys().all(|voter| self.is_registered(voter))
     }
 
@@ -393,8 +425,8 @@ impl StoreEngine {
     /// the reply, if the delta is still justified.
     pub(super) fn propose(&mut self, cx: &Context, delta: Delta) {
         let Some(current) = &self.current else { return self.client.read(cx) };
-        let is_own = self.record.view.as_ref().map(|view| view.epoch) == cx.view().map(|view| view.epoch);
-        if is_own
+        // The delta was justified for the stored view, and nothing is decided while a claim stands (K1).
+        if self.record.epoch() == cx.epoch()
             && self.record.claim.is_none()
             && let Some(record) = self.record.after(cx.hash, delta)
         {
@@ -450,14 +482,18 @@ impl StoreEngine {
     }
 
     pub(super) fn status(&self, cx: &Context, now: Duration) -> StoreStatus {
-        let length = cx.view().map_or(Duration::ZERO, |view| view.vouch_for.get());
-        let until = self.confirmation.until(self.grace).map_or(Some(now), |until| finite(until.boot));
+        // The last voucher must end within the grace period, so vouching stops a lease length earlier (K2).
+        let until = match self.confirmation.until(self.grace) {
+            _ if !is_voter(cx) => None,
+            Some(until) => finite(until.boot),
+            None => Some(now),
+        };
         StoreStatus {
             grace: finite(self.grace),
             error: self.client.error.clone().or_else(|| self.lacks_own_cluster().then(lacks_cluster)),
             last_success: self.client.last_success.map(|at| now.saturating_sub(at)),
             voter: is_voter(cx),
-            vouches_for: until.filter(|_| is_voter(cx)).map(|until| until.saturating_sub(now + length)),
+            vouches_for: until.map(|until| until.saturating_sub(now + cx.lease_length())),
             takeover: self.pending_takeover(cx, now),
             voters_lost: self.are_voters_lost(),
             voters_unheard: self.situation.lacks_voters && !self.record.is_vacant() && !self.record.is_lost(),
@@ -479,8 +515,9 @@ impl StoreEngine {
 
     /// Whether the store shows that no majority of the voters runs, as opposed to one that this node cannot reach.
     fn are_voters_lost(&self) -> bool {
-        let predecessor = self.ended.predecessor().filter(|_| self.record.view.is_some());
-        let have_ended = predecessor.is_some() && self.record.is_vacant_without(predecessor);
+        let predecessor = self.ended.predecessor();
+        let have_ended =
+            predecessor.is_some() && self.record.view.is_some() && self.record.is_vacant_without(predecessor);
         // Voters that have written a deleted record again cannot remove its claim.
         let is_unopposed =
             self.claim.is_unopposed() && !(self.record.is_lost() && self.record.view.is_some());

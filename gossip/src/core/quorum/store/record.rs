@@ -21,6 +21,7 @@ pub const INITIAL_RECORD: &str = "gossip-initial-record";
 const MAGIC: &[u8] = b"gossip-record";
 const FORMAT: u8 = 1;
 /// The maximum number of decisions in a record.
+/// A reader that is further behind adopts the view as a snapshot. Every write carries them all, and a record with more is rejected.
 const DECISIONS_MAX: usize = 8;
 /// The maximum number of registrations: the current voters, the next ones, and as many candidates.
 const REGISTRATIONS_MAX: usize = 3 * VOTERS_MAX;
@@ -110,6 +111,7 @@ impl Record {
         if bytes == INITIAL_RECORD.as_bytes() {
             return Ok(Self::default());
         }
+        // The checksum is verified before the format, so that a corrupt record is not taken for one of a later release.
         let rest = bytes.strip_prefix(MAGIC).ok_or(RecordError::Foreign)?;
         let (rest, checksum) = rest.split_last_chunk().ok_or(RecordError::Corrupt)?;
         if crc32c::crc32c(&bytes[..bytes.len() - checksum.len()]) != u32::from_le_bytes(*checksum) {
@@ -128,13 +130,19 @@ impl Record {
     }
 
     fn is_plausible(&self) -> bool {
-        let decided = self.view.as_ref().map_or(0, |view| view.epoch.get());
+        // Each decision has made one view, so there cannot be more of them than the epoch says.
+        let decided = self.epoch().map_or(0, Epoch::get);
         let complete = match &self.view {
             Some(view) => !view.electorate.voters.is_empty(),
             // Otherwise the record would allow a takeover at once, as only the initial one may.
             None => self.is_lost(),
         };
         self.cluster.is_some() && complete && self.decisions.len() as u64 <= decided.min(DECISIONS_MAX as u64)
+    }
+
+    /// The epoch of the record's view.
+    pub(super) fn epoch(&self) -> Option<Epoch> {
+        Some(self.view.as_ref()?.epoch)
     }
 
     /// Whether the record stands in for one that was deleted or rolled back.
@@ -149,6 +157,7 @@ impl Record {
 
     /// Whether the record is vacant once this process has retired too.
     pub(super) fn is_vacant_without(&self, ended: Option<&StorageId>) -> bool {
+        // A voter without a registration has not retired, so it counts as one that may vouch.
         let active = |voter: &StorageId| {
             Some(voter) != ended && self.voters.get(voter).is_none_or(|voter| !voter.retired)
         };
@@ -180,7 +189,7 @@ impl Record {
 
     /// The decisions that follow `view`. `None` if the record does not go back that far.
     pub(super) fn decisions_after(&self, view: &View) -> Option<&[(u64, Delta)]> {
-        let ahead = self.view.as_ref()?.epoch.get().checked_sub(view.epoch.get())?;
+        let ahead = self.epoch()?.get().checked_sub(view.epoch.get())?;
         self.decisions.get(self.decisions.len().checked_sub(usize::try_from(ahead).ok()?)?..)
     }
 
@@ -190,12 +199,17 @@ impl Record {
         let view = before.after(&delta).ok()?;
         let mut next = self.clone();
         if view.electorate.since != before.electorate.since {
+            // Former voters and candidates that were not chosen must not lengthen the wait of a takeover.
             next.voters.retain(|voter, _| *voter == LONGEST_LEASE || view.electorate.vouches(voter));
         }
         if lease_length_of(&delta).is_some() {
             // 0.3.0 reads no further field, but ignores a retired registration.
-            let (addr, grace) = ((Ipv4Addr::UNSPECIFIED, 0).into(), self.longest_lease()?);
-            next = next.with_voter(LONGEST_LEASE, Registration { addr, grace, retired: true });
+            let note = Registration {
+                addr: (Ipv4Addr::UNSPECIFIED, 0).into(),
+                grace: self.longest_lease()?,
+                retired: true,
+            };
+            next = next.with_voter(LONGEST_LEASE, note);
         }
         next.decisions.drain(..(self.decisions.len() + 1).saturating_sub(DECISIONS_MAX));
         next.decisions.push((hash, delta));
@@ -206,8 +220,10 @@ impl Record {
     pub(super) fn with_voter(&self, storage: StorageId, registration: Registration) -> Self {
         let mut next = self.clone();
         if next.voters.is_full() {
-            let votes = |voter: &StorageId| self.view.iter().any(|view| view.electorate.vouches(voter));
-            next.voters.retain(|voter, _| *voter == LONGEST_LEASE || votes(voter));
+            next.voters.retain(|voter, _| {
+                *voter == LONGEST_LEASE
+                    || self.view.as_ref().is_some_and(|view| view.electorate.vouches(voter))
+            });
         }
         let fits = next.voters.insert(storage, registration);
         debug_assert!(fits, "current and next voters take at most two thirds of the table");

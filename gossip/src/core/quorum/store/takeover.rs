@@ -13,9 +13,17 @@ use crate::core::types::store::PendingTakeover;
 use crate::core::types::time::Moment;
 use crate::core::view::{ClusterId, Epoch, Table, View, VoterConfig, Voters};
 
-/// Voters read ten times in a grace period, and at least this often.
+/// How often voters read in a grace period. The time between two reads comes off the outage that leases outlast, while more reads
+/// burden the store.
+const READS_PER_GRACE: u32 = 10;
+/// The longest time between two reads, which is that of the default grace period. With a longer one, voters would be slow to notice
+/// a claim or a deleted record.
 pub(super) const READ_PERIOD_MAX: Duration = Duration::from_secs(6);
+/// After how many of the voters' read periods a claim counts as unopposed. They need one to see it, and some time to remove it.
+/// More would only delay the report that they are lost.
+const UNOPPOSED_PERIODS: u32 = 2;
 /// The longest time for which a node makes no claim after it has seen one removed.
+/// It is the default grace period. Less would let a node that is cut off write more often, and more would delay a real takeover (K3).
 const CLAIM_PAUSE_MAX: Duration = Duration::from_secs(60);
 /// The highest epoch that a wall clock can cause, so that a wrong clock leaves half of the range.
 const CLOCK_EPOCH_MAX: u64 = Epoch::MAX.get() / 2;
@@ -25,8 +33,10 @@ const CLOCK_EPOCH_MAX: u64 = Epoch::MAX.get() / 2;
 pub(super) struct ClaimWatch {
     /// The claim, and the end of the wait that began when this node first saw it.
     seen: Option<(Claim, Moment)>,
-    /// When this node first saw the claim, and when it made the latest request that showed it.
-    stood: (Duration, Duration),
+    /// When this node first saw the claim.
+    first_seen: Duration,
+    /// When it made the latest request that showed the claim.
+    last_asked: Duration,
     /// Whether the voters have ever removed a claim that this node has seen.
     was_removed: bool,
     /// Until when this node makes no claim, because the voters have removed one.
@@ -43,7 +53,8 @@ impl ClaimWatch {
         sent: Duration,
         (before, record): (&Record, &Record),
     ) {
-        self.stood.1 = sent;
+        self.last_asked = sent;
+        // The wait continues only for the very same claim. Voters may have been confirmed between two different ones (K4).
         if self.seen.as_ref().map(|(claim, _)| claim.id) == record.claim.as_ref().map(|claim| claim.id) {
             return;
         }
@@ -51,11 +62,18 @@ impl ClaimWatch {
         if let Some(claim) = &record.claim {
             let wait = with_drift(claim.grace.max(grace), cx.settings.rho);
             self.seen = Some((claim.clone(), Moment::from(cx.now).plus(wait)));
-            self.stood.0 = cx.now.boot;
-            let (by, record_lost) = (claim.by.clone(), claim.record_lost);
-            cx.emit(Event::TakeoverPending { by, wait: finite(wait), record_lost });
-        } else if let Some((claim, _)) = earlier.filter(|_| before.last_takeover == record.last_takeover) {
-            (self.pause_until, self.was_removed) = (cx.now.boot + grace.min(CLAIM_PAUSE_MAX), true);
+            self.first_seen = cx.now.boot;
+            cx.emit(Event::TakeoverPending {
+                by: claim.by.clone(),
+                wait: finite(wait),
+                record_lost: claim.record_lost,
+            });
+        } else if let Some((claim, _)) = earlier
+            && before.last_takeover == record.last_takeover
+        {
+            // The claim has ended without a takeover, so the voters have removed it.
+            self.pause_until = cx.now.boot + grace.min(CLAIM_PAUSE_MAX);
+            self.was_removed = true;
             cx.emit(Event::TakeoverCancelled { by: claim.by });
         }
     }
@@ -66,8 +84,8 @@ impl ClaimWatch {
 
     /// Whether the claim has stood for two of the voters' read periods. Running voters would have removed it by then.
     pub(super) fn is_unopposed(&self) -> bool {
-        let (first_seen, last_asked) = self.stood;
-        self.seen.as_ref().is_some_and(|(claim, _)| last_asked >= first_seen + 2 * read_period(claim.grace))
+        let Some((claim, _)) = &self.seen else { return false };
+        self.last_asked >= self.first_seen + UNOPPOSED_PERIODS * read_period(claim.grace)
     }
 
     pub(super) fn was_removed(&self) -> bool {
@@ -89,7 +107,8 @@ impl ClaimWatch {
     }
 
     pub(super) fn status(&self, now: Duration) -> Option<PendingTakeover> {
-        self.seen.as_ref().map(|(claim, until)| PendingTakeover {
+        let (claim, until) = self.seen.as_ref()?;
+        Some(PendingTakeover {
             by: claim.by.clone(),
             remaining: finite(until.boot).map(|until| until.saturating_sub(now)),
             record_lost: claim.record_lost,
@@ -99,7 +118,7 @@ impl ClaimWatch {
 
 /// The longest time between two reads of a voter with this grace period.
 pub(crate) fn read_period(grace: Duration) -> Duration {
-    (grace / 10).min(READ_PERIOD_MAX)
+    (grace / READS_PER_GRACE).min(READ_PERIOD_MAX)
 }
 
 /// How long one clock must run so that `length` has passed on any other, if both err by a rate of `rho`.
@@ -109,7 +128,7 @@ pub(super) fn with_drift(length: Duration, rho: f64) -> Duration {
 
 /// `None` for the value that stands for "never".
 pub(super) fn finite(length: Duration) -> Option<Duration> {
-    Some(length).filter(|&length| length != Duration::MAX)
+    (length != Duration::MAX).then_some(length)
 }
 
 /// A new claim by this node.
@@ -127,7 +146,8 @@ pub(super) fn take_over(
     own: Registration,
     wall: Option<Duration>,
 ) -> Record {
-    let (mut voters, mut registrations) = (Voters::default(), Table::default());
+    let mut voters = Voters::default();
+    let mut registrations = Table::default();
     let fits = voters.insert(cx.identity.storage, cx.identity.id.clone())
         && registrations.insert(cx.identity.storage, own);
     debug_assert!(fits, "both tables were empty");
@@ -138,6 +158,11 @@ pub(super) fn take_over(
     });
     let clock = wall.map_or(0, |wall| wall.as_millis().min(CLOCK_EPOCH_MAX.into()) as u64);
     let epoch = before.epoch.next().max(Epoch::try_from(clock).unwrap_or_default()).max(Epoch::TAKEOVER_MIN);
+    debug_assert!(
+        epoch >= before.epoch.next() && epoch.is_from_store(),
+        "a takeover continues above all earlier epochs, so tokens never go down (K4, S5)"
+    );
+    // No node is in quorum any more, so all handles are invalid and the leases can be freed.
     let view = View {
         epoch,
         electorate: VoterConfig { since: epoch, voters, next: None },
@@ -145,6 +170,11 @@ pub(super) fn take_over(
         leases: Table::default(),
         ..before
     };
-    let (cluster, view) = (Some(cluster), Some(Arc::new(view)));
-    Record { cluster, view, last_takeover: epoch, voters: registrations, ..Record::default() }
+    Record {
+        cluster: Some(cluster),
+        view: Some(Arc::new(view)),
+        last_takeover: epoch,
+        voters: registrations,
+        ..Record::default()
+    }
 }

@@ -21,7 +21,7 @@ pub struct Vouching {
 impl Vouching {
     /// Starts at `start`. Vouchers given before the restart lasted at most `longest`.
     pub fn new(start: Moment, longest: Option<Duration>) -> Self {
-        Self { until: BTreeMap::new(), amnesty: longest.map_or(start, |longest| start.plus(longest)) }
+        Self { until: BTreeMap::new(), amnesty: start.plus(longest.unwrap_or_default()) }
     }
 
     /// Vouches for an incarnation whose heartbeat was received at `receipt`, if the stored view allows it.
@@ -32,13 +32,13 @@ impl Vouching {
             return false;
         }
         let until = receipt.plus(view.vouch_for.get());
-        // Only a new incarnation costs an allocation.
-        match self.until.get_mut(&key(whom)) {
-            Some(known) => *known = known.latest(until),
-            None => {
-                self.until.insert(key(whom), until);
-            }
-        }
+        // An earlier voucher may have been longer, and its holder still relies on it (V1).
+        let known = self.until.entry(key(whom)).or_insert(until);
+        *known = known.latest(until);
+        debug_assert!(
+            known.boot >= until.boot && known.raw >= until.raw,
+            "a voter remembers a voucher for its whole length on both clocks (V1, V6)"
+        );
         true
     }
 

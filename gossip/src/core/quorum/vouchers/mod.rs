@@ -21,6 +21,10 @@ use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::time::Moment;
 use crate::core::view::{Epoch, LeaseLength, View};
 
+/// After how many lease lengths in quorum a voter's voucher counts as missing. A majority is enough to enter the quorum, so the
+/// other voters need some time to follow. A longer wait would only hide a voter that does not vouch. The value is a round figure.
+const MISSING_AFTER_LEASES: u32 = 2;
+
 #[derive(Debug, Clone)]
 pub(crate) struct Vouchers {
     given: Vouching,
@@ -29,7 +33,7 @@ pub(crate) struct Vouchers {
     /// Whether this node always exchanges heartbeats with the voters, not only while it needs a lease.
     renews: bool,
     /// The status at the last update, and since when it has been the same.
-    standing: QuorumStatus,
+    status: QuorumStatus,
     since: Moment,
     /// When to update the status even if there is no input.
     due: Option<Duration>,
@@ -44,7 +48,7 @@ impl Vouchers {
             received: Vouched::default(),
             lifecycle: Lifecycle::default(),
             renews: true,
-            standing: QuorumStatus::default(),
+            status: QuorumStatus::default(),
             since: Moment::default(),
             due: None,
             warned: false,
@@ -66,7 +70,8 @@ impl Vouchers {
 
     /// Continues with the vouchers of the previous process of this incarnation (H1).
     pub(super) fn take_over(&mut self, received: Vouched, view: &View) {
-        (self.received, self.lifecycle.was_in_quorum) = (received, true);
+        self.received = received;
+        self.lifecycle.on_in_quorum();
         self.received.adopt(view);
     }
 
@@ -75,7 +80,7 @@ impl Vouchers {
     }
 
     pub(super) fn quorum_status(&self) -> QuorumStatus {
-        self.standing
+        self.status
     }
 
     pub(super) fn due(&self) -> Option<Duration> {
@@ -91,12 +96,12 @@ impl Vouchers {
     }
 
     pub(super) fn in_quorum_until(&self) -> Moment {
-        if self.standing == QuorumStatus::InQuorum { self.received.until() } else { Moment::default() }
+        if self.status == QuorumStatus::InQuorum { self.received.until() } else { Moment::default() }
     }
 
     /// Whether this node has been in quorum for this long.
     pub(super) fn in_quorum_for(&self, cx: &Context, length: Duration) -> bool {
-        self.standing == QuorumStatus::InQuorum && self.since.plus(length).passed_on_both(cx.now.into())
+        self.status == QuorumStatus::InQuorum && self.since.plus(length).passed_on_both(cx.now.into())
     }
 
     pub(super) fn warns_by(&self, then: Duration) -> bool {
@@ -106,7 +111,7 @@ impl Vouchers {
     pub(super) fn is_missing(&self, cx: &Context, voter: &StorageId) -> bool {
         let Some(view) = cx.view() else { return false };
         self.renews
-            && self.in_quorum_for(cx, 2 * view.vouch_for.get())
+            && self.in_quorum_for(cx, MISSING_AFTER_LEASES * view.vouch_for.get())
             && view.is_good(&cx.identity.id, cx.identity.incarnation)
             && !self.received.counts(voter, view.electorate.since, cx.now.into())
     }
@@ -117,8 +122,9 @@ impl Vouchers {
         to: &Identity,
         receipt: Moment,
     ) -> Option<(Epoch, LeaseLength)> {
-        let view = cx.view().filter(|_| !cx.hard_state.is_broken() && !cx.duplicate)?;
-        if cx.exits.freed_at(to).is_some() {
+        let view = cx.view()?;
+        // A voter whose storage has failed could forget a suspension (V2). A process that has ended gets no more vouchers (X3).
+        if cx.hard_state.is_broken() || cx.duplicate || cx.exits.freed_at(to).is_some() {
             return None;
         }
         let given = self.given.vouch(view, &cx.identity.storage, to, receipt);
@@ -156,8 +162,9 @@ impl Vouchers {
     pub(super) fn drop_received(&mut self, cx: &mut Context, leases: &mut Leases) {
         if let Some(view) = cx.view() {
             self.received = Vouched::default();
+            // Later vouchers count only under a configuration that is known.
             self.received.adopt(view);
-            self.update_standing(cx, leases);
+            self.update_status(cx, leases);
         }
     }
 
@@ -171,8 +178,8 @@ impl Vouchers {
     }
 
     pub(super) fn on_refused(&mut self, cx: &mut Context, leases: &mut Leases) {
-        self.lifecycle.ended |= self.lifecycle.was_in_quorum;
-        self.update_standing(cx, leases);
+        self.lifecycle.on_refused();
+        self.update_status(cx, leases);
     }
 
     /// Records that a skipped view may have evicted this incarnation, and that its tombstone may have been dropped
@@ -182,14 +189,14 @@ impl Vouchers {
     /// restart above the floor; the result is true then.
     pub(super) fn on_floor_passed_unseen(&mut self, cx: &mut Context, leases: &mut Leases) -> bool {
         self.on_refused(cx, leases);
-        self.lifecycle.below_floor |= !self.lifecycle.ended;
-        !self.lifecycle.ended
+        self.lifecycle.on_floor_passed();
+        !self.lifecycle.has_ended()
     }
 
     pub(super) fn hash_state(&self, cx: &Context, into: &mut impl Hasher) {
         self.given.hash_state(cx.now.into(), into);
         self.received.hash_state(cx.now.into(), into);
-        self.standing.hash(into);
+        self.status.hash(into);
         self.lifecycle.hash_state(cx, into);
     }
 }

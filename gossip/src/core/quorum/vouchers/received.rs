@@ -16,7 +16,7 @@ pub struct Vouched {
     /// voucher under a later configuration does not revoke an earlier one.
     vouchers: BTreeMap<(StorageId, Epoch), Voucher>,
     /// The voter configurations whose vouchers may still count, newest last.
-    electorates: Vec<VoterConfig>,
+    voter_configs: Vec<VoterConfig>,
     /// Until when a majority vouches, computed from the other two fields.
     until: Moment,
     /// The length of the shortest voucher in that majority.
@@ -36,30 +36,36 @@ pub(crate) type Exported = (Vec<VoterConfig>, Vec<((StorageId, Epoch), [Duration
 
 impl Vouched {
     /// The maximum number of configurations kept. The vouchers of earlier ones have expired.
-    const ELECTORATES_MAX: usize = 4;
-    /// The maximum number of vouchers kept: enough for two full joint configurations.
+    /// A change of voters passes through three. Dropping one too early is safe, but can end a lease. Each costs time with every voucher.
+    const VOTER_CONFIGS_MAX: usize = 4;
+    /// The maximum number of vouchers kept: enough for two full joint configurations. With fewer, a voucher that a majority needs could be dropped.
     const VOUCHERS_MAX: usize = 4 * VOTERS_MAX;
 
     /// Records the voter configuration of a newly stored view.
     pub fn adopt(&mut self, view: &View) {
-        if self.electorates.last().is_some_and(|last| last.since == view.electorate.since) {
+        if self.voter_configs.last().is_some_and(|last| last.since == view.electorate.since) {
             return;
         }
-        if self.electorates.len() >= Self::ELECTORATES_MAX {
-            self.electorates.remove(0);
+        if self.voter_configs.len() >= Self::VOTER_CONFIGS_MAX {
+            self.voter_configs.remove(0);
         }
-        self.electorates.push(view.electorate.clone());
+        self.voter_configs.push(view.electorate.clone());
         self.recompute();
     }
 
     /// Counts a voucher for a heartbeat sent at `sent`. This node may rely on it for `lease`.
-    pub fn count(&mut self, voter: StorageId, electorate: Epoch, sent: Moment, lease: Duration) {
-        let (key, until) = ((voter, electorate), sent.plus(lease));
-        if self.vouchers.len() >= Self::VOUCHERS_MAX && !self.vouchers.contains_key(&key) {
-            let oldest = self.vouchers.iter().min_by_key(|(_, voucher)| voucher.until).map(|(key, _)| *key);
-            oldest.map(|key| self.vouchers.remove(&key));
+    pub fn count(&mut self, voter: StorageId, voter_config: Epoch, sent: Moment, lease: Duration) {
+        let key = (voter, voter_config);
+        let until = sent.plus(lease);
+        if self.vouchers.len() >= Self::VOUCHERS_MAX
+            && !self.vouchers.contains_key(&key)
+            && let Some((&oldest, _)) = self.vouchers.iter().min_by_key(|(_, voucher)| voucher.until)
+        {
+            // Dropping a voucher is safe, because it can only shorten the time in quorum.
+            self.vouchers.remove(&oldest);
         }
         let known = self.vouchers.entry(key).or_default();
+        // Acknowledgements can be reordered, and a late one must not shorten what is known.
         if until > known.until {
             *known = Voucher { until, length: lease };
             self.recompute();
@@ -85,15 +91,17 @@ impl Vouched {
     /// Until when some configuration has a majority of vouchers that are bound to it or to an earlier one (V5). A joint
     /// configuration also needs a majority of the new voters.
     fn compute_until(&self) -> Moment {
-        let of = |electorate: &VoterConfig| {
-            let given = self.majority_until(&electorate.voters, electorate.since);
-            let next = electorate.next.as_ref().map(|next| self.majority_until(next, electorate.since));
-            next.map_or(given, |next| Moment {
-                boot: given.boot.min(next.boot),
-                raw: given.raw.min(next.raw),
-            })
-        };
-        self.electorates.iter().map(of).fold(Moment::default(), Moment::max)
+        let mut latest = Moment::default();
+        for config in &self.voter_configs {
+            let mut until = self.majority_until(&config.voters, config.since);
+            if let Some(next) = &config.next {
+                let next = self.majority_until(next, config.since);
+                until.boot = until.boot.min(next.boot);
+                until.raw = until.raw.min(next.raw);
+            }
+            latest = latest.max(until);
+        }
+        latest
     }
 
     /// Until when a majority of these voters vouches.
@@ -101,10 +109,9 @@ impl Vouched {
         // This runs with every heartbeat, and allocates nothing.
         let mut until = [Moment::default(); VOTERS_MAX];
         let mut count = 0;
-        for (slot, good_until) in
-            until.iter_mut().zip(voters.keys().filter_map(|voter| self.last_of(voter, since)))
-        {
-            *slot = good_until;
+        for voter in voters.keys() {
+            let Some(last) = self.last_of(voter, since) else { continue };
+            until[count] = last;
             count += 1;
         }
         let needed = voters.len() / 2 + 1;
@@ -134,21 +141,21 @@ impl Vouched {
 
     pub(crate) fn export(&self) -> Exported {
         let vouchers = self.vouchers.iter().map(|(key, v)| (*key, [v.until.boot, v.until.raw, v.length]));
-        (self.electorates.clone(), vouchers.collect())
+        (self.voter_configs.clone(), vouchers.collect())
     }
 
-    pub(crate) fn import((electorates, vouchers): Exported) -> Self {
-        let voucher =
-            |(key, [boot, raw, length]): (_, [_; 3])| (key, Voucher { until: Moment { boot, raw }, length });
-        let mut vouched =
-            Self { vouchers: vouchers.into_iter().map(voucher).collect(), electorates, ..Self::default() };
+    pub(crate) fn import((voter_configs, vouchers): Exported) -> Self {
+        let mut vouched = Self { voter_configs, ..Self::default() };
+        for (key, [boot, raw, length]) in vouchers {
+            vouched.vouchers.insert(key, Voucher { until: Moment { boot, raw }, length });
+        }
         vouched.recompute();
         vouched
     }
 
     /// Hashes the unexpired vouchers.
     pub(crate) fn hash_state(&self, now: Moment, into: &mut impl Hasher) {
-        self.electorates.hash(into);
+        self.voter_configs.hash(into);
         for (key, Voucher { until, .. }) in &self.vouchers {
             if now.boot < until.boot {
                 (key, until.left(now)).hash(into);
