@@ -39,6 +39,7 @@ impl CatchUp {
     }
 
     pub(crate) fn on_heartbeat(&mut self, from: InstanceId, rounds: Option<StateRounds>, latest: u64) {
+        // Only the first report of each round counts. A neighbour's later changes would be a target that keeps moving.
         if self.rounds.is_some() && self.reports.get(&from).is_none_or(|report| report.rounds != rounds) {
             self.reports.insert(from, Report { rounds, latest });
         }
@@ -57,20 +58,27 @@ impl CatchUp {
         has_all: impl Fn(InstanceId, u64) -> bool,
     ) {
         let Some(StateRounds(own)) = self.rounds else { return };
-        let (mut least, mut any_caught_up) = (u8::MAX, false);
+        let mut least = u8::MAX;
+        let mut any_caught_up = false;
         for neighbour in awaited {
-            match self.reports.get(&neighbour).filter(|report| has_all(neighbour, report.latest)) {
-                None => return,
-                Some(Report { rounds: None, .. }) => any_caught_up = true,
-                Some(Report { rounds: Some(StateRounds(rounds)), .. }) => least = least.min(*rounds),
+            let Some(report) = self.reports.get(&neighbour) else { return };
+            if !has_all(neighbour, report.latest) {
+                return;
+            }
+            match report.rounds {
+                None => any_caught_up = true,
+                Some(StateRounds(rounds)) => least = least.min(rounds),
             }
         }
         // With about ten random neighbours each, the longest path has about half as many links.
         let enough = members.max(1).ilog2() + 1;
+        // The count never goes back, even if a newcomer becomes a neighbour.
         let rounds = own.max(least.saturating_add(1));
-        self.rounds = (!any_caught_up && u32::from(rounds) < enough).then_some(StateRounds(rounds));
-        if self.rounds.is_none() {
+        if any_caught_up || u32::from(rounds) >= enough {
+            self.rounds = None;
             self.reports.clear();
+        } else {
+            self.rounds = Some(StateRounds(rounds));
         }
     }
 }

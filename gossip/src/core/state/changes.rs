@@ -66,6 +66,7 @@ impl Cursor {
     /// The next change on the way to `latest`, or `None` if all are reported.
     pub fn next(&mut self, latest: &Snapshot) -> Option<Change> {
         loop {
+            // The cursor finishes one target before it takes the next, so that a busy member cannot starve those that sort after it.
             if self.reported.is_same(&self.target) {
                 if self.target.is_same(latest) {
                     return None;
@@ -81,11 +82,13 @@ impl Cursor {
     /// The next change to the keys of the present member.
     fn next_key(&mut self) -> Option<Change> {
         let member = self.member.as_ref()?;
-        let [old, new] =
-            [&self.reported, &self.target].map(|all| all.of(member).map_or(&*NO_KEYS, |of| &of.table));
+        let old = table_of(&self.reported, member);
+        let new = table_of(&self.target, member);
         let (key, row) = old.next_difference(new, &self.prefix, self.key.as_deref())?;
+        // This reuses the allocation of the previous key.
         key.clone_into(self.key.get_or_insert_default());
-        let (member, key) = (member.clone(), key.to_owned());
+        let member = member.clone();
+        let key = key.to_owned();
         Some(match row {
             Some(row) => Change::Set { member, key, value: row.shared_value() },
             None => Change::Removed { member, key },
@@ -95,15 +98,24 @@ impl Cursor {
     /// Moves on to the next member, and returns the change of its status.
     fn next_member(&mut self) -> Option<Change> {
         let range = (self.member.as_ref().map_or(Bound::Unbounded, Bound::Excluded), Bound::Unbounded);
-        let next =
-            [&self.reported, &self.target].into_iter().filter_map(|of| of.0.range::<NodeId, _>(range).next());
-        (self.member, self.key) = (next.map(|(id, _)| id).min().cloned(), None);
+        // A member may be in only one of the two snapshots.
+        let in_reported = self.reported.0.range::<NodeId, _>(range).next();
+        let in_target = self.target.0.range::<NodeId, _>(range).next();
+        self.member = in_reported.into_iter().chain(in_target).map(|(id, _)| id).min().cloned();
+        self.key = None;
         let Some(member) = &self.member else {
             self.reported = self.target.clone();
             return None;
         };
         let status = self.target.of(member).map_or(Status::Gone, MemberState::status);
-        let is_new = self.reported.of(member).is_none_or(|old| old.status != status);
-        is_new.then(|| Change::Status { member: member.clone(), status })
+        if self.reported.of(member).map(MemberState::status) == Some(status) {
+            return None;
+        }
+        Some(Change::Status { member: member.clone(), status })
     }
+}
+
+/// A member's keys in a snapshot. One that the snapshot lacks has none.
+fn table_of<'a>(snapshot: &'a Snapshot, member: &NodeId) -> &'a Table {
+    snapshot.of(member).map_or(&NO_KEYS, |state| &state.table)
 }

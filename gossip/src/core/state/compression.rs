@@ -7,12 +7,14 @@ use miniz_oxide::{deflate, inflate};
 use crate::wire::varint::{Reader, put, put_bytes};
 
 /// The most plain bytes in a block. Compressing them takes about a millisecond.
+/// Shorter blocks compress worse, and longer ones delay heartbeats. Receivers reject longer ones, so this is part of the wire format.
 pub(super) const BLOCK_LEN: usize = 1 << 16;
-/// The most bytes that a block adds to its plain bytes.
+/// The most bytes that a block adds to its plain bytes: two lengths, each a varint of up to three bytes.
 const BLOCK_OVERHEAD: usize = 6;
 /// Below this length, setting up the compressor costs more than the saved bytes.
 const COMPRESSED_MIN: usize = 256;
-const LEVEL: u8 = 1;
+/// The fastest level of DEFLATE, because compression shares a thread with heartbeats.
+const DEFLATE_LEVEL: u8 = 1;
 
 /// The most bytes that the blocks of `plain` bytes have.
 pub(super) fn packed_max(plain: usize) -> usize {
@@ -21,9 +23,22 @@ pub(super) fn packed_max(plain: usize) -> usize {
 
 /// Appends one block of at most [`BLOCK_LEN`] bytes.
 pub(super) fn pack(plain: &[u8], to: &mut Vec<u8>) {
-    let compressed = (plain.len() >= COMPRESSED_MIN).then(|| deflate::compress_to_vec(plain, LEVEL));
+    debug_assert!(plain.len() <= BLOCK_LEN, "a receiver would reject a longer block");
     put(to, plain.len() as u64);
-    put_bytes(to, compressed.as_deref().filter(|compressed| compressed.len() < plain.len()).unwrap_or(plain));
+    if plain.len() >= COMPRESSED_MIN {
+        let compressed = deflate::compress_to_vec(plain, DEFLATE_LEVEL);
+        // Equal lengths would tell the receiver that the block is not compressed.
+        if compressed.len() < plain.len() {
+            return put_bytes(to, &compressed);
+        }
+    }
+    put_bytes(to, plain);
+}
+
+/// The plain length and the bytes of the next block. `None` if it is incomplete or invalid.
+fn read_block<'a>(from: &mut Reader<'a>) -> Option<(usize, &'a [u8])> {
+    let len = from.len(BLOCK_LEN)?;
+    Some((len, from.bytes(len)?))
 }
 
 /// Decompresses blocks as their bytes arrive.
@@ -40,10 +55,12 @@ impl Unpacker {
         self.partial.extend_from_slice(bytes);
         loop {
             let mut from = Reader(&self.partial);
-            let Some((len, block)) = from.len(BLOCK_LEN).and_then(|len| Some((len, from.bytes(len)?))) else {
+            let Some((len, block)) = read_block(&mut from) else {
+                // An invalid block looks like an incomplete one until more bytes have arrived than any block has.
                 return (self.partial.len() < BLOCK_LEN + BLOCK_OVERHEAD).then_some(());
             };
             let start = self.plain.len();
+            // The limit is checked before any memory is reserved for the block.
             if start + len > max {
                 return None;
             }
@@ -51,10 +68,13 @@ impl Unpacker {
                 self.plain.extend_from_slice(block);
             } else {
                 self.plain.resize(start + len, 0);
+                // The output has exactly the claimed length, so a block that expands further fails.
                 let to = &mut self.plain[start..];
                 let written =
                     inflate::decompress_slice_iter_to_slice(to, std::iter::once(block), false, true);
-                written.ok().filter(|&written| written == len)?;
+                if written != Ok(len) {
+                    return None;
+                }
             }
             let used = self.partial.len() - from.0.len();
             self.partial.drain(..used);

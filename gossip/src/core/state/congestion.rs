@@ -5,8 +5,6 @@
 
 use std::time::Duration;
 
-const MS: Duration = Duration::from_millis(1);
-
 /// The round trips to one neighbour, estimated as in RFC 6298.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct RoundTrip {
@@ -17,17 +15,22 @@ pub(super) struct RoundTrip {
 }
 
 impl RoundTrip {
+    /// The round trip that is assumed before the first sample. It is a round figure for a distant peer: with less, the first pull to one would be repeated needlessly, and with more, a lost one is repeated late.
     const INITIAL: Duration = Duration::from_millis(100);
     /// Covers the time that the sender needs to be scheduled and to prepare a reply.
+    /// With less, a steady link would time out at every such delay. With more, each loss stalls a transfer for longer.
     const MARGIN_MIN: Duration = Duration::from_millis(20);
 
     /// Records a round trip, and returns how much of it was spent in queues.
     pub(super) fn record(&mut self, sample: Duration) -> Duration {
+        // The gains of 1/8 and 1/4 are those of RFC 6298, section 2.
         self.estimate = Some(match self.estimate {
             None => (sample, sample / 2),
             Some((mean, deviation)) => ((7 * mean + sample) / 8, (3 * deviation + mean.abs_diff(sample)) / 4),
         });
-        sample - *self.base.insert(self.base.map_or(sample, |base| base.min(sample)))
+        let base = self.base.unwrap_or(sample).min(sample);
+        self.base = Some(base);
+        sample - base
     }
 
     pub(super) fn is_known(&self) -> bool {
@@ -40,8 +43,8 @@ impl RoundTrip {
 
     /// After how long a request counts as lost.
     pub(super) fn timeout(&self) -> Duration {
-        self.mean()
-            + self.estimate.map_or(Self::INITIAL, |(_, deviation)| 4 * deviation).max(Self::MARGIN_MIN)
+        let margin = self.estimate.map_or(Self::INITIAL, |(_, deviation)| 4 * deviation);
+        self.mean() + margin.max(Self::MARGIN_MIN)
     }
 
     /// Measures the base anew, because the route may have become longer.
@@ -69,27 +72,40 @@ pub(super) struct Window {
     /// Requests from before this time say nothing about the present size.
     reduced_at: Duration,
     used_at: Duration,
-    pub(super) reductions: u64,
+    reductions: u64,
 }
 
 impl Window {
+    /// With a single piece in flight, every loss would stop the flow for a whole timeout. TCP has the same minimum.
     const MIN: usize = 2;
+    /// As many pieces as a pull asks for. A larger first burst could fill the queue of a slow link before any delay is measured.
     const INITIAL: usize = 4;
+    /// About a mebibyte in flight, which carries the default `state_rate` over a round trip of up to 68 ms. A sender queues no more than this for one receiver.
     const MAX: usize = 1024;
-    /// Linux's default buffer holds about a hundred datagrams.
+    /// The limit until the driver reports the size of the receive buffer: half of the hundred or so datagrams that Linux's default holds.
     const MAX_DEFAULT: usize = 48;
     /// This many delayed pieces in a row are a queue, and not jitter.
+    /// With fewer, jitter would shrink the window. With more, heartbeats would wait in the queue for longer.
     const DELAYED_MAX: usize = 4;
-    /// Loss is heavy from one piece in eight.
+    /// The loss rate is judged over this many pieces. In a smaller sample, light random loss would often look heavy, and a larger one reacts later.
     const LOSS_SAMPLE: usize = 128;
+    /// Loss is heavy from one piece in eight, which is well above the one in twenty that a transfer should tolerate.
     const LOST_MAX: usize = 16;
+    /// After this long without a transfer, the size says little about the network. It is a round figure above any usual round trip, so that the gaps within a transfer do not count.
     const IDLE: Duration = Duration::from_secs(1);
+    /// The lower bound of the target delay. Below it, the scheduling of the two processes would look like a queue.
+    const TARGET_MIN: Duration = Duration::from_millis(5);
+    /// The upper bound of the target delay, so that a long heartbeat interval does not permit queues that delay probes and ballots.
+    const TARGET_MAX: Duration = Duration::from_millis(25);
+    /// After a reduction, the window grows by at most an eighth in each round trip. Faster growth would overshoot the target delay again at once, and slower growth would leave the link half used for long.
+    const PIECES_PER_STEP_MIN: usize = 8;
 
     pub(super) fn new(interval: Duration) -> Self {
         Self {
             size: Self::INITIAL,
             max: Self::MAX_DEFAULT,
-            target: (interval / 4).clamp(5 * MS, 25 * MS),
+            // A heartbeat that is a quarter of an interval late does not cause a probe yet.
+            target: (interval / 4).clamp(Self::TARGET_MIN, Self::TARGET_MAX),
             pieces_per_step: 1,
             credited: 0,
             delayed: 0,
@@ -102,24 +118,35 @@ impl Window {
     }
 
     pub(super) fn size(&self) -> usize {
+        debug_assert!(
+            self.size >= Self::MIN,
+            "only the receive buffer limits the window to less than its minimum"
+        );
         self.size.min(self.max)
     }
 
+    /// How often the window has been halved.
+    pub(super) fn reductions(&self) -> u64 {
+        self.reductions
+    }
+
     pub(super) fn set_receive_capacity(&mut self, datagrams: usize) {
+        // The other half of the buffer stays free for heartbeats, probes and ballots.
         self.max = (datagrams / 2).clamp(1, Self::MAX);
     }
 
     /// Notes a request for more than the first pieces of a reply. After an idle time, the window starts small again.
     pub(super) fn on_request(&mut self, now: Duration) {
         if now > self.used_at + Self::IDLE {
-            (self.size, self.pieces_per_step) = (self.size.min(Self::INITIAL), 1);
+            self.size = self.size.min(Self::INITIAL);
+            self.pieces_per_step = 1;
         }
         self.used_at = now;
     }
 
     /// How long to wait after a request for `count` pieces, so that a window's requests are spread over a round trip.
     pub(super) fn spacing(&self, count: usize, round_trip: &RoundTrip) -> Duration {
-        // A little faster than the window alone allows, so that it can grow.
+        // The pace is faster than the window alone allows, so that it can grow: twice as fast in slow start, and by a quarter after it.
         let eighths = if self.pieces_per_step == 1 { 16 } else { 10 };
         round_trip.mean() * (8 * count) as u32 / (eighths * self.size()) as u32
     }
@@ -134,19 +161,23 @@ impl Window {
         in_flight: usize,
     ) -> bool {
         self.used_at = now;
+        // This piece waited in the queue that the last reduction has already answered.
         if sent < self.reduced_at {
             return false;
         }
         self.delayed = if queued > self.target { self.delayed + 1 } else { 0 };
         if self.delayed >= Self::DELAYED_MAX {
             let was_smallest = self.size == Self::MIN;
-            self.reduce(now, 8);
+            self.reduce(now, Self::PIECES_PER_STEP_MIN);
             return was_smallest;
         }
         // The window grows only while it is used.
-        self.credited += usize::from(queued <= self.target / 2 && 2 * in_flight >= self.size);
+        if queued <= self.target / 2 && 2 * in_flight >= self.size {
+            self.credited += 1;
+        }
         if self.credited >= self.pieces_per_step {
-            (self.size, self.credited) = ((self.size + 1).min(self.max.max(Self::MIN)), 0);
+            self.size = (self.size + 1).min(self.max.max(Self::MIN));
+            self.credited = 0;
         }
         false
     }
@@ -156,19 +187,26 @@ impl Window {
         if sent < self.reduced_at {
             return;
         }
-        (self.arrived, self.lost) = (self.arrived + arrived, self.lost + lost);
+        self.arrived += arrived;
+        self.lost += lost;
         if self.lost >= Self::LOST_MAX {
             // This link gives no warning by delay, so its limit is approached slowly.
-            self.reduce(now, self.size().max(8));
+            self.reduce(now, self.size().max(Self::PIECES_PER_STEP_MIN));
         } else if self.arrived + self.lost >= Self::LOSS_SAMPLE {
-            (self.arrived, self.lost) = (0, 0);
+            self.arrived = 0;
+            self.lost = 0;
         }
     }
 
     fn reduce(&mut self, now: Duration, pieces_per_step: usize) {
         self.size = (self.size() / 2).max(Self::MIN);
-        (self.pieces_per_step, self.reduced_at) = (pieces_per_step, now);
-        (self.credited, self.delayed, self.arrived, self.lost) = (0, 0, 0, 0);
+        self.pieces_per_step = pieces_per_step;
+        self.reduced_at = now;
+        // What was measured at the old size must not cause a second reduction.
+        self.credited = 0;
+        self.delayed = 0;
+        self.arrived = 0;
+        self.lost = 0;
         self.reductions += 1;
     }
 }
@@ -182,22 +220,26 @@ pub(super) struct Pacer {
 }
 
 impl Pacer {
+    /// Two ticks of a timer with a resolution of a millisecond. A smaller bucket would lose rate to late timers, and a larger one allows longer bursts.
+    const BURST: Duration = Duration::from_millis(2);
+
     pub(super) fn new(bytes_per_second: usize) -> Self {
         Self { bytes_per_second: bytes_per_second as u64, free_at: Duration::ZERO }
     }
 
     pub(super) fn allows(&self, now: Duration) -> bool {
-        self.free_at < now + 2 * MS
+        self.free_at < now + Self::BURST
     }
 
     pub(super) fn spend(&mut self, now: Duration, bytes: usize) {
+        // Idle time earns no credit beyond the burst.
         self.free_at = self.free_at.max(now)
             + Duration::from_nanos(bytes as u64 * 1_000_000_000 / self.bytes_per_second);
     }
 
     /// When the bucket is half full again.
     pub(super) fn ready_at(&self) -> Duration {
-        self.free_at.saturating_sub(MS)
+        self.free_at.saturating_sub(Self::BURST / 2)
     }
 }
 
@@ -207,10 +249,13 @@ pub(super) struct Steps(Pacer);
 
 impl Steps {
     /// A step takes no further copy once it has handled this many bytes of them.
+    /// Larger steps delay heartbeats for longer, and smaller ones need more wake-ups for the same work.
     pub(super) const BYTES: usize = 1 << 20;
+    /// At this rate, one step fills the pacer's burst exactly.
+    const PER_SECOND: usize = 500;
 
     pub(super) fn new() -> Self {
-        Self(Pacer::new(Self::BYTES * 500))
+        Self(Pacer::new(Self::BYTES * Self::PER_SECOND))
     }
 
     pub(super) fn allows(&self, now: Duration) -> bool {

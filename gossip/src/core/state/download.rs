@@ -8,16 +8,24 @@ use super::congestion::{RoundTrip, Window};
 use crate::wire::state::{Message, Piece, Position};
 
 /// How many pieces a pull asks for, before the receiver knows how many there are.
+/// A small write then arrives in one round trip. More would reserve much of the window for pieces that may not exist.
 const PULL_CREDIT: usize = 4;
-/// A transfer is given up after this many timeouts in a row; or after more, if the sender is preparing the reply, or has begun to send
-/// it and its heartbeats still arrive.
+/// A transfer is given up after this many timeouts in a row without a sign of the sender. With fewer, random loss would abort transfers. With more, a crashed sender would keep its copies from being pulled elsewhere for longer.
 const TIMEOUTS_MAX: u32 = 6;
+/// The limit while the sender is preparing the reply, or has begun to send it and its heartbeats still arrive. It is a round multiple of [`TIMEOUTS_MAX`], because starting again elsewhere wastes the work so far. It is finite, because a path may pass heartbeats and drop full datagrams.
 const HEARD_TIMEOUTS_MAX: u32 = 24;
+/// Stamps are rounded down to this unit, so comparisons with them allow for that error.
 const STAMP_UNIT: Duration = Duration::from_micros(1);
 /// Requests are not spaced more finely than timers can.
 const PACING_SLACK: Duration = Duration::from_millis(1);
 /// The timeout doubles at most this often.
+/// Eight times the timeout outlasts a queue that has built up suddenly. More would leave a transfer idle for long after the link has recovered.
 const BACKOFF_MAX: u32 = 3;
+
+/// The most pieces in flight from a sender that has timed out repeatedly. Two can show that it is back even if one is lost.
+const STALLED_IN_FLIGHT_MAX: usize = 2;
+/// A request asks for at most this fraction of the window. Smaller parts need more requests, and larger ones make longer bursts.
+const REQUESTS_PER_WINDOW: usize = 8;
 
 /// A pull or a fetch whose pieces have not all arrived.
 #[derive(Debug, Clone)]
@@ -112,10 +120,14 @@ impl Download {
             return if self.requests.is_empty() { free.clamp(1, PULL_CREDIT) } else { 0 };
         };
         // A sender that has stopped answering must not occupy the window.
-        let limit =
-            if self.timeouts > 1 { 2_usize.saturating_sub(self.in_flight()) } else { Message::FETCH_MAX };
-        // An eighth of the window at a time needs few requests, and makes short bursts.
-        let next = (self.lost.len() + (count - self.requested) as usize).min(limit).min(window.div_ceil(8));
+        let limit = if self.timeouts > 1 {
+            STALLED_IN_FLIGHT_MAX.saturating_sub(self.in_flight())
+        } else {
+            Message::FETCH_MAX
+        };
+        let remaining = self.lost.len() + (count - self.requested) as usize;
+        let next = remaining.min(limit).min(window.div_ceil(REQUESTS_PER_WINDOW));
+        // The request waits until all of it fits, so that the window does not break up into requests for single pieces.
         if free >= next && self.paused_until(now).is_none() { next } else { 0 }
     }
 
@@ -125,19 +137,23 @@ impl Download {
     }
 
     pub(super) fn paused_until(&self, now: Duration) -> Option<Duration> {
-        Some(self.paced_until).filter(|&until| until > now + PACING_SLACK)
+        (self.paced_until > now + PACING_SLACK).then_some(self.paced_until)
     }
 
     /// Asks for `count` pieces, the lost ones first.
     pub(super) fn request(&mut self, now: Duration, count: usize) -> Message {
-        let (transfer, stamp, is_pull) = (self.transfer, now.as_micros() as u32, self.reply.is_none());
+        let transfer = self.transfer;
+        let stamp = now.as_micros() as u32;
+        // Until a piece has arrived, the sender may not know of the transfer, so the pull itself is repeated.
+        let is_pull = self.reply.is_none();
         let mut missing: Vec<u32> = std::iter::from_fn(|| self.lost.pop_first()).take(count).collect();
         let fresh = (count - missing.len()) as u32;
         missing.extend(self.requested..self.requested + fresh);
         self.requested += fresh;
-        let message = match is_pull {
-            true => Message::Pull { transfer, stamp, credit: count as u32, after: self.after.clone() },
-            false => Message::Fetch { transfer, stamp, pieces: missing.clone() },
+        let message = if is_pull {
+            Message::Pull { transfer, stamp, credit: count as u32, after: self.after.clone() }
+        } else {
+            Message::Fetch { transfer, stamp, pieces: missing.clone() }
         };
         self.requests.push_back(Request { missing, sent: now, active: now, arrived: 0, is_pull });
         message
@@ -149,42 +165,36 @@ impl Download {
         now: Duration,
         piece: &Piece,
         round_trip: &mut RoundTrip,
-        (window, in_flight): (&mut Window, usize),
+        window: &mut Window,
+        in_flight: usize,
     ) -> Progress {
         let &Piece { reply, count, index, ref bytes, .. } = piece;
-        if (count, index) == (0, Piece::PREPARING) {
+        if count == 0 && index == Piece::PREPARING {
             self.unheard_timeouts = 0;
             return Progress::Pending;
         }
         if count == 0 {
             return Progress::Cancelled;
         }
+        // These checks bound the memory that a sender can make this node use.
         let is_whole = bytes.len() == Message::PIECE_LEN || index.checked_add(1) == Some(count);
         let count_max = compression::packed_max(self.plain_max).div_ceil(Message::PIECE_LEN);
         if index >= count || !is_whole || count as usize > count_max {
             return Progress::Invalid;
         }
-        self.measure(now, piece.stamp, round_trip, (window, in_flight));
+        self.measure(now, piece.stamp, round_trip, window, in_flight);
         let is_awaited = (self.unpacked..self.requested).contains(&index) && !self.early.contains_key(&index);
+        // A repeated pull may get a newer reply, whose pieces must not be mixed with those of the first.
         if !is_awaited || self.reply.is_some_and(|known| known != (reply, count)) {
             return Progress::Pending;
         }
-        if self.reply.replace((reply, count)).is_none() {
-            self.requested = self.requested.min(count);
-            self.lost.retain(|&index| index < count);
-            self.requests.iter_mut().for_each(|request| request.missing.retain(|&index| index < count));
+        if self.reply.is_none() {
+            self.begin(reply, count);
         }
-        (self.timeouts, self.unheard_timeouts) = (0, 0);
-        self.lost.remove(&index);
-        if let Some(at) = self.requests.iter().position(|request| request.missing.contains(&index)) {
-            let request = &mut self.requests[at];
-            request.missing.retain(|&missing| missing != index);
-            request.arrived += 1;
-            if request.missing.is_empty() && !request.is_pull {
-                window.on_outcome(now, request.sent, request.arrived, 0);
-            }
-        }
-        self.requests.retain(|request| !request.missing.is_empty());
+        self.timeouts = 0;
+        self.unheard_timeouts = 0;
+        self.mark_arrived(now, index, window);
+        // The unpacker needs the pieces in order.
         self.early.insert(index, bytes.clone());
         while let Some(bytes) = self.early.remove(&self.unpacked) {
             self.unpacked += 1;
@@ -192,10 +202,35 @@ impl Download {
                 return Progress::Invalid;
             }
         }
-        match self.unpacked == count {
-            true => std::mem::take(&mut self.unpacker).finish().map_or(Progress::Invalid, Progress::Done),
-            false => Progress::Pending,
+        debug_assert!(self.unpacked <= self.requested, "only requested pieces are unpacked");
+        if self.unpacked != count {
+            return Progress::Pending;
         }
+        std::mem::take(&mut self.unpacker).finish().map_or(Progress::Invalid, Progress::Done)
+    }
+
+    /// Records what the first piece says about the reply.
+    fn begin(&mut self, reply: u32, count: u32) {
+        self.reply = Some((reply, count));
+        // The pull may have asked for more pieces than the reply has.
+        self.requested = self.requested.min(count);
+        self.lost.retain(|&index| index < count);
+        for request in &mut self.requests {
+            request.missing.retain(|&index| index < count);
+        }
+    }
+
+    /// Stops waiting for a piece, and drops the requests that are complete.
+    fn mark_arrived(&mut self, now: Duration, index: u32, window: &mut Window) {
+        self.lost.remove(&index);
+        if let Some(request) = self.requests.iter_mut().find(|request| request.missing.contains(&index)) {
+            request.missing.retain(|&missing| missing != index);
+            request.arrived += 1;
+            if request.missing.is_empty() && !request.is_pull {
+                window.on_outcome(now, request.sent, request.arrived, 0);
+            }
+        }
+        self.requests.retain(|request| !request.missing.is_empty());
     }
 
     /// Takes the round trip of a piece, even of a late or duplicate one, which shows that the timeout is too short.
@@ -204,19 +239,30 @@ impl Download {
         now: Duration,
         stamp: u32,
         round_trip: &mut RoundTrip,
-        (window, in_flight): (&mut Window, usize),
+        window: &mut Window,
+        in_flight: usize,
     ) {
+        // Stamps wrap after 71 minutes, which the wrapping difference undoes.
         let sample = Duration::from_micros((now.as_micros() as u32).wrapping_sub(stamp).into());
-        let Some(sent) = now.checked_sub(sample).filter(|&sent| sent + STAMP_UNIT >= self.began) else {
+        let Some(sent) = now.checked_sub(sample) else { return };
+        // No request of this transfer can have had such a stamp.
+        if sent + STAMP_UNIT < self.began {
             return;
-        };
-        // Later requests wait behind this one.
-        let later = self.requests.iter_mut().filter(|request| request.sent + STAMP_UNIT >= sent);
-        later.for_each(|request| request.active = now);
+        }
+        // Later requests wait behind this one, so their timeouts start again.
+        for request in &mut self.requests {
+            if request.sent + STAMP_UNIT >= sent {
+                request.active = now;
+            }
+        }
         let queued = round_trip.record(sample);
         self.first_piece = self.first_piece.min(now);
         // The round trip of a pull includes the time to prepare the reply, which is no congestion.
-        if sent + STAMP_UNIT >= self.first_piece && window.on_piece(now, sent, queued, in_flight) {
+        if sent + STAMP_UNIT < self.first_piece {
+            return;
+        }
+        let delay_persists = window.on_piece(now, sent, queued, in_flight);
+        if delay_persists {
             round_trip.forget_base();
         }
     }
@@ -228,7 +274,8 @@ impl Download {
 
     /// Marks the pieces of overdue requests as lost, and returns their number.
     pub(super) fn expire(&mut self, now: Duration, round_trip: &RoundTrip, window: &mut Window) -> usize {
-        let (mut lost, mut silent) = (0, false);
+        let mut lost = 0;
+        let mut silent = false;
         while self.deadline(round_trip).is_some_and(|deadline| deadline <= now)
             && let Some(request) = self.requests.pop_front()
         {
@@ -237,16 +284,21 @@ impl Download {
             if !request.is_pull {
                 window.on_outcome(now, request.sent, request.arrived, count);
             }
+            // Before the first piece, the number of pieces is unknown, so a pull counts as one.
             lost += if self.reply.is_some() { request.missing.len() } else { 1 };
             silent |= request.arrived == 0;
             self.lost.extend(request.missing);
         }
-        self.timeouts += u32::from(silent);
-        self.unheard_timeouts += u32::from(silent);
+        // Requests that expire together count as one timeout.
+        if silent {
+            self.timeouts += 1;
+            self.unheard_timeouts += 1;
+        }
         lost
     }
 
     pub(super) fn on_heartbeat(&mut self) {
+        // Heartbeats alone do not show that the sender will ever answer the pull.
         if self.has_begun() {
             self.unheard_timeouts = 0;
         }

@@ -7,8 +7,10 @@ use crate::core::types::identity::Key;
 use crate::wire::state::Position;
 
 /// How many owners are remembered. Beyond that, the one that was dropped first is forgotten.
+/// It is a round figure that covers one side of a partition in a large cluster, and takes a few hundred kilobytes.
 const OWNERS_MAX: usize = 4096;
 /// If an owner has been back for so long and nobody has offered its version, it has lost that version in a rollback of its machine.
+/// It is a round figure, far longer than a transfer takes. With less, a slow transfer could bring removed keys back. With more, the state of a restored machine stays missing for longer.
 const AWAITED_MAX: Duration = Duration::from_secs(600);
 
 #[derive(Debug, Clone, Copy)]
@@ -53,8 +55,13 @@ impl Dropped {
         is_reachable: impl Fn(Position) -> bool,
     ) -> Option<Duration> {
         self.owners.retain(|_, last| {
-            last.returned = is_reachable(last.at).then(|| last.returned.unwrap_or(now));
-            last.returned.is_none_or(|since| now < since + AWAITED_MAX)
+            // The wait starts again at each return, because an unreachable owner cannot offer its version.
+            if !is_reachable(last.at) {
+                last.returned = None;
+                return true;
+            }
+            let since = *last.returned.get_or_insert(now);
+            now < since + AWAITED_MAX
         });
         self.owners.values().filter_map(|last| Some(last.returned? + AWAITED_MAX)).min()
     }

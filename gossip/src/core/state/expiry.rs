@@ -19,12 +19,17 @@ impl Expiry {
             if let Some((key, at)) = self.by_key.remove_entry(key.as_str()) {
                 self.by_time.remove(&(at, key));
             }
-            if let Some(at) = value.as_ref().and_then(|value| now.checked_add(value.ttl?)) {
+            // A time to live that overflows the clock never ends.
+            if let Some(value) = value
+                && let Some(ttl) = value.ttl
+                && let Some(at) = now.checked_add(ttl)
+            {
                 let key: Arc<str> = key.as_str().into();
                 self.by_key.insert(key.clone(), at);
                 self.by_time.insert((at, key));
             }
         }
+        debug_assert_eq!(self.by_key.len(), self.by_time.len(), "both indices have the same keys");
     }
 
     pub(super) fn next(&self) -> Option<Duration> {
@@ -33,7 +38,10 @@ impl Expiry {
 
     /// The batch that removes all keys that have expired.
     pub(super) fn due(&self, now: Duration) -> Batch {
-        let expired = self.by_time.iter().take_while(|(at, _)| *at <= now);
-        expired.fold(Batch::new(), |batch, (_, key)| batch.remove(&**key))
+        let mut batch = Batch::new();
+        for (_, key) in self.by_time.iter().take_while(|(at, _)| *at <= now) {
+            batch = batch.remove(&**key);
+        }
+        batch
     }
 }

@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use super::congestion::RoundTrip;
 use super::download::{Download, Received};
+use super::earliest;
 use super::return_path::ReturnPath;
 use super::store::{Members, Need, Store};
 use crate::core::types::identity::Key;
@@ -26,7 +27,7 @@ pub(super) struct Link {
     skipped: u64,
     /// The neighbour has asked for the changes after this number.
     asked: Option<u64>,
-    pub(super) push_due: bool,
+    push_due: bool,
     pub(super) round_trip: RoundTrip,
     pub(super) return_path: ReturnPath,
     /// A transfer is first a download, and then waits to be applied.
@@ -46,11 +47,14 @@ impl Link {
 
     pub(super) fn on_heartbeat(&mut self, summary: Option<StateSummary>, store: &Store) {
         self.return_path.on_heartbeat();
-        self.download.iter_mut().for_each(Download::on_heartbeat);
+        if let Some(download) = &mut self.download {
+            download.on_heartbeat();
+        }
         let Some(summary) = summary else { return };
-        if summary.digest == store.digest {
+        // With equal digests, neither side has anything to tell the other, whatever offers were lost.
+        if summary.digest == store.digest() {
             self.cursor = self.cursor.max(summary.latest);
-            self.skipped = store.latest;
+            self.skipped = store.latest();
         }
         self.list_due = self.cursor < summary.latest;
     }
@@ -61,17 +65,20 @@ impl Link {
 
     /// Records an offer. It keeps the offers of at most `max` owners.
     pub(super) fn on_offer(&mut self, offer: &Offer, max: usize, store: &Store, members: &impl Members) {
+        // The offers that this node cannot use make way first.
         if self.offered.len() + offer.copies.len() > max {
             self.offered
                 .retain(|_, (copy, _)| !matches!(store.need(*copy, members), Need::Nothing | Need::Unknown));
         }
         for &copy in &offer.copies {
             match self.offered.get(&copy.at.owner) {
+                // The network has reordered two offers.
                 Some(&(_, until)) if until > offer.until => {}
                 None if self.offered.len() >= max => {}
                 _ => _ = self.offered.insert(copy.at.owner, (copy, offer.until)),
             }
         }
+        // An offer that begins beyond the cursor leaves a gap, which the next heartbeat reveals.
         if (offer.after..offer.until).contains(&self.cursor) {
             self.cursor = offer.until;
             self.list_due = offer.until < offer.latest;
@@ -85,6 +92,11 @@ impl Link {
 
     pub(super) fn is_transferring(&self) -> bool {
         self.download.is_some() || self.received.is_some()
+    }
+
+    /// Whether a new transfer from this neighbour may start.
+    pub(super) fn can_pull(&self, now: Duration) -> bool {
+        !self.is_transferring() && self.avoided_until <= now && self.return_path.is_confirmed()
     }
 
     /// The positions of the transfer from this neighbour.
@@ -126,15 +138,20 @@ impl Link {
     }
 
     fn has(&self, copy: &Offered) -> bool {
-        let known = self.offered.get(&copy.at.owner).map(|(known, _)| known.at);
-        known.is_some_and(|known| known.run == copy.at.run && known.version >= copy.at.version)
+        let Some((known, _)) = self.offered.get(&copy.at.owner) else { return false };
+        known.at.run == copy.at.run && known.at.version >= copy.at.version
     }
 
-    /// Whether the neighbour may lack a change that it has not been offered.
-    pub(super) fn may_lack(&mut self, store: &Store) -> bool {
+    /// Has the next [`poll`](Self::poll) offer the changes that the neighbour may lack.
+    pub(super) fn schedule_push(&mut self) {
+        self.push_due = true;
+    }
+
+    /// Skips all changes so far, unless the neighbour may lack one that it has not been offered. Returns whether it may.
+    pub(super) fn skip_unless_lacking(&mut self, store: &Store) -> bool {
         let lacks = store.changes_after(self.skipped).any(|(_, copy)| !self.has(&copy));
         if !lacks {
-            self.skipped = store.latest;
+            self.skipped = store.latest();
         }
         lacks
     }
@@ -142,41 +159,56 @@ impl Link {
     /// When the transfer from this neighbour needs attention.
     pub(super) fn next_timeout(&self, now: Duration) -> Option<Duration> {
         let download = self.download.as_ref()?;
-        download.deadline(&self.round_trip).into_iter().chain(download.paused_until(now)).min()
+        earliest(download.deadline(&self.round_trip), download.paused_until(now))
     }
 
     /// The next message that is not part of a running transfer.
     pub(super) fn poll(&mut self, store: &Store) -> Option<Message> {
+        // What is due stays due until the address is confirmed.
         if !self.return_path.is_confirmed() {
             return None;
         }
         if let Some(transfer) = self.finished.take() {
             return Some(Message::Fetch { transfer, stamp: 0, pieces: Vec::new() });
         }
-        if std::mem::take(&mut self.list_due) {
+        if self.list_due {
+            self.list_due = false;
             return Some(Message::List { after: self.cursor });
         }
-        let offer = if let Some(after) = self.asked.take().filter(|&after| after < store.latest) {
-            offer(after, store.changes_after(after), store.latest)
-        } else if std::mem::take(&mut self.push_due) && self.may_lack(store) {
-            offer(
-                self.sent,
-                store.changes_after(self.skipped).filter(|(_, copy)| !self.has(copy)),
-                store.latest,
-            )
-        } else {
-            return None;
-        };
+        let offer = self.next_offer(store)?;
         // If the offer is incomplete, the neighbour asks for the rest.
         if offer.after <= self.skipped {
-            (self.sent, self.skipped) = (store.latest, store.latest);
+            self.sent = store.latest();
+            self.skipped = store.latest();
         }
         Some(Message::Offer(offer))
+    }
+
+    /// The offer that the neighbour has asked for, or else the one that is to be pushed.
+    fn next_offer(&mut self, store: &Store) -> Option<Offer> {
+        // A listing omits nothing, because the neighbour may have dropped a copy that it once offered.
+        if let Some(after) = self.asked.take()
+            && after < store.latest()
+        {
+            return Some(offer(after, store.changes_after(after), store.latest()));
+        }
+        if !self.push_due {
+            return None;
+        }
+        self.push_due = false;
+        let may_lack = self.skip_unless_lacking(store);
+        if !may_lack {
+            return None;
+        }
+        let lacked = store.changes_after(self.skipped).filter(|(_, copy)| !self.has(copy));
+        Some(offer(self.sent, lacked, store.latest()))
     }
 }
 
 /// An offer of as many of `changes` as fit.
 fn offer(after: u64, mut changes: impl Iterator<Item = (u64, Offered)>, latest: u64) -> Offer {
     let copies = changes.by_ref().take(Message::COPIES_MAX).map(|(_, copy)| copy).collect();
-    Offer { after, until: changes.next().map_or(latest, |(change, _)| change - 1), latest, copies }
+    // The offer covers all numbers below the first change that did not fit.
+    let until = changes.next().map_or(latest, |(change, _)| change - 1);
+    Offer { after, until, latest, copies }
 }

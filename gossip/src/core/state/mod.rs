@@ -29,6 +29,8 @@ mod store;
 mod table;
 mod upload;
 
+use std::time::Duration;
+
 pub use self::batch::{Batch, KEY_MAX, VALUE_MAX, WriteError};
 pub(crate) use self::catch_up::CatchUp;
 pub use self::changes::{Change, Cursor};
@@ -38,6 +40,11 @@ pub use self::snapshot::{MemberState, Snapshot, Status};
 pub use self::stats::Stats;
 pub(crate) use self::store::Members;
 pub use self::table::KEY_OVERHEAD;
+
+/// The earlier of two deadlines, either of which may be absent.
+fn earliest(a: Option<Duration>, b: Option<Duration>) -> Option<Duration> {
+    a.into_iter().chain(b).min()
+}
 
 #[cfg(test)]
 mod tests;

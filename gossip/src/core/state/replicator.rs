@@ -18,12 +18,17 @@ use crate::wire::StateSummary;
 use crate::wire::state::Message;
 
 /// To how many neighbours a node offers another member's change at once. The others have it by then, or see it in a heartbeat.
+/// With fewer, more nodes would wait for a heartbeat and a listing. With more, most offers would name what the receiver already has.
 const FANOUT: usize = 4;
 /// In heartbeat intervals: how long a node that rejoins may take to learn the members again, before their state counts as gone.
+/// It is a round figure that covers a join and a few rounds of anti-entropy. With less, live members would be reported as gone. With more, members that did go are reported later.
 const REJOIN_INTERVALS: u32 = 10;
 
 /// More than a process writes between a snapshot of its machine and the restoration.
+/// It is also so far below the largest version that a process survives tens of thousands of restorations.
 const LOST_VERSIONS_MAX: u64 = 1 << 32;
+/// A node pushes its changes at most this often in an interval. More pushes would cost a busy writer more offers, and with fewer, a push would be no faster than a heartbeat.
+const PUSHES_PER_INTERVAL: u32 = 2;
 
 /// The cluster as replication sees it.
 pub(crate) trait Cluster: Members {
@@ -50,7 +55,8 @@ pub(crate) struct Replicator {
     kept: Duration,
     members_max: usize,
     /// The latest change, and this node's own version, when changes were last pushed; and the earliest time of the next push.
-    pushed: (u64, u64),
+    pushed_change: u64,
+    pushed_version: u64,
     push_at: Duration,
     /// The revision of the members that the copies were last compared with, and when one of them is to be dropped.
     reviewed: Option<u64>,
@@ -77,7 +83,8 @@ impl Replicator {
             interval: config.interval,
             kept: config.state_kept,
             members_max: config.members_max,
-            pushed: (0, 0),
+            pushed_change: 0,
+            pushed_version: 0,
             push_at: Duration::ZERO,
             reviewed: None,
             review_at: None,
@@ -91,11 +98,11 @@ impl Replicator {
     }
 
     pub(crate) fn snapshot(&self) -> &Snapshot {
-        &self.store.snapshot
+        self.store.snapshot()
     }
 
     pub(crate) fn stats(&self) -> Stats {
-        Stats { backoffs: self.puller.window.reductions, ..self.stats }
+        Stats { backoffs: self.puller.window.reductions(), ..self.stats }
     }
 
     /// Sets how many datagrams the socket's receive buffer holds.
@@ -111,15 +118,15 @@ impl Replicator {
 
     /// What to put in heartbeats.
     pub(crate) fn summary(&self) -> Option<StateSummary> {
-        (self.store.latest > 0)
-            .then_some(StateSummary { latest: self.store.latest, digest: self.store.digest })
+        (self.store.latest() > 0)
+            .then_some(StateSummary { latest: self.store.latest(), digest: self.store.digest() })
     }
 
     /// Whether this node has some version of each copy that a neighbour had at this change number, as far as its limits allow.
     pub(crate) fn has_all_of(&self, neighbour: InstanceId, change: u64, cluster: &impl Cluster) -> bool {
-        self.links.get(&neighbour).map_or(change == 0, |link| {
-            link.knows(change) && link.offers().all(|copy| self.store.need(copy, cluster) != Need::After(0))
-        })
+        let Some(link) = self.links.get(&neighbour) else { return change == 0 };
+        // Only a copy of which this node has no version counts, because a busy writer is always ahead.
+        link.knows(change) && link.offers().all(|copy| self.store.need(copy, cluster) != Need::After(0))
     }
 
     pub(crate) fn is_downloading(&self) -> bool {
@@ -128,12 +135,11 @@ impl Replicator {
 
     /// The latest change number and this node's own version, which a process with the same boot id must not repeat.
     pub(crate) fn counters(&self) -> (u64, u64) {
-        (self.store.latest, self.store.own_version())
+        (self.store.latest(), self.store.own_version())
     }
 
     pub(crate) fn continue_after(&mut self, (latest, version): (u64, u64)) {
-        self.store.latest = latest;
-        self.store.overtake(version);
+        self.store.continue_after(latest, version);
         self.may_send = true;
     }
 
@@ -144,9 +150,11 @@ impl Replicator {
 
     /// Prepares for a new incarnation of the process, which keeps all state. `None` if `identity` is another process.
     pub(crate) fn rejoin(mut self: Box<Self>, now: Duration, identity: &Identity) -> Option<Box<Self>> {
+        // The neighbours know the new incarnation by another instance id, so they start their links afresh too.
         self.links.clear();
         self.uploads.tick(now, |_| false);
-        (self.reviewed, self.rejoining_until) = (None, now + REJOIN_INTERVALS * self.interval);
+        self.reviewed = None;
+        self.rejoining_until = now + REJOIN_INTERVALS * self.interval;
         self.store.is_of(identity).then_some(self)
     }
 
@@ -159,10 +167,11 @@ impl Replicator {
     }
 
     pub(crate) fn on_heartbeat(&mut self, from: InstanceId, summary: Option<StateSummary>) {
-        let link = self.links.entry(from).or_insert_with(|| Link::new(self.store.latest));
+        let link = self.links.entry(from).or_insert_with(|| Link::new(self.store.latest()));
         link.on_heartbeat(summary, &self.store);
+        // Most heartbeats give nothing to send, and then `poll` need not look at any link.
         self.may_send |= !link.return_path.is_confirmed()
-            || summary.is_some_and(|summary| summary.digest != self.store.digest);
+            || summary.is_some_and(|summary| summary.digest != self.store.digest());
     }
 
     /// Handles a message from a neighbour. The caller has checked that it came from that neighbour's address.
@@ -173,11 +182,12 @@ impl Replicator {
         message: &Message,
         cluster: &impl Cluster,
     ) {
-        let link = self.links.entry(from).or_insert_with(|| Link::new(self.store.latest));
+        let link = self.links.entry(from).or_insert_with(|| Link::new(self.store.latest()));
         self.may_send = true;
         match message {
             Message::List { after } => link.on_list(*after),
             Message::Offer(offer) => {
+                // A neighbour has at most one copy for each member. The margin leaves room for one more offer.
                 link.on_offer(offer, self.members_max + Message::COPIES_MAX, &self.store, cluster);
                 self.may_pull = true;
                 // As with records, the owner must have the newest version.
@@ -186,18 +196,20 @@ impl Replicator {
                 }
             }
             Message::Pull { transfer, stamp, credit, after } => {
-                self.uploads.on_pull(now, from, (*transfer, *stamp), (*credit, after));
+                self.uploads.on_pull(now, from, *transfer, *stamp, *credit, after);
             }
             Message::Fetch { transfer, stamp, pieces } => {
-                self.uploads.on_fetch(now, from, (*transfer, *stamp), pieces);
+                self.uploads.on_fetch(now, from, *transfer, *stamp, pieces);
             }
             Message::Piece(piece) => {
                 self.stats.received_bytes += piece.bytes.len() as u64;
-                self.may_pull |= self.puller.on_piece(now, (from, piece), &mut self.links, &mut self.stats);
+                let has_ended = self.puller.on_piece(now, from, piece, &mut self.links, &mut self.stats);
+                self.may_pull |= has_ended;
             }
             Message::Cookie { cookie, is_echo: false } => link.return_path.on_challenge(*cookie),
             Message::Cookie { cookie, is_echo: true } => {
                 link.return_path.on_echo(*cookie, cluster.cookie(from));
+                // Offers that arrived before the address was confirmed can be pulled now.
                 self.may_pull = true;
             }
         }
@@ -208,20 +220,27 @@ impl Replicator {
         self.update_links(cluster);
         self.uploads.tick(now, |to| self.links.contains_key(&to));
         let is_due = self.reviewed != Some(cluster.revision()) || self.review_at.is_some_and(|at| at <= now);
+        // A review visits every copy, so it runs only when the members have changed or a copy is due.
         if is_due && now >= self.rejoining_until {
             self.reviewed = Some(cluster.revision());
             self.review_at = self.store.review(now, self.kept, cluster);
         }
-        self.links.values_mut().for_each(|link| link.prune(&self.store, cluster));
-        self.may_pull |= self.links.values().any(|link| link.offers().next().is_some());
+        for link in self.links.values_mut() {
+            link.prune(&self.store, cluster);
+            // An offer that was of no use may be now: its owner may have become known, or room may have been freed.
+            self.may_pull |= link.offers().next().is_some();
+        }
         self.may_send = true;
     }
 
     fn update_links(&mut self, cluster: &impl Cluster) {
         self.links.retain(|known, _| cluster.neighbours().any(|(instance, _)| instance == *known));
         for (instance, round_trip) in cluster.neighbours() {
-            let link = self.links.entry(instance).or_insert_with(|| Link::new(self.store.latest));
-            if let Some(sample) = round_trip.filter(|_| !link.round_trip.is_known()) {
+            let link = self.links.entry(instance).or_insert_with(|| Link::new(self.store.latest()));
+            // Heartbeats give the first estimate, so that the first pull has a fitting timeout.
+            if !link.round_trip.is_known()
+                && let Some(sample) = round_trip
+            {
                 link.round_trip.record(sample);
             }
         }
@@ -233,11 +252,13 @@ impl Replicator {
     }
 
     pub(crate) fn handle_timeout(&mut self, now: Duration) {
-        if self.wake_at.take_if(|at| *at <= now).is_none() {
+        if self.wake_at.is_none_or(|at| now < at) {
             return;
         }
+        self.wake_at = None;
         self.may_send = true;
-        self.may_pull |= self.puller.expire(now, &mut self.links, &mut self.stats);
+        let has_failed = self.puller.expire(now, &mut self.links, &mut self.stats);
+        self.may_pull |= has_failed;
         let expired = self.expiry.due(now);
         if !expired.is_empty() {
             // Removing keys exceeds no limit.
@@ -253,6 +274,7 @@ impl Replicator {
         self.work(now, cluster);
         while let Some((to, message)) = self.next_message(now, cluster) {
             let Some(Link { return_path, .. }) = self.links.get_mut(&to) else { continue };
+            // The neighbour may have moved since its address was confirmed.
             return_path.update(cluster.cookie(to));
             if return_path.is_confirmed() || matches!(message, Message::Cookie { .. }) {
                 if let Message::Piece(piece) = &message {
@@ -261,51 +283,76 @@ impl Replicator {
                 return Some((to, message));
             }
         }
-        let deadlines = self.links.values().filter_map(|link| link.next_timeout(now));
-        let push = (self.pushed.0 < self.store.latest).then_some(self.push_at);
+        self.wake_at = self.next_deadline(now);
+        self.may_send = false;
+        None
+    }
+
+    /// The earliest time at which there is something to do without any input.
+    fn next_deadline(&self, now: Duration) -> Option<Duration> {
+        let transfers = self.links.values().filter_map(|link| link.next_timeout(now));
+        let push = (self.pushed_change < self.store.latest()).then_some(self.push_at);
         let has_work =
             self.uploads.has_replies_to_encode() || self.links.values().any(|link| link.received.is_some());
         let others =
-            [push, has_work.then(|| self.steps.ready_at()), self.uploads.next_poll(), self.expiry.next()];
-        self.wake_at = deadlines.chain(others.into_iter().flatten()).min();
-        self.may_send = false;
-        None
+            [push, has_work.then_some(self.steps.ready_at()), self.uploads.next_poll(), self.expiry.next()];
+        transfers.chain(others.into_iter().flatten()).min()
     }
 
     /// Applies and encodes copies for one step, and starts what follows from that.
     fn work(&mut self, now: Duration, cluster: &impl Cluster) {
         let Self { links, store, steps, stats, .. } = self;
-        self.may_pull |= pull::apply(now, steps, links, (store, cluster), stats);
+        let has_ended = pull::apply(now, steps, links, store, cluster, stats);
         self.uploads.encode(now, steps, store);
-        if std::mem::take(&mut self.may_pull) {
+        if self.may_pull || has_ended {
+            self.may_pull = false;
             self.puller.start(now, links, store, cluster);
         }
-        if std::mem::take(&mut store.has_dropped) {
-            links.values_mut().for_each(Link::rewind);
+        let has_dropped = store.take_has_dropped();
+        if has_dropped {
+            for link in links.values_mut() {
+                link.rewind();
+            }
         }
-        if self.pushed.0 < self.store.latest && self.push_at <= now {
+        if self.pushed_change < self.store.latest() && self.push_at <= now {
             self.push(now);
         }
     }
 
     /// Offers and requests go before pieces.
     fn next_message(&mut self, now: Duration, cluster: &impl Cluster) -> Option<(InstanceId, Message)> {
-        let of_link = |(&to, link): (&InstanceId, &mut Link)| {
-            Some((to, link.return_path.poll(|| cluster.cookie(to)).or_else(|| link.poll(&self.store))?))
-        };
-        (self.links.iter_mut().find_map(of_link))
-            .or_else(|| self.puller.poll(now, &mut self.links))
-            .or_else(|| self.uploads.poll(now).map(|(to, piece)| (to, Message::Piece(piece))))
+        for (&to, link) in &mut self.links {
+            if let Some(cookie) = link.return_path.poll(|| cluster.cookie(to)) {
+                return Some((to, cookie));
+            }
+            if let Some(message) = link.poll(&self.store) {
+                return Some((to, message));
+            }
+        }
+        if let Some(request) = self.puller.poll(now, &mut self.links) {
+            return Some(request);
+        }
+        let (to, piece) = self.uploads.poll(now)?;
+        Some((to, Message::Piece(piece)))
     }
 
     /// Chooses the neighbours that are offered the latest changes: all if this node has written, and otherwise a few.
     fn push(&mut self, now: Duration) {
-        let has_written = self.pushed.1 < self.store.own_version();
-        (self.pushed, self.push_at) = (self.counters(), now + self.interval / 2);
-        let mut lacking: Vec<&mut Link> =
-            self.links.values_mut().filter_map(|link| link.may_lack(&self.store).then_some(link)).collect();
-        for _ in 0..if has_written { lacking.len() } else { lacking.len().min(FANOUT) } {
-            lacking.swap_remove(self.rng.below(lacking.len())).push_due = true;
+        let has_written = self.pushed_version < self.store.own_version();
+        self.pushed_change = self.store.latest();
+        self.pushed_version = self.store.own_version();
+        self.push_at = now + self.interval / PUSHES_PER_INTERVAL;
+        let mut lacking = Vec::new();
+        for link in self.links.values_mut() {
+            let may_lack = link.skip_unless_lacking(&self.store);
+            if may_lack {
+                lacking.push(link);
+            }
+        }
+        let count = if has_written { lacking.len() } else { lacking.len().min(FANOUT) };
+        for _ in 0..count {
+            let chosen = self.rng.below(lacking.len());
+            lacking.swap_remove(chosen).schedule_push();
         }
     }
 }

@@ -39,7 +39,9 @@ impl ReturnPath {
 
     /// Starts again if the neighbour's cookie, and so its address, is not the confirmed one.
     pub(super) fn update(&mut self, cookie: Option<u64>) {
-        self.confirmed.take_if(|confirmed| Some(*confirmed) != cookie);
+        if self.confirmed != cookie {
+            self.confirmed = None;
+        }
     }
 
     pub(super) fn on_heartbeat(&mut self) {
@@ -51,16 +53,21 @@ impl ReturnPath {
     }
 
     pub(super) fn on_echo(&mut self, echoed: u64, cookie: Option<u64>) {
-        self.confirmed = cookie.filter(|&cookie| cookie == echoed).or(self.confirmed);
+        // A wrong echo changes nothing, so a forged one cannot undo a confirmation.
+        if cookie == Some(echoed) {
+            self.confirmed = cookie;
+        }
     }
 
     pub(super) fn poll(&mut self, cookie: impl FnOnce() -> Option<u64>) -> Option<Message> {
         if let Some(cookie) = self.echo_due.take() {
             return Some(Message::Cookie { cookie, is_echo: true });
         }
-        if self.is_confirmed() || std::mem::replace(&mut self.challenged, true) {
+        // One challenge for each heartbeat keeps this node from amplifying forged datagrams.
+        if self.is_confirmed() || self.challenged {
             return None;
         }
+        self.challenged = true;
         Some(Message::Cookie { cookie: cookie()?, is_echo: false })
     }
 }

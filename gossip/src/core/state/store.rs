@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use super::batch::{Batch, WriteError};
 use super::dropped::Dropped;
+use super::earliest;
 use super::replica::{Header, Replica};
 use super::snapshot::{MemberState, Snapshot, Status};
 use crate::config::Config;
@@ -15,6 +16,7 @@ use crate::wire::state::{COUNTER_MAX, Offered, Position};
 use crate::wire::varint::Reader;
 
 /// What `state_total_max` counts for each copy in addition to its size.
+/// It is a round estimate of a copy's entries in the maps, so that many empty copies cannot evade the limit.
 const COPY_OVERHEAD: usize = 512;
 
 /// The members, as far as replication needs them.
@@ -44,6 +46,19 @@ struct Held {
 impl Held {
     fn cost(&self) -> usize {
         self.replica.table.size() + COPY_OVERHEAD
+    }
+
+    /// The part of the cost that can be freed for other copies.
+    fn gone_cost(&self) -> usize {
+        if self.gone { self.cost() } else { 0 }
+    }
+
+    fn status(&self) -> Status {
+        match (self.gone, self.stale) {
+            (true, _) => Status::Gone,
+            (false, true) => Status::Stale,
+            (false, false) => Status::Live,
+        }
     }
 
     /// Nodes drop the copies of gone members at different times, so the digest omits them.
@@ -80,15 +95,15 @@ pub(super) struct Store {
     /// The last change of each copy, by number.
     log: BTreeMap<u64, Key>,
     /// The number of the latest change.
-    pub(super) latest: u64,
-    pub(super) digest: u64,
+    latest: u64,
+    digest: u64,
     /// The cost of all copies, and of those of gone members, which make way for others.
     cost: usize,
     gone_cost: usize,
     dropped: Dropped,
     /// Whether a copy was dropped since the flag was last cleared.
-    pub(super) has_dropped: bool,
-    pub(super) snapshot: Snapshot,
+    has_dropped: bool,
+    snapshot: Snapshot,
 }
 
 impl Store {
@@ -110,9 +125,32 @@ impl Store {
         }
     }
 
+    pub(super) fn latest(&self) -> u64 {
+        self.latest
+    }
+
+    pub(super) fn digest(&self) -> u64 {
+        self.digest
+    }
+
+    pub(super) fn snapshot(&self) -> &Snapshot {
+        &self.snapshot
+    }
+
+    /// Whether a copy was dropped since the last call.
+    pub(super) fn take_has_dropped(&mut self) -> bool {
+        std::mem::take(&mut self.has_dropped)
+    }
+
+    /// Continues after the change number and the own version of the process that this one replaces.
+    pub(super) fn continue_after(&mut self, latest: u64, version: u64) {
+        self.latest = latest;
+        self.overtake(version);
+    }
+
     /// Whether this store belongs to the same process as `identity`.
     pub(super) fn is_of(&self, identity: &Identity) -> bool {
-        (&self.own.id, self.own.boot) == (&identity.id, identity.boot)
+        self.own.id == identity.id && self.own.boot == identity.boot
     }
 
     pub(super) fn own_version(&self) -> u64 {
@@ -121,13 +159,20 @@ impl Store {
 
     /// The copy of this run, if this node has one.
     pub(super) fn replica(&self, at: Position) -> Option<&Replica> {
-        self.copies.get(&at.owner).filter(|held| held.run == at.run).map(|held| &held.replica)
+        let held = self.copies.get(&at.owner)?;
+        (held.run == at.run).then_some(&held.replica)
+    }
+
+    /// The version of the copy of this run, if this node has one.
+    pub(super) fn version(&self, at: Position) -> Option<u64> {
+        Some(self.replica(at)?.version)
     }
 
     /// The copies that changed after change `after`, each with the number of its last change.
     pub(super) fn changes_after(&self, after: u64) -> impl Iterator<Item = (u64, Offered)> {
-        let offered = |(&change, &owner)| Some((change, self.copies.get(&owner)?.offered(owner)));
-        self.log.range(after + 1..).filter_map(offered)
+        self.log
+            .range(after + 1..)
+            .filter_map(|(&change, &owner)| Some((change, self.copies.get(&owner)?.offered(owner))))
     }
 
     /// The number of a copy's last change.
@@ -136,16 +181,15 @@ impl Store {
     }
 
     pub(super) fn write(&mut self, batch: &Batch) -> Result<(), WriteError> {
-        let (max, id, run) = (self.member_max, self.own.id.clone(), run_of(&self.own));
-        self.update(self.own_key, &id, run, |held| held.replica.write(batch, max))
+        let max = self.member_max;
+        self.update_own(|held| held.replica.write(batch, max))
     }
 
     /// Gives this node's own state a version above `version`, which other nodes may hold with other contents.
     pub(super) fn overtake(&mut self, version: u64) {
         // Only a forged version is so high, and it must not use up the numbers.
         if (1..COUNTER_MAX / 2).contains(&version) {
-            let (id, run) = (self.own.id.clone(), run_of(&self.own));
-            self.update(self.own_key, &id, run, |held| held.replica.renumber(version));
+            self.update_own(|held| held.replica.renumber(version));
         }
     }
 
@@ -155,7 +199,7 @@ impl Store {
     }
 
     pub(super) fn need(&self, Offered { at, size }: Offered, members: &impl Members) -> Need {
-        let have = self.replica(at).map(|replica| replica.version);
+        let have = self.version(at);
         if at.owner == self.own_key || have.unwrap_or(0) >= at.version {
             return Need::Nothing;
         }
@@ -165,9 +209,12 @@ impl Store {
             return Need::Unknown;
         }
         let held = self.copies.get(&at.owner);
-        let (old, new) = (held.map_or(0, Held::cost), size as usize + COPY_OVERHEAD);
-        let others_gone = self.gone_cost - if held.is_some_and(|held| held.gone) { old } else { 0 };
+        let old = held.map_or(0, Held::cost);
+        let new = size as usize + COPY_OVERHEAD;
+        let others_gone = self.gone_cost - held.map_or(0, Held::gone_cost);
+        // Only the state of a reachable member may displace that of gone ones.
         let freed = old + if reachable == Some(true) { others_gone } else { 0 };
+        // A copy that does not grow is exempt from the total, which this node's own writes may have exceeded.
         let fits =
             size as usize <= self.member_max && (new <= old || self.cost - freed + new <= self.total_max);
         if fits { Need::After(have.unwrap_or(0)) } else { Need::TooLarge }
@@ -175,11 +222,10 @@ impl Store {
 
     /// Notes that a member has a state that does not fit.
     pub(super) fn mark_stale(&mut self, at: Position, members: &impl Members) {
-        let Some((identity, true)) =
-            members.find(at.owner).filter(|(identity, _)| run_of(identity) == at.run)
-        else {
+        let Some((identity, true)) = members.find(at.owner) else { return };
+        if run_of(identity) != at.run {
             return;
-        };
+        }
         // The state of a previous process would hide that this one is alive, and that its state does not fit.
         if self.copies.get(&at.owner).is_some_and(|held| held.run != at.run) {
             self.drop_copy(at.owner);
@@ -197,8 +243,11 @@ impl Store {
         members: &impl Members,
     ) -> Option<()> {
         let Offered { at: Position { owner, run, version }, size } = offered;
-        let known = self.copies.get(&owner).map(|held| &held.id);
-        let id = known.or(members.find(owner).map(|(identity, _)| &identity.id))?.clone();
+        // The copy of a member that is no longer listed still knows its name.
+        let id = match self.copies.get(&owner) {
+            Some(held) => held.id.clone(),
+            None => members.find(owner)?.0.id.clone(),
+        };
         let reachable = reachability(members, owner, run);
         self.update(owner, &id, run, |held| {
             if held.run == run {
@@ -207,13 +256,18 @@ impl Store {
                 // The state of the previous process stays until the whole new one is here.
                 let mut replica = Replica::default();
                 replica.apply(Header { version, size }, delta)?;
-                (held.run, held.replica, held.unlisted) = (run, replica, None);
+                held.run = run;
+                held.replica = replica;
+                held.unlisted = None;
             }
             held.stale = false;
-            held.gone &= reachable != Some(true);
-            held.gone |= reachable == Some(false);
+            // For an owner that is not listed, the next review decides.
+            if let Some(reachable) = reachable {
+                held.gone = !reachable;
+            }
             Some(())
         })?;
+        // The copy itself now keeps older versions out.
         self.dropped.remove(owner);
         self.make_room(owner);
         Some(())
@@ -223,6 +277,7 @@ impl Store {
     fn make_room(&mut self, keep: Key) {
         while self.cost > self.total_max && self.gone_cost > 0 {
             let gone = self.copies.iter().filter(|(owner, held)| held.gone && **owner != keep);
+            // A member that is only unreachable may return, so its copy goes last.
             let oldest = gone.min_by_key(|(_, held)| held.unlisted.unwrap_or(Duration::MAX));
             let Some((&owner, _)) = oldest else { return };
             self.drop_copy(owner);
@@ -237,26 +292,38 @@ impl Store {
         kept: Duration,
         members: &impl Members,
     ) -> Option<Duration> {
-        let (mut changed, mut expired, mut next) = (Vec::new(), Vec::new(), None::<Duration>);
-        for (&owner, held) in self.copies.iter_mut().filter(|(owner, _)| **owner != self.own_key) {
-            let reachable = reachability(members, owner, held.run);
-            held.unlisted = reachable.is_none().then(|| held.unlisted.unwrap_or(now));
-            let until = held.unlisted.map(|since| since + kept);
-            if until.is_some_and(|until| until <= now || held.replica.version == 0) {
-                expired.push(owner);
+        let mut changed = Vec::new();
+        let mut expired = Vec::new();
+        let mut next = None;
+        for (&owner, held) in &mut self.copies {
+            if owner == self.own_key {
                 continue;
             }
-            next = next.into_iter().chain(until).min();
-            if held.gone == (reachable == Some(true)) {
+            let reachable = reachability(members, owner, held.run);
+            if reachable.is_some() {
+                held.unlisted = None;
+            } else {
+                let until = *held.unlisted.get_or_insert(now) + kept;
+                // A copy without a version only marks a state as stale, so it has nothing worth keeping.
+                if until <= now || held.replica.version == 0 {
+                    expired.push(owner);
+                    continue;
+                }
+                next = earliest(next, Some(until));
+            }
+            let gone = reachable != Some(true);
+            if held.gone != gone {
                 changed.push((owner, held.id.clone(), held.run));
             }
         }
-        expired.into_iter().for_each(|owner| self.drop_copy(owner));
-        changed
-            .into_iter()
-            .for_each(|(owner, id, run)| self.update(owner, &id, run, |held| held.gone = !held.gone));
+        for owner in expired {
+            self.drop_copy(owner);
+        }
+        for (owner, id, run) in changed {
+            self.update(owner, &id, run, |held| held.gone = !held.gone);
+        }
         let awaited = self.dropped.review(now, |at| reachability(members, at.owner, at.run) == Some(true));
-        next.into_iter().chain(awaited).min()
+        earliest(next, awaited)
     }
 
     fn drop_copy(&mut self, owner: Key) {
@@ -275,47 +342,62 @@ impl Store {
         let held = self.copies.remove(&owner)?;
         self.digest ^= held.digest(owner);
         self.cost -= held.cost();
-        self.gone_cost -= if held.gone { held.cost() } else { 0 };
+        self.gone_cost -= held.gone_cost();
         Some(held)
+    }
+
+    fn update_own<T>(&mut self, change: impl FnOnce(&mut Held) -> T) -> T {
+        self.update(self.own_key, &self.own.id.clone(), run_of(&self.own), change)
     }
 
     /// Changes a copy, which starts empty with `id` and `run` if there is none, and updates all that depends on it.
     fn update<T>(&mut self, owner: Key, id: &NodeId, run: u64, change: impl FnOnce(&mut Held) -> T) -> T {
-        let mut held = self.take(owner).unwrap_or_else(|| {
-            let (id, replica) = (id.clone(), Replica::default());
-            Held { id, run, replica, change: 0, stale: false, gone: false, unlisted: None }
+        // The copy leaves the digest and the sums while it changes, and is added to them again at the end.
+        let mut held = self.take(owner).unwrap_or_else(|| Held {
+            id: id.clone(),
+            run,
+            replica: Replica::default(),
+            change: 0,
+            stale: false,
+            gone: false,
+            unlisted: None,
         });
-        let (before, was_stale, was_gone) = (held.offered(owner), held.stale, held.gone);
+        let before = held.offered(owner);
+        let Held { stale: was_stale, gone: was_gone, .. } = held;
         let result = change(&mut held);
         let is_new = held.offered(owner) != before;
+        // A first write or delta that was refused leaves no copy behind.
         if held.replica.version == 0 && !held.stale {
             return result;
         }
         // While the member was gone, equal digests hid any difference in its copies, so its return is offered too.
         if held.replica.version > 0 && (is_new || (was_gone && !held.gone)) {
             self.latest += 1;
-            self.log.remove(&std::mem::replace(&mut held.change, self.latest));
+            self.log.remove(&held.change);
+            held.change = self.latest;
             self.log.insert(self.latest, owner);
         }
-        if is_new || (was_stale, was_gone) != (held.stale, held.gone) {
-            let status = match (held.gone, held.stale) {
-                (true, _) => Status::Gone,
-                (false, true) => Status::Stale,
-                (false, false) => Status::Live,
+        // Readers compare snapshots by address, so the snapshot is replaced only if something has changed.
+        if is_new || was_stale != held.stale || was_gone != held.gone {
+            let state = MemberState {
+                table: held.replica.table.clone(),
+                version: held.replica.version,
+                status: held.status(),
             };
-            let state =
-                MemberState { table: held.replica.table.clone(), version: held.replica.version, status };
             Arc::make_mut(&mut self.snapshot.0).insert(held.id.clone(), state);
         }
         self.digest ^= held.digest(owner);
         self.cost += held.cost();
-        self.gone_cost += if held.gone { held.cost() } else { 0 };
+        self.gone_cost += held.gone_cost();
         self.copies.insert(owner, held);
+        debug_assert!(self.gone_cost <= self.cost, "the copies of gone members are part of the total");
+        debug_assert!(self.log.len() <= self.copies.len(), "the log has only the last change of each copy");
         result
     }
 }
 
 /// Whether the process with this run is reachable. `None` if it is not listed.
 fn reachability(members: &impl Members, owner: Key, run: u64) -> Option<bool> {
-    members.find(owner).filter(|(identity, _)| run_of(identity) == run).map(|(_, reachable)| reachable)
+    let (identity, reachable) = members.find(owner)?;
+    (run_of(identity) == run).then_some(reachable)
 }

@@ -7,12 +7,17 @@ use std::cmp::Ordering;
 use std::sync::Arc;
 
 /// What limits count for each key, in addition to the bytes of the key and its value.
+///
+/// It is close to the memory that a key takes beyond those bytes, so that many tiny keys cannot evade the limits.
 pub const KEY_OVERHEAD: usize = 32;
 
+/// An edit copies its page and the list of all pages. Larger pages make the first slower, and smaller ones the second.
 const PAGE_LEN: usize = 4096;
 /// An edit joins a page with the next if it leaves less than this.
+/// It is well below the half page that a split leaves, so that pages are not split and joined in turn.
 const PAGE_MIN: usize = PAGE_LEN / 4;
 /// A longer value has its own allocation, so that an edit of its page does not copy it.
+/// With a lower limit, more rows would cost an allocation. With a higher one, a page would hold only a few rows.
 const INLINE_MAX: usize = 1024;
 
 #[derive(Debug, Clone, Copy)]
@@ -43,7 +48,12 @@ impl<'a> Row<'a> {
 
     /// The bytes that it takes in a page.
     fn packed_len(&self) -> usize {
-        self.size() - if self.value.len() > INLINE_MAX { self.value.len() } else { 0 }
+        if self.is_inline() { self.size() } else { self.size() - self.value.len() }
+    }
+
+    /// Whether the value is stored in the page itself.
+    fn is_inline(&self) -> bool {
+        self.value.len() <= INLINE_MAX
     }
 }
 
@@ -58,6 +68,14 @@ impl<'a> Edit<'a> {
         match self {
             Self::Put(row) => row.key,
             Self::Remove(key) => key,
+        }
+    }
+
+    /// The size of the row that it writes, if any.
+    pub(super) fn size(&self) -> usize {
+        match self {
+            Self::Put(row) => row.size(),
+            Self::Remove(_) => 0,
         }
     }
 }
@@ -86,21 +104,33 @@ struct Page {
 impl Page {
     /// `rows` have less than two pages of bytes and at most 129 rows, so the casts lose nothing.
     fn new(rows: &[Row<'_>]) -> Self {
-        let inline = rows.iter().map(|row| row.value.len()).filter(|&len| len <= INLINE_MAX).sum();
+        debug_assert!(!rows.is_empty(), "lookups read the first and the last row of a page");
+        // With exact capacities, turning the buffers into boxes does not allocate again.
+        let inline = rows.iter().filter(|row| row.is_inline()).map(|row| row.value.len()).sum();
         let mut keys = String::with_capacity(rows.iter().map(|row| row.key.len()).sum());
-        let (mut values, mut large) = (Vec::with_capacity(inline), Vec::new());
-        let pack = |row: &Row<'_>| {
+        let mut values = Vec::with_capacity(inline);
+        let mut large = Vec::new();
+        let mut slots = Vec::with_capacity(rows.len());
+        for row in rows {
             keys.push_str(row.key);
-            let index = (row.value.len() > INLINE_MAX).then_some(large.len() as u8);
-            match index {
-                Some(_) => large.push(row.shared_value()),
-                None => values.extend_from_slice(row.value),
+            let mut index = None;
+            if row.is_inline() {
+                values.extend_from_slice(row.value);
+            } else {
+                index = Some(large.len() as u8);
+                large.push(row.shared_value());
             }
-            let (key_end, value_end) = (keys.len() as u16, values.len() as u16);
-            Slot { id: row.id, version: row.version, key_end, value_end, large: index }
-        };
+            slots.push(Slot {
+                id: row.id,
+                version: row.version,
+                key_end: keys.len() as u16,
+                value_end: values.len() as u16,
+                large: index,
+            });
+        }
+        debug_assert!(keys.len() + values.len() < 2 * PAGE_LEN, "the offsets in a page fit in 16 bits");
         Self {
-            slots: rows.iter().map(pack).collect(),
+            slots: slots.into(),
             keys: keys.into(),
             values: values.into(),
             large: large.into(),
@@ -110,8 +140,9 @@ impl Page {
     }
 
     fn row(&self, at: usize) -> Row<'_> {
-        let (slot, before) =
-            (self.slots[at], at.checked_sub(1).map_or_else(Slot::default, |at| self.slots[at]));
+        let slot = self.slots[at];
+        // A row begins where the one before it ends.
+        let before = if at == 0 { Slot::default() } else { self.slots[at - 1] };
         let shared = slot.large.map(|index| &self.large[usize::from(index)]);
         let inline = &self.values[before.value_end.into()..slot.value_end.into()];
         let key = &self.keys[usize::from(before.key_end)..usize::from(slot.key_end)];
@@ -146,8 +177,8 @@ impl Table {
 
     /// The rows whose keys are `first` or later.
     pub(super) fn rows_from(&self, first: &str) -> Rows<'_> {
-        let pages =
-            &self.pages[self.pages.partition_point(|page| page.row(page.slots.len() - 1).key < first)..];
+        let skipped = self.pages.partition_point(|page| page.row(page.slots.len() - 1).key < first);
+        let pages = &self.pages[skipped..];
         let at = pages.first().map_or(0, |page| page.rows().take_while(|row| row.key < first).count());
         Rows { pages, at }
     }
@@ -167,11 +198,25 @@ impl Table {
 
     /// The table with `edits` applied. They must be sorted by key, with one for each key.
     pub(super) fn with(&self, mut edits: &[Edit<'_>]) -> Self {
-        let (mut pages, mut rows) = (Vec::with_capacity(self.pages.len() + 1), Vec::new());
+        debug_assert!(
+            edits.is_sorted_by(|a, b| a.key() < b.key()),
+            "the edits are sorted, with one for each key"
+        );
+        let mut pages = Vec::with_capacity(self.pages.len() + 1);
+        // These rows are not in a page yet. If they are too few for one, the next page is added to them.
+        let mut rows = Vec::new();
         for (at, page) in self.pages.iter().enumerate() {
-            let next = self.pages.get(at + 1).filter(|_| !edits.is_empty()).map(|next| next.row(0).key);
-            let count = next.map_or(edits.len(), |next| edits.partition_point(|edit| edit.key() < next));
+            // A page takes the edits that precede the next page, and the last page takes the rest.
+            let count = if let Some(next) = self.pages.get(at + 1)
+                && !edits.is_empty()
+            {
+                let next_key = next.row(0).key;
+                edits.partition_point(|edit| edit.key() < next_key)
+            } else {
+                edits.len()
+            };
             if count == 0 && rows.is_empty() {
+                // An untouched page is shared with the old table.
                 pages.push(page.clone());
                 continue;
             }
@@ -181,10 +226,11 @@ impl Table {
                 pack(&mut rows, &mut pages);
             }
         }
+        // Edits remain only if the table had no pages.
         merge(std::iter::empty(), edits, &mut rows);
         pack(&mut rows, &mut pages);
-        let (len, size) =
-            pages.iter().fold((0, 0), |(len, size), page| (len + page.slots.len(), size + page.size));
+        let len = pages.iter().map(|page| page.slots.len()).sum();
+        let size = pages.iter().map(|page| page.size).sum();
         Self { pages: pages.into(), len, size }
     }
 
@@ -199,22 +245,24 @@ impl Table {
         if Arc::ptr_eq(&self.pages, &newer.pages) {
             return None;
         }
-        let (mut old, mut new) =
-            (self.rows_from(done.unwrap_or(prefix)), newer.rows_from(done.unwrap_or(prefix)));
+        let first = done.unwrap_or(prefix);
+        let mut old = self.rows_from(first);
+        let mut new = newer.rows_from(first);
         loop {
-            let matches = |row: &Row<'_>| row.key.starts_with(prefix);
-            let (before, after) = (old.clone().next().filter(matches), new.clone().next().filter(matches));
+            let before = old.peek_with_prefix(prefix);
+            let after = new.peek_with_prefix(prefix);
             let order = match (before, after) {
                 (None, None) => return None,
                 (Some(_), None) => Ordering::Less,
                 (None, Some(_)) => Ordering::Greater,
                 (Some(_), Some(_)) if old.at == new.at && Arc::ptr_eq(&old.pages[0], &new.pages[0]) => {
-                    (old, new) =
-                        (Rows { pages: &old.pages[1..], at: 0 }, Rows { pages: &new.pages[1..], at: 0 });
+                    old.skip_page();
+                    new.skip_page();
                     continue;
                 }
                 (Some(before), Some(after)) => before.key.cmp(after.key),
             };
+            // Only the side with the lower key advances, or both if the keys are equal.
             let before = if order.is_le() { old.next() } else { None };
             let after = if order.is_ge() { new.next() } else { None };
             let key = after.or(before)?.key;
@@ -230,7 +278,9 @@ fn merge<'a>(old: impl Iterator<Item = Row<'a>>, edits: &[Edit<'a>], to: &mut Ve
     let mut old = old.peekable();
     for edit in edits {
         while let Some(row) = old.next_if(|row| row.key <= edit.key()) {
-            to.extend(Some(row).filter(|row| row.key != edit.key()));
+            if row.key != edit.key() {
+                to.push(row);
+            }
         }
         if let Edit::Put(row) = edit {
             to.push(*row);
@@ -242,13 +292,16 @@ fn merge<'a>(old: impl Iterator<Item = Row<'a>>, edits: &[Edit<'a>], to: &mut Ve
 /// Moves `rows` into pages of equal size.
 fn pack(rows: &mut Vec<Row<'_>>, pages: &mut Vec<Arc<Page>>) {
     let total: usize = rows.iter().map(Row::packed_len).sum();
+    // Filling each page to the brim would leave a tiny last one.
     let target = total.div_ceil(total.div_ceil(PAGE_LEN).max(1));
-    let (mut first, mut len) = (0, 0);
+    let mut first = 0;
+    let mut len = 0;
     for (at, row) in rows.iter().enumerate() {
         len += row.packed_len();
         if len >= target || at + 1 == rows.len() {
             pages.push(Arc::new(Page::new(&rows[first..=at])));
-            (first, len) = (at + 1, 0);
+            first = at + 1;
+            len = 0;
         }
     }
     rows.clear();
@@ -262,15 +315,28 @@ pub(super) struct Rows<'a> {
     at: usize,
 }
 
+impl<'a> Rows<'a> {
+    /// The next row, if its key has this prefix.
+    fn peek_with_prefix(&self, prefix: &str) -> Option<Row<'a>> {
+        let row = self.pages.first()?.row(self.at);
+        row.key.starts_with(prefix).then_some(row)
+    }
+
+    fn skip_page(&mut self) {
+        self.pages = &self.pages[1..];
+        self.at = 0;
+    }
+}
+
 impl<'a> Iterator for Rows<'a> {
     type Item = Row<'a>;
 
     fn next(&mut self) -> Option<Row<'a>> {
-        let (page, rest) = self.pages.split_first()?;
+        let page = self.pages.first()?;
         let row = page.row(self.at);
         self.at += 1;
         if self.at == page.slots.len() {
-            (self.pages, self.at) = (rest, 0);
+            self.skip_page();
         }
         Some(row)
     }

@@ -8,20 +8,29 @@ use std::time::Duration;
 
 use super::compression::{self, BLOCK_LEN};
 use super::congestion::{Pacer, Steps};
+use super::earliest;
 use super::store::Store;
 use crate::core::types::identity::InstanceId;
 use crate::wire::state::{Message, Piece, Position};
 
 /// A reply takes no further delta once it has this many plain bytes.
+/// Smaller replies cost a newcomer more round trips. Larger ones take more memory on both sides, and a receiver applies nothing until it has all of one. Receivers limit replies by this value, so it must not grow.
 pub(super) const REPLY_TARGET: usize = 1 << 19;
 /// While the replies in memory have more bytes than this, pulls that need another are ignored. Their senders try again.
+/// It is a round figure: eight copies of the default `state_member_max`. With less, newcomers would wait for each other.
 const REPLIES_MAX: usize = 32 << 20;
 /// The most pieces that one receiver may have waiting. No window is larger.
 const QUEUED_MAX: usize = 1024;
 /// Plain bytes per second. Compression shares a thread with heartbeats, so it proceeds in short steps.
+/// Three times the default `state_rate` keeps the sender busy even with state that compresses well. A much higher rate would leave no pause between blocks.
 const COMPRESSION_RATE: usize = 48 << 20;
 /// How long a transfer is kept after its last request.
+/// It is a round figure above a receiver's longest usual timeout. With less, a transfer would start again after a few losses. With more, abandoned replies would use up [`REPLIES_MAX`].
 const IDLE_MAX: Duration = Duration::from_secs(5);
+/// A pull whose number is less than this behind the present transfer was delayed. Numbers wrap and start at random, so one that is further behind is taken as new. Any value works that is far above the transfers during one delay, and far below 2³².
+const DELAYED_TRANSFERS_MAX: u32 = 1 << 16;
+/// The bytes of the length that precedes each delta.
+pub(super) const DELTA_PREFIX_LEN: usize = 4;
 
 /// The reply to a pull. Neighbours usually ask for the same changes, and then share it.
 #[derive(Debug, Clone)]
@@ -39,17 +48,24 @@ impl Reply {
         let mut plain = Vec::new();
         for &(at, version) in &contents {
             let start = plain.len();
-            plain.extend([0; 4]);
-            if let Some(replica) = store.replica(at).filter(|_| version > at.version) {
+            // The length is filled in once the delta is encoded.
+            plain.extend([0; DELTA_PREFIX_LEN]);
+            if version > at.version
+                && let Some(replica) = store.replica(at)
+            {
                 replica.encode(at.version, &mut plain);
             }
-            let len = (plain.len() - start - 4) as u32;
-            plain[start..start + 4].copy_from_slice(&len.to_le_bytes());
+            let len = (plain.len() - start - DELTA_PREFIX_LEN) as u32;
+            plain[start..start + DELTA_PREFIX_LEN].copy_from_slice(&len.to_le_bytes());
             if plain.len() >= REPLY_TARGET {
                 break;
             }
         }
         Self { contents, plain, packed_until: 0, packed: Vec::new() }
+    }
+
+    fn is_packed(&self) -> bool {
+        self.plain.is_empty()
     }
 
     /// Packs the next block, and returns its plain length.
@@ -58,6 +74,7 @@ impl Reply {
         compression::pack(&self.plain[self.packed_until..][..len], &mut self.packed);
         self.packed_until += len;
         if self.packed_until == self.plain.len() {
+            // This frees the memory, which `clear` would keep.
             self.plain = Vec::new();
         }
         len
@@ -74,6 +91,18 @@ struct Upload {
     /// The pieces to send, each with the stamp of its request.
     queued: BTreeMap<u32, u32>,
     asked_at: Duration,
+}
+
+impl Upload {
+    /// Whether a piece is asked for and can be sent. The number of pieces is known only once the whole reply is packed.
+    fn is_ready(&self, replies: &BTreeMap<u32, Reply>) -> bool {
+        if self.queued.is_empty() || self.waiting.is_some() {
+            return false;
+        }
+        // Without a reply, the receiver is told at once that it is gone.
+        let Some(id) = self.reply else { return true };
+        replies.get(&id).is_none_or(Reply::is_packed)
+    }
 }
 
 /// At most one transfer to each neighbour.
@@ -112,27 +141,37 @@ impl Uploads {
         &mut self,
         now: Duration,
         from: InstanceId,
-        (transfer, stamp): (u32, u32),
-        (credit, after): (u32, &[Position]),
+        transfer: u32,
+        stamp: u32,
+        credit: u32,
+        after: &[Position],
     ) {
         let pieces = (0..credit).map(|index| (index, stamp));
-        match self.uploads.get_mut(&from).filter(|upload| upload.reply.is_some() || upload.waiting.is_some())
+        if let Some(upload) = self.uploads.get_mut(&from)
+            && (upload.reply.is_some() || upload.waiting.is_some())
         {
-            Some(upload) if upload.transfer == transfer => {
+            if upload.transfer == transfer {
                 upload.queued.extend(pieces);
                 upload.asked_at = now;
                 // The receiver would otherwise give up, and have another neighbour do the same work.
-                if self.uploads.get(&from).is_some_and(|upload| !self.is_ready(upload)) {
+                if !upload.is_ready(&self.replies) {
                     self.preparing.insert(from, (transfer, stamp));
                 }
                 return;
             }
-            // A recent pull that the network has delayed.
-            Some(upload) if upload.transfer.wrapping_sub(transfer) < 1 << 16 => return,
-            _ => {}
+            // An earlier pull that the network has delayed must not replace the present transfer.
+            if upload.transfer.wrapping_sub(transfer) < DELAYED_TRANSFERS_MAX {
+                return;
+            }
         }
-        let (waiting, queued) = (Some(after.to_vec()), pieces.collect());
-        self.uploads.insert(from, Upload { transfer, waiting, reply: None, queued, asked_at: now });
+        let upload = Upload {
+            transfer,
+            waiting: Some(after.to_vec()),
+            reply: None,
+            queued: pieces.collect(),
+            asked_at: now,
+        };
+        self.uploads.insert(from, upload);
     }
 
     /// Encodes as many replies as one step allows.
@@ -141,13 +180,14 @@ impl Uploads {
             && let Some((to, after)) =
                 self.uploads.iter_mut().find_map(|(to, upload)| Some((*to, upload.waiting.take()?)))
         {
-            let with_version = |at| (at, store.replica(at).map_or(0, |replica| replica.version));
-            let contents: Vec<_> = after.into_iter().map(with_version).collect();
+            let contents: Vec<_> = after.into_iter().map(|at| (at, store.version(at).unwrap_or(0))).collect();
+            // The same positions and versions give the same bytes, so an existing reply is shared.
             let mut id = self.replies.iter().find(|(_, reply)| reply.contents == contents).map(|(id, _)| *id);
             if id.is_none() {
                 self.drop_unused_replies();
                 let held: usize =
                     self.replies.values().map(|reply| reply.plain.len() + reply.packed.len()).sum();
+                // The receiver gets no answer, and repeats its pull after a timeout.
                 if held > REPLIES_MAX || contents.is_empty() {
                     self.uploads.remove(&to);
                     continue;
@@ -158,7 +198,9 @@ impl Uploads {
                 self.replies.insert(self.next_reply, reply);
                 id = Some(self.next_reply);
             }
-            self.uploads.entry(to).and_modify(|upload| upload.reply = id);
+            if let Some(upload) = self.uploads.get_mut(&to) {
+                upload.reply = id;
+            }
         }
     }
 
@@ -170,19 +212,28 @@ impl Uploads {
         &mut self,
         now: Duration,
         from: InstanceId,
-        (transfer, stamp): (u32, u32),
+        transfer: u32,
+        stamp: u32,
         pieces: &[u32],
     ) {
-        let unknown =
-            || Upload { transfer, waiting: None, reply: None, queued: BTreeMap::new(), asked_at: now };
-        let upload = self.uploads.entry(from).or_insert_with(unknown);
+        // An unknown transfer gets an entry without a reply, so that the receiver is told and need not time out.
+        let upload = self.uploads.entry(from).or_insert(Upload {
+            transfer,
+            waiting: None,
+            reply: None,
+            queued: BTreeMap::new(),
+            asked_at: now,
+        });
+        // A delayed fetch of an earlier transfer must not disturb the present one.
         if upload.transfer != transfer {
             return;
         }
-        upload.queued.extend(
-            pieces.iter().take(QUEUED_MAX.saturating_sub(upload.queued.len())).map(|&index| (index, stamp)),
-        );
+        let room = QUEUED_MAX.saturating_sub(upload.queued.len());
+        for &index in pieces.iter().take(room) {
+            upload.queued.insert(index, stamp);
+        }
         upload.asked_at = now;
+        // An empty fetch says that the receiver has the whole reply.
         if pieces.is_empty() {
             self.uploads.remove(&from);
             self.drop_unused_replies();
@@ -206,48 +257,40 @@ impl Uploads {
         }
         while self.packing.allows(now) {
             // The shortest goes first, so that a small write does not wait for a newcomer's copy.
-            let unpacked = self.replies.values_mut().filter(|reply| !reply.plain.is_empty());
+            let unpacked = self.replies.values_mut().filter(|reply| !reply.is_packed());
             let Some(reply) = unpacked.min_by_key(|reply| reply.plain.len() - reply.packed_until) else {
                 break;
             };
-            self.packing.spend(now, reply.pack_block());
+            let plain_len = reply.pack_block();
+            self.packing.spend(now, plain_len);
         }
         while self.sending.allows(now) {
-            let ready = self.uploads.iter().filter(|(_, upload)| self.is_ready(upload)).map(|(to, _)| *to);
-            self.last = ready.min_by_key(|to| to.0.wrapping_sub(self.last.0).wrapping_sub(1))?;
-            let upload = self.uploads.get_mut(&self.last)?;
-            let (transfer, (index, stamp)) = (upload.transfer, upload.queued.pop_first()?);
-            let Some((reply, packed)) =
-                upload.reply.and_then(|id| Some((id, &self.replies.get(&id)?.packed)))
+            // Receivers take turns in the cyclic order of their ids, starting after the last one.
+            let ready = self.uploads.iter_mut().filter(|(_, upload)| upload.is_ready(&self.replies));
+            let (&to, upload) = ready.min_by_key(|(to, _)| to.0.wrapping_sub(self.last.0).wrapping_sub(1))?;
+            self.last = to;
+            let transfer = upload.transfer;
+            let (index, stamp) = upload.queued.pop_first()?;
+            let Some((&reply, Reply { packed, .. })) =
+                upload.reply.and_then(|id| self.replies.get_key_value(&id))
             else {
-                self.uploads.remove(&self.last);
-                return Some((self.last, Piece::without_reply(transfer, stamp, Piece::GONE)));
+                self.uploads.remove(&to);
+                return Some((to, Piece::without_reply(transfer, stamp, Piece::GONE)));
             };
+            // A pull may ask for more pieces than the reply has. Those are skipped.
             if let Some(bytes) = packed.chunks(Message::PIECE_LEN).nth(index as usize) {
                 self.sending.spend(now, bytes.len());
                 let count = packed.len().div_ceil(Message::PIECE_LEN) as u32;
-                return Some((
-                    self.last,
-                    Piece { transfer, stamp, reply, count, index, bytes: bytes.to_vec() },
-                ));
+                return Some((to, Piece { transfer, stamp, reply, count, index, bytes: bytes.to_vec() }));
             }
         }
         None
     }
 
-    fn is_ready(&self, upload: &Upload) -> bool {
-        let reply = || upload.reply.and_then(|id| self.replies.get(&id));
-        !upload.queued.is_empty()
-            && upload.waiting.is_none()
-            && reply().is_none_or(|reply| reply.plain.is_empty())
-    }
-
     /// When to [poll](Self::poll) again, after it has returned `None`.
     pub(super) fn next_poll(&self) -> Option<Duration> {
-        let packs =
-            self.replies.values().any(|reply| !reply.plain.is_empty()).then(|| self.packing.ready_at());
-        let sends =
-            self.uploads.values().any(|upload| self.is_ready(upload)).then(|| self.sending.ready_at());
-        packs.into_iter().chain(sends).min()
+        let can_pack = !self.replies.values().all(Reply::is_packed);
+        let can_send = self.uploads.values().any(|upload| upload.is_ready(&self.replies));
+        earliest(can_pack.then_some(self.packing.ready_at()), can_send.then_some(self.sending.ready_at()))
     }
 }
