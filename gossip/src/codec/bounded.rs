@@ -13,6 +13,7 @@ use crate::core::types::identity::InstanceId;
 pub struct Micros(u64);
 
 impl Micros {
+    /// Five bytes would wrap after 13 days. A seventh would lengthen every heartbeat.
     const MASK: u64 = (1 << 48) - 1;
 
     /// Rounds down to microseconds. Wraps after nine years.
@@ -69,9 +70,12 @@ impl<'de> Deserialize<'de> for Tag {
 pub struct Count(u64);
 
 impl Count {
+    /// It is never reached, even at the shortest interval, and leaves room for sums in a `u64`.
+    const MAX: u64 = 1 << 48;
+
     /// Clamps `value` to the range.
     pub fn clamped(value: u64) -> Self {
-        Self(value.clamp(1, 1 << 48))
+        Self(value.clamp(1, Self::MAX))
     }
 
     /// The number.
@@ -84,7 +88,7 @@ impl TryFrom<u64> for Count {
     type Error = &'static str;
 
     fn try_from(value: u64) -> Result<Self, Self::Error> {
-        if (1..=1 << 48).contains(&value) { Ok(Self(value)) } else { Err("sequence outside 1 to 2^48") }
+        if (1..=Self::MAX).contains(&value) { Ok(Self(value)) } else { Err("sequence outside 1 to 2^48") }
     }
 }
 
@@ -100,10 +104,15 @@ impl From<Count> for u64 {
 pub struct HeartbeatInterval(u16);
 
 impl HeartbeatInterval {
+    /// Below this, the resolution of timers would be a large part of the interval.
+    const MILLIS_MIN: u16 = 10;
+    /// A round figure that fits in 16 bits.
+    const MILLIS_MAX: u16 = 60_000;
+
     /// Rounds down to milliseconds and clamps to the range.
     pub fn clamped(interval: Duration) -> Self {
         // The clamp keeps it below u16::MAX.
-        Self(interval.as_millis().clamp(10, 60_000) as u16)
+        Self(interval.as_millis().clamp(Self::MILLIS_MIN.into(), Self::MILLIS_MAX.into()) as u16)
     }
 
     /// As a duration.
@@ -116,7 +125,11 @@ impl TryFrom<u16> for HeartbeatInterval {
     type Error = &'static str;
 
     fn try_from(ms: u16) -> Result<Self, Self::Error> {
-        if (10..=60_000).contains(&ms) { Ok(Self(ms)) } else { Err("interval outside 10 ms to 60 s") }
+        if (Self::MILLIS_MIN..=Self::MILLIS_MAX).contains(&ms) {
+            Ok(Self(ms))
+        } else {
+            Err("interval outside 10 ms to 60 s")
+        }
     }
 }
 
@@ -133,14 +146,14 @@ pub struct Age(u8);
 
 impl Age {
     const UNKNOWN: u8 = u8::MAX;
+    /// An age is rounded up at every hop, so coarser parts would inflate it. Finer ones would shorten the range of one byte.
     const PARTS: u32 = 4;
 
     /// Rounds `age` up to an encodable value. The result is unknown if `age` is `None` or too large.
     pub fn at_least(age: Option<Duration>, interval: Duration) -> Self {
-        let parts =
-            age.map(|age| (u128::from(Self::PARTS) * age.as_nanos()).div_ceil(interval.as_nanos().max(1)));
-        let parts = parts.and_then(|parts| u8::try_from(parts).ok());
-        Self(parts.unwrap_or(Self::UNKNOWN))
+        let Some(age) = age else { return Self(Self::UNKNOWN) };
+        let parts = (u128::from(Self::PARTS) * age.as_nanos()).div_ceil(interval.as_nanos().max(1));
+        Self(u8::try_from(parts).unwrap_or(Self::UNKNOWN))
     }
 
     pub(crate) fn to_byte(self) -> u8 {

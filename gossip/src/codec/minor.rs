@@ -31,14 +31,17 @@ impl Minor {
     /// The version of this release.
     pub const OURS: Self = Self::REACHABILITY;
     /// The first version that knows cluster versions.
-    const LEVELS: Self = Self::MORE;
+    const CLUSTER_VERSIONS: Self = Self::MORE;
     /// The cluster version ([`View::cluster_version`](crate::voters::View::cluster_version)) that this release moves to once all voters support it.
     /// It is at most [`OURS`](Self::OURS), and lower if views need nothing newer.
+    #[doc(alias = "CLUSTER_VERSION")]
     pub const LEVEL: Self = Self::LARGE_DELTAS;
+    /// A minor version has the lower half of the version byte.
     const MAX: u8 = 0x0f;
 
     /// Marks a boot id that announces a version. One in four billion random boot ids matches by accident.
     const MARK: [u8; 4] = [0xcf, 0x86, b'v', b'1'];
+    /// The mark and the version take the last five of the boot id's 16 bytes.
     const MARKED_AT: usize = 11;
 
     /// The number, at most 15.
@@ -51,9 +54,9 @@ impl Minor {
         if number <= Self::MAX { Some(Self(number)) } else { None }
     }
 
-    /// Whether a node of this version can follow views of cluster version `level`, or at least detect that it cannot.
-    pub(crate) fn can_be_sent(self, level: Self) -> bool {
-        self >= level.min(Self::LEVELS)
+    /// Whether a node of this version can follow views of cluster version `version`, or at least detect that it cannot.
+    pub(crate) fn can_be_sent(self, version: Self) -> bool {
+        self >= version.min(Self::CLUSTER_VERSIONS)
     }
 
     /// Extracts the lower half of a version byte.

@@ -5,6 +5,7 @@ use bincode::serde::{borrow_decode_from_slice, encode_to_vec};
 use serde::{Deserialize, Serialize};
 
 /// The longest encoded value, in bytes. The largest possible view takes less than a third of it.
+/// The limit keeps a corrupt length in a file or a snapshot from causing a huge allocation.
 const LEN_MAX: usize = 1 << 18;
 
 const CODEC: config::Configuration<config::LittleEndian, config::Varint, config::Limit<LEN_MAX>> =

@@ -50,6 +50,7 @@ impl ConfigBuilder {
     /// Leases last one second, as they do by default, unless [`lease`](Self::lease) is set. So evictions are no faster, and a
     /// cluster can be changed to this profile node by node.
     pub fn fast(mut self) -> Self {
+        // The default of ten intervals would halve the lease length, which must be the same as on nodes without this profile.
         self.lease.get_or_insert(Duration::from_secs(1));
         self.interval(Duration::from_millis(50))
     }
@@ -79,8 +80,9 @@ impl ConfigBuilder {
     /// and its tombstones are lost**: a holder that still runs in the old cluster does not exclude the holder of the same lease in
     /// the new one. So stop all nodes, and start all with this setting *(same on all)*. Once the new cluster has a view, the
     /// setting has no effect and can be removed.
-    pub fn abandon_history(mut self, genesis: ClusterId) -> Self {
-        self.abandon_history = Some(genesis);
+    #[doc(alias = "discard_cluster")]
+    pub fn abandon_history(mut self, cluster_id: ClusterId) -> Self {
+        self.abandon_history = Some(cluster_id);
         self
     }
 

@@ -18,6 +18,11 @@ use crate::core::view::LeaseLength;
 use crate::hash;
 use crate::input_error::ConfigError;
 
+/// For how many ballot timeouts a voter's reply in a suspicion round counts. With fewer, the replies of a majority might never count at the same time. With more, a verdict could rest on an opinion that was withdrawn long ago.
+const ANSWER_BALLOT_TIMEOUTS: u32 = 4;
+/// At the reduced rate, at least this many heartbeats are sent within `deaf_after`. With fewer, a few losses would make a node seem deaf. With more, the default settings would not reach the lowest rate.
+const HEARTBEATS_BEFORE_DEAF: u32 = 10;
+
 /// The name of a cluster and what is derived from it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Cluster {
@@ -47,7 +52,7 @@ impl Config {
             margin: self.lease_margin,
             interval: self.interval,
             ballot_timeout: self.ballot_timeout,
-            answer_max: 4 * self.ballot_timeout,
+            answer_max: ANSWER_BALLOT_TIMEOUTS * self.ballot_timeout,
             deaf_after: self.deaf_after,
         }
     }
@@ -59,7 +64,7 @@ impl Config {
 
     /// How many consecutive heartbeats a link at the reduced rate skips. Enough remain that no node seems deaf.
     pub(crate) fn heartbeats_spared(&self) -> u8 {
-        let period = self.watch_interval.min(self.deaf_after / 10);
+        let period = self.watch_interval.min(self.deaf_after / HEARTBEATS_BEFORE_DEAF);
         (1..=SKIPS_MAX).rfind(|skips| self.interval * u32::from(skips + 1) <= period).unwrap_or(0)
     }
 

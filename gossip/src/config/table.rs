@@ -68,7 +68,8 @@ macro_rules! settings {
                     let _key = settings!(@key $name $($key)?);
                     $(let $name = $check(_key, $name, $($argument),*)?;)?
                 )*
-                let (voters, cluster) = (initial_voters(&self.voters)?, Cluster::new(&self.cluster)?);
+                let voters = initial_voters(&self.voters)?;
+                let cluster = Cluster::new(&self.cluster)?;
                 Ok(Config { cluster, $($name,)* voters, abandoned: self.abandon_history })
             }
         }

@@ -35,8 +35,8 @@ impl FromStr for Time {
 
     fn from_str(text: &str) -> Result<Self, String> {
         let unit = text.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.');
-        let (number, unit) = (&text[..text.len() - unit.len()], unit.trim());
-        let seconds = match unit {
+        let number = &text[..text.len() - unit.len()];
+        let seconds = match unit.trim() {
             "ns" => 1e-9,
             "us" | "µs" => 1e-6,
             "ms" => 1e-3,
@@ -44,18 +44,24 @@ impl FromStr for Time {
             "m" | "min" => 60.0,
             "h" => 3600.0,
             "d" | "days" => 86_400.0,
-            _ => 0.0,
+            _ => return Err(no_time(text)),
         };
-        let number = number.parse::<f64>().ok().filter(|_| seconds > 0.0);
-        let time = number.and_then(|number| Duration::try_from_secs_f64(number * seconds).ok());
-        time.map(Self).ok_or_else(|| {
-            format!("{text:?} is no time: write a number and its unit, such as 100ms, 1.5s or 5min")
-        })
+        if let Ok(number) = number.parse::<f64>()
+            && let Ok(time) = Duration::try_from_secs_f64(number * seconds)
+        {
+            return Ok(Self(time));
+        }
+        Err(no_time(text))
     }
+}
+
+fn no_time(text: &str) -> String {
+    format!("{text:?} is no time: write a number and its unit, such as 100ms, 1.5s or 5min")
 }
 
 impl Serialize for Time {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+        // The `Debug` form of a duration is a number with one of the units that `from_str` reads.
         to.collect_str(&format_args!("{:?}", self.0))
     }
 }

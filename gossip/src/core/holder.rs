@@ -20,6 +20,7 @@ pub struct Holder {
     /// The fencing token of the grant.
     pub token: Epoch,
     /// The cluster id, within which tokens can be compared.
+    #[doc(alias = "cluster_id")]
     pub genesis: ClusterId,
     /// The holder's address and metadata. `None` if the local node does not know this incarnation of it.
     pub peer: Option<Peer>,
@@ -45,11 +46,12 @@ impl fmt::Display for Holder {
 pub enum LeaseWait {
     /// The node has not caught up with any of its seeds yet.
     Joining,
-    /// The node knows of no voters, and was told of no founders. It waits until other nodes bootstrap the cluster.
+    /// The node knows of no voters, and was told of no initial voters. It waits until other nodes bootstrap the cluster.
     NoVoters,
-    /// The founders have not agreed on the first view, or this node has not received it yet.
+    /// The initial voters have not agreed on the first view, or this node has not received it yet.
     Bootstrapping {
-        /// The founders that this node was told of.
+        /// The initial voters that this node was told of.
+        #[doc(alias = "initial_voters")]
         founders: Vec<NodeId>,
     },
     /// No majority of the voters vouches for this node.
@@ -86,8 +88,11 @@ impl Core {
     pub fn holder(&self, lease: &LeaseName) -> Option<Holder> {
         let view = self.quorum().view()?;
         let grant = view.leases.get(lease)?;
-        let member = self.member(&grant.owner.id).filter(|member| member.record.identity == grant.owner);
-        let peer = member.map(|member| member.record.into());
+        // The address of a later incarnation would lead to a process that does not hold the lease.
+        let peer = match self.member(&grant.owner.id) {
+            Some(member) if member.record.identity == grant.owner => Some(member.record.into()),
+            _ => None,
+        };
         Some(Holder { identity: grant.owner.clone(), token: grant.token, genesis: view.genesis, peer })
     }
 
@@ -98,13 +103,14 @@ impl Core {
                 _ if self.quorum().store().is_some() => LeaseWait::Store,
                 _ if !self.is_ready() => LeaseWait::Joining,
                 [] => LeaseWait::NoVoters,
-                founders => LeaseWait::Bootstrapping { founders: founders.to_vec() },
+                initial_voters => LeaseWait::Bootstrapping { founders: initial_voters.to_vec() },
             });
         }
         // In a large cluster, the voters vouch only for nodes that vote or want a lease.
         if self.quorum().relies_on_vouchers() && self.quorum().lease_until().passed_on_either(now.into()) {
             return Some(LeaseWait::NoQuorum);
         }
-        self.holder(lease).filter(|holder| holder.identity != *self.identity()).map(LeaseWait::Held)
+        let holder = self.holder(lease)?;
+        if holder.identity == *self.identity() { None } else { Some(LeaseWait::Held(holder)) }
     }
 }

@@ -19,11 +19,16 @@ pub struct Hint(Arc<[u8]>);
 
 impl Hint {
     /// The longest topic, in bytes.
+    ///
+    /// It is a round figure with room for a name, and leaves most of the message to the body.
     pub const TOPIC_LEN_MAX: usize = 32;
     /// The maximum length of topic and body together, in bytes.
+    ///
+    /// The length of the body must fit in one byte, and a heartbeat must keep room for updates beside a broadcast.
     pub const LEN_MAX: usize = 256;
 
     pub(super) const KIND: u16 = 2;
+    /// The sender, the number and the two lengths.
     const HEAD_LEN: usize = 14;
 
     /// Creates the message with sequence number `number` from the sender `instance`.
@@ -32,8 +37,9 @@ impl Hint {
     ///
     /// [`BroadcastError`] if the topic or the whole message is too long, or the topic is empty or has control characters.
     pub fn new(instance: InstanceId, number: u32, topic: &str, body: &[u8]) -> Result<Self, BroadcastError> {
-        let (topic_len, len) = (topic.len(), topic.len() + body.len());
-        if topic.is_empty() || topic_len > Self::TOPIC_LEN_MAX || topic.chars().any(char::is_control) {
+        let topic_len = topic.len();
+        let len = topic_len + body.len();
+        if !Self::is_valid_topic(topic) {
             return Err(BroadcastError::Topic { len: topic_len });
         }
         if len > Self::LEN_MAX {
@@ -52,13 +58,18 @@ impl Hint {
     /// Decodes a message and ignores trailing bytes. All checks precede the allocation.
     pub(super) fn of_bytes(bytes: &[u8]) -> Option<Self> {
         let lens = bytes.get(12..Self::HEAD_LEN)?;
-        let (topic_len, body_len) = (usize::from(lens[0]), usize::from(lens[1]));
+        let topic_len = usize::from(lens[0]);
+        let body_len = usize::from(lens[1]);
         let topic = std::str::from_utf8(bytes.get(Self::HEAD_LEN..Self::HEAD_LEN + topic_len)?).ok()?;
         let whole = bytes.get(..Self::HEAD_LEN + topic_len + body_len)?;
-        let valid = (1..=Self::TOPIC_LEN_MAX).contains(&topic_len)
-            && topic_len + body_len <= Self::LEN_MAX
-            && !topic.chars().any(char::is_control);
-        valid.then(|| Self(whole.into()))
+        if !Self::is_valid_topic(topic) || topic_len + body_len > Self::LEN_MAX {
+            return None;
+        }
+        Some(Self(whole.into()))
+    }
+
+    fn is_valid_topic(topic: &str) -> bool {
+        (1..=Self::TOPIC_LEN_MAX).contains(&topic.len()) && !topic.chars().any(char::is_control)
     }
 
     pub(super) fn as_bytes(&self) -> &[u8] {

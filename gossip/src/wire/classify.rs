@@ -12,17 +12,21 @@ pub(crate) const COUNT_AT: u8 = 16;
 /// Whether a datagram, encrypted or not, is marked as a heartbeat. Nothing is validated: this only decides whether it
 /// [can wait](crate::core::Node::heartbeats_can_wait).
 pub fn looks_like_heartbeat(bytes: &[u8]) -> bool {
-    let at = |offset: u8| bytes.get(usize::from(offset)).copied();
-    bytes.starts_with(&MAGIC)
-        && match at(FLAGS_AT) {
-            Some(flags) if flags & SEALED != 0 => at(COUNT_AT).is_some_and(|count| count % 2 == 0),
-            _ => at(KIND_AT) == Some(0),
+    if !bytes.starts_with(&MAGIC) {
+        return false;
+    }
+    match bytes.get(usize::from(FLAGS_AT)) {
+        Some(flags) if flags & SEALED != 0 => {
+            bytes.get(usize::from(COUNT_AT)).is_some_and(|count| count % 2 == 0)
         }
+        _ => bytes.get(usize::from(KIND_AT)) == Some(&0),
+    }
 }
 
 /// Whether a plaintext datagram is a [`Head::Delta`](super::Head::Delta) that starts with a [`StateMessage`](super::StateMessage).
 #[cfg(any(test, feature = "seal"))]
 pub(crate) fn is_state_message(plain: &[u8]) -> bool {
+    // These are the indices of `Head::Delta` and `Item::More`, which are their first bytes on the wire.
     const DELTA: u8 = 12;
     const MORE: u8 = 5;
     let kinds = super::state::Message::KINDS;

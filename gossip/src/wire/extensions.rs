@@ -33,8 +33,10 @@ use crate::wire::broadcast::Hint;
 #[non_exhaustive]
 pub enum More {
     /// The sender's cluster id, in join requests and replies.
+    #[doc(alias = "ClusterId")]
     History(History),
     /// A broadcast, in heartbeats.
+    #[doc(alias = "Broadcast")]
     Hint(Hint),
     /// The cluster time, in heartbeats with a survey, beyond a full mesh.
     Time(Time),
@@ -77,6 +79,7 @@ const PROBE_REFUSED_KIND: u16 = 25;
 #[doc(alias = "ClusterId")]
 pub struct History {
     /// The cluster id, or `None` if the sender knows none yet.
+    #[doc(alias = "cluster_id")]
     pub genesis: Option<ClusterId>,
     /// The sender does not know the receiver, and asks for another join request to this instance, with a cluster id.
     pub unknown: bool,
@@ -88,15 +91,16 @@ impl History {
 
     fn to_bytes(self) -> [u8; Self::LEN] {
         let mut bytes = [0; Self::LEN];
-        bytes[..8].copy_from_slice(&self.genesis.map_or(0, |genesis| genesis.0).to_le_bytes());
+        // Zero stands for no cluster id.
+        bytes[..8].copy_from_slice(&self.genesis.map_or(0, |id| id.0).to_le_bytes());
         bytes[8] = self.unknown.into();
         bytes
     }
 
     fn of_bytes(bytes: &[u8]) -> Option<Self> {
-        let (genesis, rest) = bytes.split_first_chunk()?;
-        let genesis = Some(ClusterId(u64::from_le_bytes(*genesis))).filter(|genesis| genesis.0 != 0);
-        Some(Self { genesis, unknown: rest.first()? & 1 == 1 })
+        let (id, rest) = bytes.split_first_chunk()?;
+        let id = u64::from_le_bytes(*id);
+        Some(Self { genesis: (id != 0).then_some(ClusterId(id)), unknown: rest.first()? & 1 == 1 })
     }
 }
 
@@ -113,59 +117,27 @@ impl Serialize for More {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         const ZEROS: [u8; super::DATAGRAM_MAX] = [0; super::DATAGRAM_MAX];
 
-        let (cluster, time, pace, reachability, caller);
-        let exit;
-        let (mut summary, state);
-        let nonce;
-        let list;
+        // The items of a heartbeat are encoded on the stack, because heartbeats make no allocation.
+        let mut summary = [0; 16];
+        let state;
         let (kind, bytes): (u16, &[u8]) = match self {
-            Self::History(value) => {
-                cluster = value.to_bytes();
-                (History::KIND, &cluster)
-            }
+            Self::History(value) => (History::KIND, &value.to_bytes()),
             Self::Hint(message) => (Hint::KIND, message.as_bytes()),
-            Self::Time(value) => {
-                time = value.to_bytes();
-                (Time::KIND, &time)
-            }
-            Self::Pace(value) => {
-                pace = value.to_bytes();
-                (Pace::KIND, &pace)
-            }
-            Self::Reachability(value) => {
-                reachability = value.to_bytes();
-                (Reachability::KIND, &reachability)
-            }
-            Self::Caller(value) => {
-                caller = value.to_bytes();
-                (Caller::KIND, &caller)
-            }
-            Self::Exit(value) => {
-                exit = value.to_bytes();
-                (ExitNotice::KIND, &exit)
-            }
-            Self::StateSummary(value) => {
-                summary = [0; 16];
-                (StateSummary::KIND, value.encode(&mut summary))
-            }
+            Self::Time(value) => (Time::KIND, &value.to_bytes()),
+            Self::Pace(value) => (Pace::KIND, &value.to_bytes()),
+            Self::Reachability(value) => (Reachability::KIND, &value.to_bytes()),
+            Self::Caller(value) => (Caller::KIND, &value.to_bytes()),
+            Self::Exit(value) => (ExitNotice::KIND, &value.to_bytes()),
+            Self::StateSummary(value) => (StateSummary::KIND, value.encode(&mut summary)),
             Self::StateRounds(StateRounds(rounds)) => (StateRounds::KIND, std::slice::from_ref(rounds)),
             Self::State(message) => {
                 state = message.0.encode();
                 (state.0, &state.1)
             }
             Self::ReportRefusal => (REPORT_REFUSAL_KIND, &[]),
-            Self::ProbeRefused(value) => {
-                nonce = value.0.to_le_bytes();
-                (PROBE_REFUSED_KIND, &nonce)
-            }
-            Self::FailureReports(reports) => {
-                list = encode_list(reports);
-                (FailureReport::KIND, &list)
-            }
-            Self::Batch(batch) => {
-                list = encode_list(&batch.messages);
-                (Batch::KIND, &list)
-            }
+            Self::ProbeRefused(nonce) => (PROBE_REFUSED_KIND, &nonce.0.to_le_bytes()),
+            Self::FailureReports(reports) => (FailureReport::KIND, &encode_list(reports)),
+            Self::Batch(batch) => (Batch::KIND, &encode_list(&batch.messages)),
             Self::Unknown { kind, len } => (*kind, &ZEROS[..usize::from(*len).min(ZEROS.len())]),
         };
         let mut tuple = to.serialize_tuple(2)?;
@@ -179,53 +151,60 @@ impl<'de> Deserialize<'de> for More {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         // The bytes are borrowed from the datagram, which bounds their length and avoids an allocation.
         let (kind, bytes) = <(u16, &'de [u8])>::deserialize(from)?;
-        match kind {
-            History::KIND => History::of_bytes(bytes)
-                .map(Self::History)
-                .ok_or_else(|| de::Error::custom("a cluster id is too short")),
-            Time::KIND => {
-                Time::of_bytes(bytes).map(Self::Time).ok_or_else(|| de::Error::custom("a time is too short"))
+        Self::decode(kind, bytes).map_err(de::Error::custom)
+    }
+}
+
+impl More {
+    /// Decodes the bytes of one kind, or says what is wrong with them.
+    fn decode(kind: u16, bytes: &[u8]) -> Result<Self, &'static str> {
+        Ok(match kind {
+            History::KIND => Self::History(History::of_bytes(bytes).ok_or("a cluster id is too short")?),
+            Time::KIND => Self::Time(Time::of_bytes(bytes).ok_or("a time is too short")?),
+            Pace::KIND => Self::Pace(Pace::of_bytes(bytes).ok_or("a pace is too short")?),
+            Reachability::KIND => Self::Reachability(
+                Reachability::of_bytes(bytes).ok_or("a reachability report is too short or out of range")?,
+            ),
+            ExitNotice::KIND => {
+                let notice =
+                    ExitNotice::of_bytes(bytes).ok_or("an exit notice is too short or out of range")?;
+                Self::Exit(Box::new(notice))
             }
-            Pace::KIND => {
-                Pace::of_bytes(bytes).map(Self::Pace).ok_or_else(|| de::Error::custom("a pace is too short"))
+            Caller::KIND => Self::Caller(Caller::of_bytes(bytes).ok_or("a caller is too short")?),
+            StateSummary::KIND => Self::StateSummary(
+                StateSummary::decode(bytes).ok_or("a summary of state is too short or out of range")?,
+            ),
+            StateRounds::KIND => {
+                Self::StateRounds(StateRounds(*bytes.first().ok_or("a number of rounds is missing")?))
             }
-            Reachability::KIND => Reachability::of_bytes(bytes)
-                .map(Self::Reachability)
-                .ok_or_else(|| de::Error::custom("a reachability report is too short or out of range")),
-            ExitNotice::KIND => ExitNotice::of_bytes(bytes)
-                .map(|notice| Self::Exit(Box::new(notice)))
-                .ok_or_else(|| de::Error::custom("an exit notice is too short or out of range")),
-            Caller::KIND => Caller::of_bytes(bytes)
-                .map(Self::Caller)
-                .ok_or_else(|| de::Error::custom("a caller is too short")),
-            StateSummary::KIND => StateSummary::decode(bytes)
-                .map(Self::StateSummary)
-                .ok_or_else(|| de::Error::custom("a summary of state is too short or out of range")),
-            StateRounds::KIND => bytes
-                .first()
-                .map(|&rounds| Self::StateRounds(StateRounds(rounds)))
-                .ok_or_else(|| de::Error::custom("a number of rounds is missing")),
-            _ if Message::KINDS.contains(&kind) => Message::decode(kind, bytes)
-                .map(|message| Self::State(StateMessage(Box::new(message))))
-                .ok_or_else(|| de::Error::custom("a message about state is too short or out of range")),
-            REPORT_REFUSAL_KIND => Ok(Self::ReportRefusal),
-            PROBE_REFUSED_KIND => bytes
-                .first_chunk()
-                .map(|nonce| Self::ProbeRefused(Tag(u32::from_le_bytes(*nonce))))
-                .ok_or_else(|| de::Error::custom("a nonce is too short")),
-            FailureReport::KIND => decode_list(bytes)
-                .map(|reports| Self::FailureReports(reports.into()))
-                .ok_or_else(|| de::Error::custom("a failure report is too short or out of range")),
-            Batch::KIND => Batch::of_bytes(bytes)
-                .map(Self::Batch)
-                .ok_or_else(|| de::Error::custom("a batch has a message that is invalid or must go alone")),
+            _ if Message::KINDS.contains(&kind) => {
+                let message = Message::decode(kind, bytes)
+                    .ok_or("a message about state is too short or out of range")?;
+                Self::State(StateMessage(Box::new(message)))
+            }
+            REPORT_REFUSAL_KIND => Self::ReportRefusal,
+            PROBE_REFUSED_KIND => {
+                let nonce = bytes.first_chunk().ok_or("a nonce is too short")?;
+                Self::ProbeRefused(Tag(u32::from_le_bytes(*nonce)))
+            }
+            FailureReport::KIND => {
+                let reports = decode_list(bytes).ok_or("a failure report is too short or out of range")?;
+                Self::FailureReports(reports.into())
+            }
+            Batch::KIND => Self::Batch(
+                Batch::of_bytes(bytes).ok_or("a batch has a message that is invalid or must go alone")?,
+            ),
             _ => {
-                let len =
-                    u16::try_from(bytes.len()).map_err(|_| de::Error::custom("longer than a datagram"))?;
-                // A later release may have other limits, so skip an invalid broadcast and keep its heartbeat.
-                let message = if kind == Hint::KIND { Hint::of_bytes(bytes) } else { None };
-                Ok(message.map_or(Self::Unknown { kind, len }, Self::Hint))
+                let len = u16::try_from(bytes.len()).or(Err("longer than a datagram"))?;
+                // A later release may have other limits, so an invalid broadcast is skipped and its heartbeat is kept.
+                if kind == Hint::KIND
+                    && let Some(message) = Hint::of_bytes(bytes)
+                {
+                    Self::Hint(message)
+                } else {
+                    Self::Unknown { kind, len }
+                }
             }
-        }
+        })
     }
 }

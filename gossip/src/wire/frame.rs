@@ -21,8 +21,11 @@ const VERSION: u8 = 0x10 | Minor::OURS.get();
 pub(crate) const SEALED: u8 = 1 << 0;
 /// Flag: the body ends with the name of a key.
 pub(crate) const NAMES: u8 = 1 << 1;
+/// A key is named by its tag.
 const NAME_LEN: usize = 4;
+/// The magic, the version, the flags and the cluster tag.
 const HEADER_LEN: usize = 8;
+/// The CRC-32C.
 pub(crate) const TRAILER_LEN: usize = 4;
 
 /// Little-endian varints.
@@ -75,7 +78,7 @@ pub enum Reject {
 impl Reject {
     pub(crate) const COUNT: usize = Self::Replay as usize + 1;
 
-    /// All reasons that [`decode`] returns, in the order of its checks. The others come from the module `seal`.
+    /// All reasons that [`decode`] returns, in the order of its checks. The others come from the module `crypto`.
     pub const ALL: [Self; 10] = [
         Self::Size,
         Self::Magic,
@@ -100,6 +103,7 @@ pub fn decode(config: &Config, bytes: &[u8], items: &mut Vec<Item>) -> Result<Fr
     let body = open(&config.cluster, bytes)?;
     decode_body(Minor::of_version(bytes[2]), body, items).map_err(|reject| {
         items.clear();
+        // What a later minor version sends may be valid there, so it is not counted as corrupt.
         let newer = bytes[2] > VERSION && matches!(reject, Reject::Malformed | Reject::Range);
         if newer { Reject::Newer } else { reject }
     })
@@ -117,6 +121,7 @@ pub(crate) fn open<'a>(cluster: &Cluster, bytes: &'a [u8]) -> Result<&'a [u8], R
         NAMES => NAME_LEN,
         _ => return Err(Reject::Flags),
     };
+    // The checksum would fail for another cluster too, so the tag is checked first to tell the two causes apart.
     if framed[4..HEADER_LEN] != cluster.tag.to_le_bytes() {
         return Err(Reject::Cluster);
     }
@@ -140,7 +145,10 @@ pub(crate) fn preamble(bytes: &[u8]) -> Result<Minor, Reject> {
 /// The sender's instance id in a datagram of this protocol, from any cluster.
 pub(crate) fn sender(bytes: &[u8]) -> InstanceId {
     let mut instance = [0; 8];
-    bytes.iter().skip(HEADER_LEN).zip(&mut instance).for_each(|(from, to)| *to = *from);
+    // The datagram is not validated, so missing bytes count as zeros.
+    for (from, to) in bytes.iter().skip(HEADER_LEN).zip(&mut instance) {
+        *to = *from;
+    }
     InstanceId(u64::from_le_bytes(instance))
 }
 
@@ -148,7 +156,8 @@ fn decode_body(reads: Minor, body: &[u8], items: &mut Vec<Item>) -> Result<Frame
     // `bincode` would read these bytes one at a time.
     let (from, rest) = body.split_first_chunk().ok_or(Reject::Malformed)?;
     let (to, mut rest) = rest.split_first_chunk().ok_or(Reject::Malformed)?;
-    let (from, to) = (InstanceId(u64::from_le_bytes(*from)), Tag(u32::from_le_bytes(*to)));
+    let from = InstanceId(u64::from_le_bytes(*from));
+    let to = Tag(u32::from_le_bytes(*to));
     let head: Head = take(&mut rest)?;
     while !rest.is_empty() {
         let item: Item = take(&mut rest)?;
@@ -209,10 +218,12 @@ impl<'a> Encoder<'a> {
         buf[2] = VERSION;
         buf[3] = 0;
         buf[4..HEADER_LEN].copy_from_slice(&config.cluster.tag.to_le_bytes());
+        // With keys, the end of the buffer is left to the overhead of encryption.
         let end = config.datagram_max() - TRAILER_LEN;
         // `bincode` would write these bytes one at a time.
-        let (from_at, to_at, len) = (HEADER_LEN, HEADER_LEN + 8, HEADER_LEN + 12);
-        buf[from_at..to_at].copy_from_slice(&from.0.to_le_bytes());
+        let to_at = HEADER_LEN + size_of::<InstanceId>();
+        let len = to_at + size_of::<Tag>();
+        buf[HEADER_LEN..to_at].copy_from_slice(&from.0.to_le_bytes());
         buf[to_at..len].copy_from_slice(&to.0.to_le_bytes());
         let mut encoder = Self { config, buf, len, end, reader: Minor::FIRST };
         let fits = encoder.put(head);
@@ -237,7 +248,10 @@ impl<'a> Encoder<'a> {
     /// Adds an item, or returns false and changes nothing if it does not fit. An item that the receiver cannot decode
     /// is omitted, which counts as success.
     pub fn push(&mut self, item: &Item) -> bool {
-        item.since() > self.reader || self.put(item)
+        if item.since() > self.reader {
+            return true;
+        }
+        self.put(item)
     }
 
     /// How many bytes are left for items.
@@ -247,6 +261,7 @@ impl<'a> Encoder<'a> {
 
     /// Adds the checksum, and returns the length of the datagram.
     pub fn finish(self) -> usize {
+        debug_assert!(self.len + TRAILER_LEN <= self.config.datagram_max(), "room is left for encryption");
         let sum = checksum(&self.config.cluster, &self.buf[..self.len]);
         self.buf[self.len..self.len + TRAILER_LEN].copy_from_slice(&sum.to_le_bytes());
         self.len + TRAILER_LEN

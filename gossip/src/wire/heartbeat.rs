@@ -24,6 +24,7 @@ pub struct Heartbeat {
     /// means that many or more, or none yet.
     pub ack_lag: u16,
     /// The sender's quorum status.
+    #[doc(alias = "quorum_status")]
     pub standing: QuorumStatus,
     /// The epoch of the sender's stored view, if any.
     pub epoch: Option<Epoch>,
@@ -49,7 +50,8 @@ pub struct Ack {
 pub struct Voucher {
     /// A hash of the cluster id and the instance ids of the voter and the receiver.
     pub bond: Key,
-    /// The epoch of the voter configuration in the voter's stored view.
+    /// The voter configuration in the voter's stored view, by its epoch.
+    #[doc(alias = "voter_config")]
     pub electorate: Epoch,
     /// The lease length, counted from the receipt of the heartbeat that the same message acknowledges.
     pub length: LeaseLength,
@@ -69,7 +71,8 @@ pub struct Survey {
 /// An upper bound for each voter on the time since it was last known to be alive.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Contact {
-    /// The epoch at which the voter configuration began.
+    /// The voter configuration, by the epoch at which it began.
+    #[doc(alias = "voter_config")]
     pub electorate: Epoch,
     /// In the order of the voters' storage ids. Unknown beyond the last voter.
     pub ages: [Age; VOTERS_MAX],
@@ -141,6 +144,8 @@ impl Pace {
     }
 
     pub(super) fn of_bytes(bytes: &[u8]) -> Option<Self> {
-        bytes.first().map(|byte| Self::new(byte & 0x0f, byte >> 4))
+        let byte = bytes.first()?;
+        // Larger numbers are clamped and not rejected, so that the heartbeat is not lost with them.
+        Some(Self::new(byte & 0x0f, byte >> 4))
     }
 }

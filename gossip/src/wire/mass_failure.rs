@@ -23,6 +23,7 @@ pub struct FailureReport {
 impl FailureReport {
     pub(super) const KIND: u16 = 10;
     /// This many fit in one datagram, however high their levels are.
+    /// A report takes up to 12 bytes, and the rest of the datagram is needed for the frame and for encryption.
     pub(crate) const PER_DATAGRAM: usize = 92;
 }
 
@@ -37,6 +38,7 @@ pub struct Batch {
 impl Batch {
     pub(super) const KIND: u16 = 11;
     /// The most bytes of messages in one datagram, including the one in its head.
+    /// The rest is needed for the frame, the envelope and encryption. With less, a burst would need more datagrams.
     pub(crate) const BYTES_MAX: usize = 1_080;
 
     /// Whether a message may be part of a batch.
@@ -51,9 +53,8 @@ impl Batch {
     }
 
     pub(super) fn of_bytes(bytes: &[u8]) -> Option<Self> {
-        decode_list(bytes)
-            .filter(|messages| messages.iter().all(Self::takes))
-            .map(|messages| Self { messages })
+        let messages = decode_list(bytes)?;
+        messages.iter().all(Self::takes).then_some(Self { messages })
     }
 }
 

@@ -32,6 +32,7 @@ impl Reachability {
     pub(super) const KIND: u16 = 5;
 
     pub(super) fn to_bytes(self) -> [u8; 17] {
+        // The first 16 bytes are overwritten, so only the last keeps the state.
         let mut bytes = [self.reach as u8; 17];
         bytes[..8].copy_from_slice(&self.key.0.to_le_bytes());
         bytes[8..16].copy_from_slice(&self.incarnation.get().to_le_bytes());
@@ -64,6 +65,7 @@ impl Caller {
     pub(super) const KIND: u16 = 6;
 
     pub(super) fn to_bytes(self) -> [u8; 9] {
+        // The first eight bytes are overwritten, so only the last keeps the flags.
         let mut bytes = [u8::from(self.joined) | u8::from(self.addressee.is_some()) << 1; 9];
         bytes[..8].copy_from_slice(&self.addressee.map_or(0, |key| key.0).to_le_bytes());
         bytes
@@ -101,8 +103,9 @@ pub enum Refusal {
         /// The highest known incarnation with this storage id.
         highest: Incarnation,
     },
-    /// The name is unknown, and the incarnation is not above the low-water mark of the tombstones. The tombstone table
+    /// Below the low-water mark: the name is unknown, and the incarnation is not above that mark of the tombstones. The tombstone table
     /// has overflowed, so every such node counts as dead. Restart above `highest`.
+    #[doc(alias = "BelowLowWaterMark")]
     BelowFloor {
         /// The low-water mark: the highest incarnation dropped from the tombstone table.
         highest: Incarnation,
@@ -110,7 +113,8 @@ pub enum Refusal {
     /// The two nodes have different cluster ids: two clusters share a name, or a cluster was bootstrapped again while
     /// some nodes kept running. Both nodes report this.
     OtherCluster {
-        /// The other node's cluster id.
+        /// The cluster id of the other node.
+        #[doc(alias = "cluster_id")]
         genesis: ClusterId,
     },
 }

@@ -60,6 +60,7 @@ pub enum Head {
         /// The number that the prober chose.
         nonce: Tag,
         /// The instance id of the target that replied.
+        #[doc(alias = "instance_id")]
         life: InstanceId,
     },
     /// Anti-entropy: the digests of the 64 buckets of the member table, or of the 64 parts of one bucket.
@@ -97,9 +98,12 @@ pub enum Head {
 pub struct Bucket(u8);
 
 impl Bucket {
+    /// The digests of this many buckets take 256 bytes, and two levels of them leave about four members in each part of a table of the default `members_max`.
+    const COUNT: u8 = 64;
+
     /// The bucket with this number, modulo 64.
     pub fn of(index: usize) -> Self {
-        Self((index % 64) as u8)
+        Self((index % usize::from(Self::COUNT)) as u8)
     }
 
     /// Its number, below 64.
@@ -112,7 +116,7 @@ impl TryFrom<u8> for Bucket {
     type Error = &'static str;
 
     fn try_from(index: u8) -> Result<Self, Self::Error> {
-        if index < 64 { Ok(Self(index)) } else { Err("bucket above 63") }
+        if index < Self::COUNT { Ok(Self(index)) } else { Err("bucket above 63") }
     }
 }
 

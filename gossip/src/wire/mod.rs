@@ -12,7 +12,7 @@
 //! count. The lengths of lists within an item are checked before any allocation. A body that does not decode to its
 //! last byte is rejected as a whole. The checksum also covers the cluster's name, which is not sent.
 //!
-//! Flag bit 0 marks an encrypted datagram, which has another layout (`seal`). Bit 1 means that the last four bytes of
+//! Flag bit 0 marks an encrypted datagram, which has another layout (`crypto`). Bit 1 means that the last four bytes of
 //! the body are the name of a key. The lower half of the version byte is the sender's [`Minor`] version.
 //!
 //! The module is public for dissectors, fuzzers and simulators. Its types are as stable as the rest of the API: only

@@ -22,10 +22,13 @@ impl StateSummary {
     /// Encodes without an allocation, because heartbeats make none.
     pub(super) fn encode(self, to: &mut [u8; 16]) -> &[u8] {
         to[..8].copy_from_slice(&self.digest.to_le_bytes());
-        let (mut rest, mut len) = (self.latest.min(COUNTER_MAX), 8);
+        // The clamp keeps the varint within the eight bytes that remain.
+        let mut rest = self.latest.min(COUNTER_MAX);
+        let mut len = 8;
         while rest >= 0x80 {
             to[len] = rest as u8 | 0x80;
-            (rest, len) = (rest >> 7, len + 1);
+            rest >>= 7;
+            len += 1;
         }
         to[len] = rest as u8;
         &to[..=len]
@@ -131,12 +134,21 @@ pub(crate) enum Message {
 }
 
 impl Message {
-    pub(super) const KINDS: std::ops::RangeInclusive<u16> = 17..=22;
+    const LIST_KIND: u16 = 17;
+    const OFFER_KIND: u16 = 18;
+    const PULL_KIND: u16 = 19;
+    const FETCH_KIND: u16 = 20;
+    const PIECE_KIND: u16 = 21;
+    const COOKIE_KIND: u16 = 22;
+    pub(super) const KINDS: std::ops::RangeInclusive<u16> = Self::LIST_KIND..=Self::COOKIE_KIND;
     /// The most copies in an offer or a pull. With this and the next two limits, every message fits in an encrypted datagram.
+    /// A copy takes up to 28 bytes. With fewer, a newcomer would need more round trips to list and pull all members.
     pub(crate) const COPIES_MAX: usize = 38;
     /// The most pieces that one message asks for.
+    /// It bounds the burst that one request causes. With fewer, a large window would need more requests.
     pub(crate) const FETCH_MAX: usize = 32;
     /// The length of each piece but the last.
+    /// It nearly fills an encrypted datagram. Receivers reject pieces of any other length, so it is part of the wire format.
     pub(crate) const PIECE_LEN: usize = 1120;
 
     pub(crate) fn encode(&self) -> (u16, Vec<u8>) {
@@ -145,41 +157,48 @@ impl Message {
         let kind = match self {
             Self::List { after } => {
                 put(to, *after);
-                17
+                Self::LIST_KIND
             }
             Self::Offer(Offer { after, until, latest, copies }) => {
-                [*after, *until, *latest, copies.len() as u64].into_iter().for_each(|number| put(to, number));
+                for number in [*after, *until, *latest, copies.len() as u64] {
+                    put(to, number);
+                }
                 for copy in copies {
                     copy.at.encode(to);
                     put(to, copy.size.into());
                 }
-                18
+                Self::OFFER_KIND
             }
             Self::Pull { transfer, stamp, credit, after } => {
-                to.extend([transfer, stamp].map(|id| id.to_le_bytes()).as_flattened());
+                put_ids(to, [transfer, stamp]);
                 put(to, (*credit).into());
                 put(to, after.len() as u64);
-                after.iter().for_each(|position| position.encode(to));
-                19
+                for position in after {
+                    position.encode(to);
+                }
+                Self::PULL_KIND
             }
             Self::Fetch { transfer, stamp, pieces } => {
-                to.extend([transfer, stamp].map(|id| id.to_le_bytes()).as_flattened());
+                put_ids(to, [transfer, stamp]);
                 put(to, pieces.len() as u64);
-                pieces.iter().for_each(|&index| put(to, index.into()));
-                20
+                for &index in pieces {
+                    put(to, index.into());
+                }
+                Self::FETCH_KIND
             }
             Self::Piece(Piece { transfer, stamp, reply, count, index, bytes }) => {
+                // The other fields take at most 24 bytes, so this is the only allocation.
                 to.reserve(bytes.len() + 24);
-                to.extend([transfer, stamp, reply].map(|id| id.to_le_bytes()).as_flattened());
+                put_ids(to, [transfer, stamp, reply]);
                 put(to, (*count).into());
                 put(to, (*index).into());
                 put_bytes(to, bytes);
-                21
+                Self::PIECE_KIND
             }
             Self::Cookie { cookie, is_echo } => {
                 to.extend(cookie.to_le_bytes());
                 put(to, (*is_echo).into());
-                22
+                Self::COOKIE_KIND
             }
         };
         (kind, bytes)
@@ -187,38 +206,63 @@ impl Message {
 
     pub(crate) fn decode(kind: u16, bytes: &[u8]) -> Option<Self> {
         let from = &mut Reader(bytes);
-        let id = |from: &mut Reader<'_>| from.array().map(u32::from_le_bytes);
         Some(match kind {
-            17 => Self::List { after: from.up_to(COUNTER_MAX)? },
-            18 => {
-                let (after, until) = (from.up_to(COUNTER_MAX)?, from.up_to(COUNTER_MAX)?);
-                let latest = from.up_to(COUNTER_MAX).filter(|&latest| after <= until && until <= latest)?;
-                let copy =
-                    |from: &mut Reader<'_>| Some(Offered { at: Position::decode(from)?, size: from.u32()? });
-                Self::Offer(Offer { after, until, latest, copies: from.list(Self::COPIES_MAX, copy)? })
+            Self::LIST_KIND => Self::List { after: from.up_to(COUNTER_MAX)? },
+            Self::OFFER_KIND => {
+                let after = from.up_to(COUNTER_MAX)?;
+                let until = from.up_to(COUNTER_MAX)?;
+                let latest = from.up_to(COUNTER_MAX)?;
+                if after > until || until > latest {
+                    return None;
+                }
+                Self::Offer(Offer {
+                    after,
+                    until,
+                    latest,
+                    copies: from.list(Self::COPIES_MAX, Offered::decode)?,
+                })
             }
-            19 => Self::Pull {
-                transfer: id(from)?,
-                stamp: id(from)?,
+            Self::PULL_KIND => Self::Pull {
+                transfer: read_id(from)?,
+                stamp: read_id(from)?,
                 credit: from.len(Self::FETCH_MAX)? as u32,
                 after: from.list(Self::COPIES_MAX, Position::decode)?,
             },
-            20 => Self::Fetch {
-                transfer: id(from)?,
-                stamp: id(from)?,
+            Self::FETCH_KIND => Self::Fetch {
+                transfer: read_id(from)?,
+                stamp: read_id(from)?,
                 pieces: from.list(Self::FETCH_MAX, Reader::u32)?,
             },
-            21 => Self::Piece(Piece {
-                transfer: id(from)?,
-                stamp: id(from)?,
-                reply: id(from)?,
+            Self::PIECE_KIND => Self::Piece(Piece {
+                transfer: read_id(from)?,
+                stamp: read_id(from)?,
+                reply: read_id(from)?,
                 count: from.u32()?,
                 index: from.u32()?,
                 bytes: from.bytes(Self::PIECE_LEN)?.to_vec(),
             }),
-            22 => Self::Cookie { cookie: u64::from_le_bytes(from.array()?), is_echo: from.up_to(1)? == 1 },
+            Self::COOKIE_KIND => {
+                Self::Cookie { cookie: u64::from_le_bytes(from.array()?), is_echo: from.up_to(1)? == 1 }
+            }
             _ => return None,
         })
+    }
+}
+
+/// Appends ids and stamps. They have a fixed width, because they use all 32 bits and varints would be longer.
+fn put_ids<const N: usize>(to: &mut Vec<u8>, ids: [&u32; N]) {
+    for id in ids {
+        to.extend(id.to_le_bytes());
+    }
+}
+
+fn read_id(from: &mut Reader<'_>) -> Option<u32> {
+    from.array().map(u32::from_le_bytes)
+}
+
+impl Offered {
+    fn decode(from: &mut Reader<'_>) -> Option<Self> {
+        Some(Self { at: Position::decode(from)?, size: from.u32()? })
     }
 }
 
@@ -230,7 +274,8 @@ impl Position {
     }
 
     fn decode(from: &mut Reader<'_>) -> Option<Self> {
-        let (owner, run) = (Key(u64::from_le_bytes(from.array()?)), u64::from_le_bytes(from.array()?));
+        let owner = Key(u64::from_le_bytes(from.array()?));
+        let run = u64::from_le_bytes(from.array()?);
         Some(Self { owner, run, version: from.up_to(COUNTER_MAX)? })
     }
 }

@@ -23,6 +23,7 @@ impl<'a> Reader<'a> {
     /// A number of at most `max`, and below 2⁶³.
     pub(crate) fn up_to(&mut self, max: u64) -> Option<u64> {
         let mut value = 0;
+        // Nine bytes at most are read, so no shift overflows.
         for shift in (0..63).step_by(7) {
             let [byte] = self.array()?;
             value |= u64::from(byte & 0x7f) << shift;
@@ -61,6 +62,7 @@ impl<'a> Reader<'a> {
         max: usize,
         mut one: impl FnMut(&mut Self) -> Option<T>,
     ) -> Option<Vec<T>> {
+        // The count is checked first, so a forged one cannot cause a large allocation.
         (0..self.len(max)?).map(|_| one(self)).collect()
     }
 

@@ -8,6 +8,7 @@ use crate::core::types::identity::InstanceId;
 use crate::wire::frame::{NAMES, SEALED, TRAILER_LEN, checksum};
 use crate::wire::{Minor, Reject, Tag};
 
+/// An advertisement is the tag of one key.
 const ADVERT_LEN: usize = 4;
 /// The length of a plaintext datagram up to the receiver's tag.
 const PLAIN_HEADER_LEN: usize = 16;
@@ -20,6 +21,7 @@ pub(super) const PLAIN_MIN: usize = PLAIN_HEADER_LEN + BODY_MIN + TRAILER_LEN;
 const _: () = assert!(HEADER_LEN + ADVERT_LEN + TAG_LEN == PLAIN_HEADER_LEN + TRAILER_LEN + SEAL_LEN);
 
 /// The highest count. A node would take centuries to reach it.
+/// A count has six bytes and may advance by two. It then still stays below the count of all ones, whose nonce derives the key tag.
 pub(super) const COUNT_MAX: u64 = (1 << 48) - 3;
 
 /// The header fields that can be read without a key.
@@ -41,10 +43,13 @@ impl Header {
         }
         let reads = crate::wire::frame::preamble(bytes)?;
         let flags = bytes[3];
-        let (sealed, advertises) = (flags & SEALED != 0, flags & NAMES != 0);
+        let sealed = flags & SEALED != 0;
+        let advertises = flags & NAMES != 0;
+        // No release below `Minor::MORE` encrypts, so such a datagram is corrupt.
         if flags & !(SEALED | NAMES) != 0 || (sealed && reads < Minor::MORE) {
             return Err(Reject::Flags);
         }
+        // The slices that `open` takes rely on this length.
         let advert_len = if advertises { ADVERT_LEN } else { 0 };
         if sealed && bytes.len() < HEADER_LEN + BODY_MIN + advert_len + TAG_LEN {
             return Err(Reject::Size);
@@ -62,6 +67,7 @@ pub(super) fn receiver(plain: &[u8]) -> Tag {
 
 /// Whether a plaintext datagram is a join request for whichever node is at the destination address.
 pub(super) fn is_unaddressed_join(plain: &[u8]) -> bool {
+    // This is the index of `Head::Hello`, which is the first byte after the receiver's tag.
     const HELLO: u8 = 1;
     receiver(plain) == Tag::default() && plain[PLAIN_HEADER_LEN + 4] == HELLO
 }
@@ -82,13 +88,14 @@ pub(super) fn seal(
 ) -> Option<usize> {
     let body = plain.get(PLAIN_HEADER_LEN..plain.len().checked_sub(TRAILER_LEN)?)?;
     let body_end = HEADER_LEN + body.len();
-    let end = body_end + advertises.map_or(0, |_| ADVERT_LEN);
+    let end = if advertises.is_some() { body_end + ADVERT_LEN } else { body_end };
     if end + TAG_LEN > out.len() {
         return None;
     }
     out[..PLAIN_HEADER_LEN].copy_from_slice(&plain[..PLAIN_HEADER_LEN]);
     out[3] = SEALED | if advertises.is_some() { NAMES } else { 0 };
     out[4..8].copy_from_slice(&key.tag);
+    debug_assert!(count < 1 << 48, "a truncated count would repeat a nonce");
     out[PLAIN_HEADER_LEN..HEADER_LEN].copy_from_slice(&count.to_le_bytes()[..6]);
     out[HEADER_LEN..body_end].copy_from_slice(body);
     if let Some(entry) = advertises {
@@ -115,6 +122,7 @@ pub(super) fn open(
     }
     let body_len = body.len() - if clear.advertises { ADVERT_LEN } else { 0 };
     let advertises = clear.advertises.then(|| Entry::from_tag(array4(&body[body_len..])));
+    // The core reads only plaintext datagrams, so this restores their flags, cluster tag and checksum.
     bytes[3] = 0;
     bytes[4..8].copy_from_slice(&cluster.tag.to_le_bytes());
     bytes.copy_within(HEADER_LEN..HEADER_LEN + body_len, PLAIN_HEADER_LEN);

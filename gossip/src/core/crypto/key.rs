@@ -8,8 +8,9 @@ use aes_gcm_siv::{Aes256GcmSiv, Nonce};
 
 use crate::core::types::identity::NodeId;
 
-/// The length of the unencrypted header.
+/// The length of the unencrypted header: 16 bytes as in a plaintext datagram, and the count in six.
 pub(super) const HEADER_LEN: usize = 22;
+/// The length of the authentication tag, which RFC 8452 fixes.
 pub(super) const TAG_LEN: usize = 16;
 
 /// A key of one cluster. Its memory is zeroed when it is dropped.
@@ -21,6 +22,7 @@ pub(super) struct Key {
 }
 
 impl Key {
+    /// The length of an AES-256 key.
     pub(super) const LEN: usize = 32;
     const KEY_TAG_LABEL: &[u8] = b"gossip key tag";
 

@@ -41,6 +41,8 @@ impl Listed {
 
 impl Keys {
     /// The maximum number of entries.
+    ///
+    /// A rotation needs two or three. The limit bounds the copies that a node sends to a peer whose keys it does not know yet.
     pub const MAX: usize = 8;
 
     /// Returns `None` if `listed` is empty.
@@ -63,10 +65,14 @@ impl Keys {
     }
 
     pub(super) fn key(&self, tag: [u8; 4]) -> Option<&Key> {
-        self.listed.iter().find_map(|listed| match listed {
-            Listed::Key(key) if key.tag == tag => Some(&**key),
-            _ => None,
-        })
+        for listed in &self.listed {
+            if let Listed::Key(key) = listed
+                && key.tag == tag
+            {
+                return Some(key);
+            }
+        }
+        None
     }
 }
 

@@ -102,8 +102,10 @@ impl Keys {
         let cluster = NodeId::new(cluster)?;
         let wide = text.starts_with(&[0xff, 0xfe]) || text.starts_with(&[0xfe, 0xff]);
         let text = std::str::from_utf8(text).map_err(|_| KeysError::Encoding { wide })?;
+        // Some editors begin a UTF-8 file with a byte order mark.
         let text = text.strip_prefix('\u{feff}').unwrap_or(text);
 
+        // The vector never grows, because that would leave copies of the keys in freed memory.
         let mut found: Vec<(usize, Option<Bytes>)> = Vec::with_capacity(Self::MAX);
         let mut listed = Vec::with_capacity(Self::MAX);
         for (line, text) in (1..).zip(text.lines()) {
@@ -118,7 +120,9 @@ impl Keys {
                 None => Listed::Plain,
                 Some(bytes) => {
                     let key = Key::new(bytes, cluster.clone());
-                    check_tag(key.tag, &listed).map_err(|()| KeysError::Tag { line })?;
+                    if check_tag(key.tag, &listed).is_err() {
+                        return Err(KeysError::Tag { line });
+                    }
                     Listed::Key(Box::new(key))
                 }
             });
@@ -147,6 +151,7 @@ fn parse_line(line: usize, text: &str) -> Result<Option<Option<Bytes>>, KeysErro
 
 fn decode_key(line: usize, key: &str) -> Result<Bytes, KeysError> {
     let found = key.chars().count();
+    // Base64 has four characters for every three bytes, with padding.
     if found != Key::LEN.div_ceil(3) * 4 {
         return Err(KeysError::Length { line, found });
     }

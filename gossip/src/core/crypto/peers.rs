@@ -22,7 +22,7 @@ pub(super) struct Peer {
     /// What the latest datagram addressed to this incarnation revealed, and its count.
     pub(super) offer: KeyOffer,
     latest: u64,
-    seen: ReplayWindow,
+    window: ReplayWindow,
     /// When the peer last sent a datagram, on a logical clock that advances with each datagram received.
     heard: u64,
 }
@@ -33,26 +33,35 @@ pub(super) struct Peers {
     by_id: BTreeMap<u64, Peer>,
     heard: u64,
     /// The highest count that the previous process of this incarnation had from each peer. All counts up to it are replays.
-    pub(super) floors: BTreeMap<u64, u64>,
+    floors: BTreeMap<u64, u64>,
 }
 
 impl Peers {
     /// The most peer incarnations that are tracked. Beyond that, the least recently heard is dropped, and its old datagrams could
     /// be replayed. A node has at most 192 peers at a time.
+    /// The limit is a round figure that leaves room for each of them to restart about twenty times, and takes about two megabytes.
     pub(super) const MAX: usize = 4096;
 
     pub(super) fn is_new(&self, id: InstanceId, count: u64) -> bool {
-        count > self.floors.get(&id.0).copied().unwrap_or_default()
-            && self.by_id.get(&id.0).is_none_or(|peer| peer.seen.is_new(count))
+        let floor = self.floors.get(&id.0).copied().unwrap_or_default();
+        count > floor && self.by_id.get(&id.0).is_none_or(|peer| peer.window.is_new(count))
+    }
+
+    /// Takes the floors from the previous process.
+    #[cfg(feature = "tokio")]
+    pub(super) fn continue_after(&mut self, floors: BTreeMap<u64, u64>) {
+        self.floors = floors;
     }
 
     /// The floors for the next process.
     #[cfg(feature = "tokio")]
     pub(super) fn next_floors(&self) -> BTreeMap<u64, u64> {
         let mut floors: BTreeMap<_, _> = self.by_id.iter().map(|(&id, peer)| (id, peer.latest)).collect();
+        // A peer that this process has not heard keeps the floor from the process before.
         for (&id, &floor) in &self.floors {
             if floors.len() < Self::MAX || floors.contains_key(&id) {
-                floors.entry(id).and_modify(|latest| *latest = floor.max(*latest)).or_insert(floor);
+                let latest = floors.entry(id).or_default();
+                *latest = floor.max(*latest);
             }
         }
         floors
@@ -65,20 +74,29 @@ impl Peers {
         }
         self.heard += 1;
         let heard = self.heard;
-        let new = || Peer { offer, latest: 0, seen: ReplayWindow::new(), heard };
-        let peer = self.by_id.entry(id.0).or_insert_with(new);
+        let peer = self.by_id.entry(id.0).or_insert_with(|| Peer {
+            offer,
+            latest: 0,
+            window: ReplayWindow::new(),
+            heard,
+        });
         peer.heard = heard;
+        let Some(count) = count else {
+            peer.offer = offer;
+            return;
+        };
         // A reordered datagram must not overwrite what a newer one revealed. Bulk counts are not in order with the others.
-        if count.is_none_or(|count| count > peer.latest && count < BULK_FROM) {
-            (peer.offer, peer.latest) = (offer, count.unwrap_or(peer.latest));
+        if count > peer.latest && count < BULK_FROM {
+            peer.offer = offer;
+            peer.latest = count;
         }
-        count.into_iter().for_each(|count| peer.seen.mark(count));
+        peer.window.mark(count);
     }
 
     /// Records a datagram that a known peer addressed to a different incarnation or node.
     pub(super) fn record_misaddressed(&mut self, id: InstanceId, count: u64) {
         if let Some(peer) = self.by_id.get_mut(&id.0) {
-            peer.seen.mark(count);
+            peer.window.mark(count);
         }
     }
 
@@ -92,8 +110,9 @@ impl Peers {
     }
 
     fn evict_least_recent(&mut self) {
-        let oldest = self.by_id.iter().min_by_key(|(_, peer)| peer.heard).map(|(&id, _)| id);
-        oldest.and_then(|id| self.by_id.remove(&id));
+        if let Some((&oldest, _)) = self.by_id.iter().min_by_key(|(_, peer)| peer.heard) {
+            self.by_id.remove(&oldest);
+        }
     }
 }
 

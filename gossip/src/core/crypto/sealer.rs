@@ -19,7 +19,7 @@ use crate::wire::{self, Minor, Reject, Tag};
 ///
 /// ```
 /// use gossip::crypto::{Keys, Sealer};
-/// use gossip::wire::{Encoder, Head};
+/// # use gossip::wire::{Encoder, Head};
 /// use gossip::core::DATAGRAM_MAX;
 /// use gossip::member::{BootId, StorageId};
 /// use gossip::{Config, Identity, Incarnation, NodeId};
@@ -35,8 +35,8 @@ use crate::wire::{self, Minor, Reject, Tag};
 /// let (a, b) = (node("a")?, node("b")?);
 /// let (mut of_a, mut of_b) = (Sealer::new(&config, keys.clone(), &a), Sealer::new(&config, keys, &b));
 ///
-/// let mut plain = [0; DATAGRAM_MAX];
-/// let len = Encoder::new(&config, &mut plain, a.instance_id(), b.instance_id().tag(), &Head::Who).finish();
+/// let mut plain = [0; DATAGRAM_MAX]; // the node writes a datagram of `len` bytes here
+/// # let len = Encoder::new(&config, &mut plain, a.instance_id(), b.instance_id().tag(), &Head::Who).finish();
 /// let mut sent = Vec::new();
 /// of_a.seal(&plain[..len], |datagram| sent.push(datagram.to_vec()));
 /// let arrived = &mut sent[0];
@@ -83,7 +83,8 @@ impl Sealer {
         // Only a new instance id may restart the count, because otherwise nonces would repeat.
         if identity.instance_id() != self.instance {
             self.instance = identity.instance_id();
-            (self.count, self.bulk_count) = (0, 0);
+            self.count = 0;
+            self.bulk_count = 0;
             self.peers = Peers::default();
             self.requesters.clear();
         }
@@ -126,7 +127,9 @@ impl Sealer {
     }
 
     pub(crate) fn continue_after(&mut self, counts: Counts) {
-        (self.count, self.bulk_count, self.peers.floors) = (counts.sent, counts.sent, counts.received);
+        self.count = counts.sent;
+        self.bulk_count = counts.sent;
+        self.peers.continue_after(counts.received);
     }
 }
 
@@ -137,11 +140,12 @@ impl Sealer {
     ///
     /// # Errors
     ///
-    /// [`Reject`] if the datagram is not authentic, or is a replay. The state of the `Sealer` is then unchanged.
+    /// `Reject` if the datagram is not authentic, or is a replay. The state of the `Sealer` is then unchanged.
     pub fn open(&mut self, datagram: &mut [u8]) -> Result<usize, Reject> {
         let header = Header::parse(datagram)?;
         let (len, used, advertised) = if header.sealed {
             let key = self.keys.key(header.key).ok_or(Reject::Key)?;
+            // The count is looked at only once it is authentic, so that a forged datagram is never reported as a replay.
             let (len, advertised) = frame::open(&self.cluster, key, &header, datagram)?;
             if !self.peers.is_new(header.from, header.count) {
                 // A machine restored from a snapshot reuses counts, and must still be able to send join requests. A replayed one
@@ -150,6 +154,7 @@ impl Sealer {
             }
             (len, Entry::Key(header.key), advertised)
         } else {
+            // The frame is checked first, so that a stray or corrupt datagram is not reported as a missing key.
             wire::frame::open(&self.cluster, datagram)?;
             if self.keys.is_closed() {
                 return Err(Reject::Key);
@@ -163,6 +168,7 @@ impl Sealer {
     }
 
     fn record_sender(&mut self, from: InstanceId, to: Tag, offer: KeyOffer, count: Option<u64>) {
+        // A datagram of this node that was reflected back says nothing about a peer.
         if from == self.instance {
             return;
         }
@@ -170,7 +176,10 @@ impl Sealer {
             self.peers.record(from, offer, count);
             return;
         }
-        count.into_iter().for_each(|count| self.peers.record_misaddressed(from, count));
+        // This may be a replay of traffic between other nodes, so it adds no peer. Only its reply needs to know the entry.
+        if let Some(count) = count {
+            self.peers.record_misaddressed(from, count);
+        }
         if self.requesters.len() < Self::REQUESTERS_MAX {
             self.requesters.insert(from.0, offer.used);
         }
@@ -189,9 +198,9 @@ impl Sealer {
             Choice::One { index, advertises } => self.seal_with(index, advertises, plain, &mut send),
             // The newest entry is sent last, because the receiver goes by the latest datagram.
             Choice::Each => {
-                (0..self.keys.listed().len())
-                    .rev()
-                    .for_each(|index| self.seal_with(index, None, plain, &mut send));
+                for index in (0..self.keys.listed().len()).rev() {
+                    self.seal_with(index, None, plain, &mut send);
+                }
             }
         }
     }
@@ -203,8 +212,9 @@ impl Sealer {
 
     /// Chooses the entry for the peer with this tag.
     fn choose(&self, to: Tag) -> Choice {
-        let index_of = |entry: Entry| self.keys.entries().position(|known| known == entry);
-        if let Some(index) = by_tag(&self.requesters, to).and_then(|&used| index_of(used)) {
+        if let Some(&used) = by_tag(&self.requesters, to)
+            && let Some(index) = self.keys.entries().position(|entry| entry == used)
+        {
             return Choice::One { index, advertises: None };
         }
         let Some(peer) = self.peers.by_tag(to) else {
@@ -213,10 +223,13 @@ impl Sealer {
             return if full { Choice::One { index: 0, advertises: None } } else { Choice::Each };
         };
         let KeyOffer { used, advertised, reads } = peer.offer;
-        let Some(index) = index_of(used).into_iter().chain(advertised.and_then(index_of)).min() else {
+        // The list is ordered newest first, so this is the newest entry that both sides have.
+        let Some(index) = self.keys.entries().position(|entry| entry == used || Some(entry) == advertised)
+        else {
             return Choice::Each;
         };
-        let advertises = self.keys.entries().next().filter(|_| index > 0 && reads >= Minor::MORE);
+        // A peer that has the newest entry too switches to it once it is advertised. The first release would reject the flag.
+        let advertises = if index > 0 && reads >= Minor::MORE { self.keys.entries().next() } else { None };
         Choice::One { index, advertises }
     }
 
@@ -239,12 +252,17 @@ impl Sealer {
                     return;
                 }
                 *count += 1;
-                *count += u64::from(count.is_multiple_of(2) != wire::looks_like_heartbeat(plain));
+                // Heartbeats get the even counts, so that a receiver can tell them apart without decrypting them.
+                if count.is_multiple_of(2) != wire::looks_like_heartbeat(plain) {
+                    *count += 1;
+                }
                 frame::seal(key, plain, first + *count, advertises, &mut self.out)
             }
         };
         debug_assert!(sealed.is_some(), "the node leaves room for this");
-        sealed.into_iter().for_each(|len| send(&self.out[..len]));
+        if let Some(len) = sealed {
+            send(&self.out[..len]);
+        }
     }
 }
 

@@ -2,6 +2,7 @@
 
 /// The counts of datagrams with key/value state start here. A transfer would otherwise use up a window in a tenth of a second, and a
 /// ballot that was delayed for so long would count as a replay.
+/// It divides the 48 bits of a count into two equal ranges.
 pub(super) const BULK_FROM: u64 = 1 << 47;
 
 /// Separate windows for even and odd counts, because after a pause a node reads all queued heartbeats before other datagrams. The
@@ -19,6 +20,7 @@ impl ReplayWindow {
     }
 
     pub(super) fn is_new(&self, count: u64) -> bool {
+        // Halving makes the even counts consecutive, and the odd ones too, so that no bit of a window is wasted.
         self.0[Self::class(count)].is_new(count.div_ceil(2))
     }
 
@@ -39,6 +41,7 @@ struct Window {
 }
 
 impl Window {
+    /// With a shorter window, delayed datagrams would count as replays. A longer one takes more memory for each peer.
     const LEN: u64 = 1024;
     const WORDS: usize = Self::LEN as usize / 64 + 1;
 
@@ -55,7 +58,9 @@ impl Window {
     }
 
     fn mark(&mut self, count: u64) {
-        let (last, word) = (self.highest / 64, count / 64);
+        let last = self.highest / 64;
+        let word = count / 64;
+        // The words that the window moves onto still hold older counts. After a long jump, each is cleared only once.
         for emptied in (last + 1..=word).rev().take(Self::WORDS) {
             self.words[Self::word(emptied * 64)] = 0;
         }

@@ -44,14 +44,18 @@ struct DeadAddr {
 
 impl Seeds {
     /// Seeds beyond this number are ignored.
+    /// It is a round figure far above what a cluster needs. It bounds the burst of padded requests in a round that contacts all seeds.
     const SEEDS_MAX: usize = 64;
-    /// The latest addresses are kept. The gap between attempts doubles: at 10 s a round, the last is after a week.
+    /// Only the latest addresses are kept. One answer merges a partition, so a sample is enough, and each round contacts only one of them.
     const DEAD_ADDRS_MAX: usize = 32;
+    /// The gap between attempts doubles, so at 10 s a round the last is after a week. With fewer, a long partition would never heal.
     const DEAD_ATTEMPTS_MAX: u32 = 16;
     /// The average for the whole cluster, while no member is missing.
+    /// With fewer, a small side of a healed partition would wait many rounds for a request to cross. More only load the seeds.
     const SEED_REQUESTS_PER_ROUND: usize = 8;
     /// A new node waits this many times `seed_retry_max` for its seeds. After that any cluster may admit it, because
     /// its seeds may be gone while it is a seed of the others.
+    /// With fewer, a few lost requests could put it into a foreign cluster. With more, it stays alone for longer.
     pub(crate) const AWAITED_RETRIES: u32 = 3;
 
     pub(crate) fn new(addrs: Vec<SocketAddr>) -> Self {
@@ -116,7 +120,9 @@ impl Seeds {
 
     /// The member that this node expects at `addr`, unless that is a seed's address.
     pub(crate) fn expected_at(&self, addr: SocketAddr) -> Option<Key> {
-        self.expected.iter().find(|(known, _)| *known == addr && !self.has(addr)).map(|(_, key)| *key)
+        let &(_, key) = self.expected.iter().find(|(known, _)| *known == addr)?;
+        // Any node at a seed's address may answer, whichever member was there before.
+        if self.has(addr) { None } else { Some(key) }
     }
 
     pub(crate) fn has(&self, addr: SocketAddr) -> bool {
@@ -129,6 +135,7 @@ impl Seeds {
 
     pub(crate) fn replace(&mut self, mut addrs: Vec<SocketAddr>) {
         addrs.truncate(Self::SEEDS_MAX);
+        debug_assert!(self.stored <= self.addrs.len(), "the seeds from the store are part of the list");
         self.addrs.splice(..self.addrs.len() - self.stored, addrs);
     }
 
@@ -155,43 +162,56 @@ impl Seeds {
             self.outdated = true;
             self.contact_member(cx, membership, member);
         }
-        let (reachable, unreachable) = (membership.members.len(), membership.members.unreachable());
+        let reachable = membership.members.len();
+        let unreachable = membership.members.unreachable();
         let has_lost_any = unreachable.newest().is_some();
         if (reachable > 1 && is_alone(detection)) || (reachable == 1 && unreachable.len() > 0) {
             // All other members have moved or are gone, or this node has moved. Any seed may know more.
             self.outdated = true;
-            self.addrs
-                .iter()
-                .filter(|addr| **addr != own)
-                .for_each(|addr| membership.request_join(cx, *addr));
-            if let Some(member) = pick_doubted(cx, membership, detection).filter(|(addr, _)| *addr != own) {
-                self.contact_member(cx, membership, member);
+            self.contact_all(cx, membership);
+            if let Some((addr, key)) = pick_doubted(cx, membership, detection)
+                && addr != own
+            {
+                self.contact_member(cx, membership, (addr, key));
             }
             schedule_round(cx, delay.min(ALONE_RETRY_INTERVALS * cx.config.interval));
             return;
         }
         if self.answered || reachable > 1 || has_lost_any {
+            // This node has joined, so the requests only serve to heal a partition.
             let seed = self.pick_seed(cx, membership, detection);
             let doubted = pick_doubted(cx, membership, detection);
             self.outdated |= doubted.is_some() || unreachable.len() > 0;
             let due = doubted.is_some() || is_chosen(cx, membership);
-            seed.filter(|_| due).into_iter().for_each(|addr| membership.request_join(cx, addr));
-            doubted.into_iter().for_each(|member| self.contact_member(cx, membership, member));
+            if due && let Some(addr) = seed {
+                membership.request_join(cx, addr);
+            }
+            if let Some(member) = doubted {
+                self.contact_member(cx, membership, member);
+            }
             let asked = ask_own_addr(cx, membership, detection);
-            schedule_round(cx, if asked { delay.min(4 * cx.config.interval) } else { delay });
+            let delay = if asked { delay.min(OWN_ADDR_RETRY_INTERVALS * cx.config.interval) } else { delay };
+            schedule_round(cx, delay);
             return;
         }
-        for addr in self.addrs.clone() {
-            if addr != own {
+        self.contact_all(cx, membership);
+        // A seed that has refused this node is not silent, and before the first round none could have answered.
+        let refused = std::mem::take(&mut self.refused);
+        if !refused && self.rounds > 0 && !self.addrs.is_empty() {
+            cx.events.push(Event::SeedsSilent { rounds: self.rounds });
+        }
+        let doubled = 1 << self.rounds.min(DOUBLINGS_MAX);
+        self.rounds = self.rounds.saturating_add(1);
+        schedule_round(cx, delay.min(FIRST_RETRY_INTERVALS * cx.config.interval * doubled));
+    }
+
+    /// Sends a join request to every seed but this node.
+    fn contact_all(&self, cx: &mut Context, membership: &Membership) {
+        for &addr in &self.addrs {
+            if addr != membership.own().addr {
                 membership.request_join(cx, addr);
             }
         }
-        if !std::mem::take(&mut self.refused) && self.rounds > 0 && !self.addrs.is_empty() {
-            cx.events.push(Event::SeedsSilent { rounds: self.rounds });
-        }
-        let doubled = 1 << self.rounds.min(16);
-        self.rounds = self.rounds.saturating_add(1);
-        schedule_round(cx, delay.min(2 * cx.config.interval * doubled));
     }
 
     /// A random seed. `None` if it is this node or a trusted peer.
@@ -211,9 +231,21 @@ impl Seeds {
 }
 
 /// The time between two rounds while a voter is absent.
+/// It is a round figure. A voter that has moved is found only by these requests, so with more, the majority stays weak for longer. With less, every node loads the seeds during a long outage.
 const ABSENT_RETRY_INTERVALS: u32 = 20;
 /// The time between two rounds while this node hears no peer.
+/// It equals the default lease length. With more, a node that has moved stays cut off for longer. With less, it floods the seeds, because each such round contacts all of them.
 const ALONE_RETRY_INTERVALS: u32 = 10;
+/// The time between two rounds while this node does not know its own address. It is short because no other node can pass the address on meanwhile, but leaves time for a reply.
+const OWN_ADDR_RETRY_INTERVALS: u32 = 4;
+/// The time after the first round. With less, the request would be repeated before a distant seed can reply. With more, nodes that start together find each other later.
+const FIRST_RETRY_INTERVALS: u32 = 2;
+/// How often that time doubles at most. This only prevents an overflow: the default `seed_retry_max` is reached much sooner.
+const DOUBLINGS_MAX: u32 = 16;
+/// The share of a delay by which it varies in each direction. It spreads the rounds within a few periods, and keeps each close to its setting.
+const JITTER: f64 = 0.25;
+/// How many members a round samples in search of a doubted one. It nearly always finds one if half are missing, as in a partition, and seldom if one of many has crashed.
+const DOUBTED_SAMPLES: usize = 8;
 
 /// Whether this node has heard from neighbours before, but trusts none of them now.
 fn is_alone(detection: &Detection) -> bool {
@@ -224,7 +256,7 @@ fn is_alone(detection: &Detection) -> bool {
 
 /// Schedules the next round with jitter, so that nodes that started together do not stay synchronized.
 fn schedule_round(cx: &mut Context, delay: Duration) {
-    let delay = delay.mul_f64(0.75 + 0.5 * cx.rng.unit());
+    let delay = delay.mul_f64(1.0 - JITTER + 2.0 * JITTER * cx.rng.unit());
     cx.timers.set(Timer::Join, cx.now.boot + delay);
 }
 
@@ -234,8 +266,9 @@ fn ask_own_addr(cx: &mut Context, membership: &Membership, detection: &Detection
     let unknown = membership.own().addr.ip().is_unspecified();
     if unknown && detection.peers.len() > 0 {
         let index = cx.rng.below(detection.peers.len());
-        let addr = detection.peers.iter().nth(index).map(|peer| peer.addr);
-        addr.into_iter().for_each(|addr| membership.request_join(cx, addr));
+        if let Some(peer) = detection.peers.iter().nth(index) {
+            membership.request_join(cx, peer.addr);
+        }
     }
     unknown
 }
@@ -253,10 +286,14 @@ fn pick_doubted(
     membership: &Membership,
     detection: &Detection,
 ) -> Option<(SocketAddr, Key)> {
-    (0..8).find_map(|_| {
+    for _ in 0..DOUBTED_SAMPLES {
+        // Keys are hashes, so the member after a random key is a roughly uniform sample.
         let start = Key(cx.rng.word());
-        let (key, slot) = membership.members.at_or_after(start)?;
-        let doubted = detection.peers.iter().any(|p| p.key == key && p.opinion != Opinion::Trust);
-        (key != cx.key && (doubted || slot.suspected_by > 0)).then_some((slot.record.addr, key))
-    })
+        let Some((key, slot)) = membership.members.at_or_after(start) else { continue };
+        let doubted = detection.peers.iter().any(|peer| peer.key == key && peer.opinion != Opinion::Trust);
+        if key != cx.key && (doubted || slot.suspected_by > 0) {
+            return Some((slot.record.addr, key));
+        }
+    }
+    None
 }

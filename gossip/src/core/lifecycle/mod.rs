@@ -35,6 +35,7 @@ pub enum End {
         /// How many neighbours acknowledged the leave notice.
         acknowledged: usize,
         /// How many neighbours were notified.
+        #[doc(alias = "notified")]
         told: usize,
     },
     /// The record in the node's [store](crate::store) belongs to another cluster id: it was deleted and created anew.
@@ -69,7 +70,8 @@ pub enum RejoinReason {
     },
     /// Other nodes already know this name with the same or a higher incarnation.
     TooLow,
-    /// The name is unknown, and the incarnation is not above the tombstones' low-water mark ([`Refusal::BelowFloor`]).
+    /// Below the low-water mark: the name is unknown, and the incarnation is not above that mark of the tombstones ([`Refusal::BelowFloor`]).
+    #[doc(alias = "BelowLowWaterMark")]
     BelowFloor,
     /// Rolled-back storage ([`Refusal::Rewound`]). The next incarnation needs a new storage id.
     #[doc(alias = "RolledBack")]
@@ -93,7 +95,7 @@ enum Phase {
 struct LeaveNotice {
     record: Arc<Record>,
     until: Duration,
-    told: BTreeSet<InstanceId>,
+    notified: BTreeSet<InstanceId>,
     acknowledged: BTreeSet<InstanceId>,
 }
 
@@ -102,7 +104,7 @@ pub(crate) struct Lifecycle {
     phase: Phase,
     /// The refusal that names the highest incarnation, kept in case events are lost.
     refusal: Option<Rejoin>,
-    rewound: bool,
+    rolled_back: bool,
     /// Processes that claimed a name in use.
     conflicts: Reported<BootId>,
     /// Nodes of other clusters.
@@ -118,18 +120,19 @@ pub(crate) struct Lifecycle {
 pub(crate) struct Reported<T>(VecDeque<T>);
 
 impl<T: PartialEq> Reported<T> {
+    /// A round figure above the number of misconfigured peers that an operator deals with at a time. Beyond it, events repeat. It is small because the list is searched for each offending datagram.
     const ENTRIES_MAX: usize = 16;
 
     /// Records `what`, and returns whether it has yet to be reported.
     pub(crate) fn is_new(&mut self, what: T) -> bool {
-        let new = !self.0.contains(&what);
-        if new {
-            self.0.push_back(what);
+        if self.0.contains(&what) {
+            return false;
         }
+        self.0.push_back(what);
         if self.0.len() > Self::ENTRIES_MAX {
             self.0.pop_front();
         }
-        new
+        true
     }
 }
 
@@ -185,16 +188,17 @@ impl Lifecycle {
         matches!(self.phase, Phase::Leaving(_))
     }
 
-    /// Starts announcing the leave to the neighbours in `told`. Unreachable ones count too, because a leave notice that
+    /// Starts announcing the leave to the neighbours in `notified`. Unreachable ones count too, because a leave notice that
     /// only a few nodes know could be lost with them.
-    pub(crate) fn start_leave(&mut self, cx: &Context, own: &Record, told: BTreeSet<InstanceId>) {
+    pub(crate) fn start_leave(&mut self, cx: &Context, own: &Record, notified: BTreeSet<InstanceId>) {
         let mut record = Record::clone(own);
         record.status = Status::Left;
+        // The other nodes keep this record as a tombstone for a long time, and need no metadata in it.
         record.metadata = Default::default();
         record.version = record.version.next();
         let until = cx.now.boot + cx.config.leave_timeout;
         let acknowledged = BTreeSet::new();
-        self.phase = Phase::Leaving(LeaveNotice { record: record.into(), until, told, acknowledged });
+        self.phase = Phase::Leaving(LeaveNotice { record: record.into(), until, notified, acknowledged });
     }
 
     /// Sends the leave notice to peers that have not acknowledged it. Stops the node once enough have, or on timeout.
@@ -204,7 +208,8 @@ impl Lifecycle {
         peers: impl Iterator<Item = (InstanceId, SocketAddr)>,
     ) {
         let Phase::Leaving(notice) = &self.phase else { return };
-        let (acknowledged, told) = (notice.acknowledged.len(), notice.told.len());
+        let acknowledged = notice.acknowledged.len();
+        let told = notice.notified.len();
         // Counting this node, more than half then know of the leave.
         if acknowledged * 2 >= told || cx.now.boot >= notice.until {
             cx.events.push(Event::LeaveDone { acknowledged, told });
@@ -212,55 +217,69 @@ impl Lifecycle {
             return;
         }
         let record = [Item::Record(notice.record.clone())];
-        for (instance, addr) in peers.filter(|(instance, _)| !notice.acknowledged.contains(instance)) {
-            cx.send(addr, instance.tag(), &Head::Leave, &record);
+        for (instance, addr) in peers {
+            if !notice.acknowledged.contains(&instance) {
+                cx.send(addr, instance.tag(), &Head::Leave, &record);
+            }
         }
     }
 
     pub(crate) fn on_leave_ack(&mut self, by: InstanceId, version: Version) {
         if let Phase::Leaving(notice) = &mut self.phase
             && notice.record.version == version
-            && notice.told.contains(&by)
+            && notice.notified.contains(&by)
         {
             notice.acknowledged.insert(by);
         }
     }
 
     /// Whether and why the node must rejoin. `None` once it is leaving or has stopped, when refusals are expected.
-    pub(crate) fn over(&self, own: &Identity, view: Option<&View>, standing: QuorumStatus) -> Option<Rejoin> {
+    pub(crate) fn over(&self, own: &Identity, view: Option<&View>, status: QuorumStatus) -> Option<Rejoin> {
         if self.check_running().is_err() {
             return None;
         }
-        let gone = view.and_then(|view| view.gone.get(&own.id));
-        // The epoch of this incarnation's eviction, if the stored view contains it.
-        let epoch = gone.filter(|gone| own.incarnation <= gone.incarnation).map(|gone| gone.epoch);
+        let tombstone = view.and_then(|view| view.gone.get(&own.id));
+        // A tombstone of an earlier incarnation says nothing about the eviction of this one.
+        let epoch = match tombstone {
+            Some(tombstone) if own.incarnation <= tombstone.incarnation => Some(tombstone.epoch),
+            _ => None,
+        };
         let evicted = RejoinReason::Evicted { epoch };
-        if standing == QuorumStatus::Evicted {
+        if status == QuorumStatus::Evicted {
             // The tombstone may name a much later incarnation, of which this node's storage knows nothing.
-            let known = [gone.map(|gone| gone.incarnation), self.refusal.map(|over| over.highest)];
-            let highest = known.into_iter().flatten().fold(own.incarnation, Incarnation::max);
+            let mut highest = own.incarnation;
+            if let Some(tombstone) = tombstone {
+                highest = highest.max(tombstone.incarnation);
+            }
+            if let Some(refusal) = self.refusal {
+                highest = highest.max(refusal.highest);
+            }
             return Some(Rejoin { highest, why: evicted });
         }
-        self.refusal.map(|over| match over.why {
-            // The view with the eviction may have arrived since the refusal.
-            RejoinReason::Evicted { .. } => Rejoin { why: evicted, ..over },
-            _ => over,
-        })
+        let mut rejoin = self.refusal?;
+        // The view with the eviction may have arrived since the refusal.
+        if let RejoinReason::Evicted { .. } = rejoin.why {
+            rejoin.why = evicted;
+        }
+        Some(rejoin)
     }
 
     /// Whether other nodes have detected that this node's storage was rolled back.
     pub(crate) fn is_rolled_back(&self) -> bool {
-        self.rewound
+        self.rolled_back
     }
 
     /// The highest incarnation that a refusal has named.
     pub(crate) fn refused_up_to(&self) -> Option<Incarnation> {
-        self.refusal.map(|over| over.highest)
+        self.refusal.map(|refusal| refusal.highest)
     }
 
     /// Records a member's refusal, unless it concerns only earlier incarnations.
     pub(crate) fn note_refusal(&mut self, own: Incarnation, was_ready: bool, reason: Refusal) {
-        let Some(highest) = reason.highest().filter(|&highest| highest >= own) else { return };
+        let Some(highest) = reason.highest() else { return };
+        if highest < own {
+            return;
+        }
         let why = match reason {
             Refusal::Rewound { .. } => RejoinReason::Rewound,
             Refusal::BelowFloor { .. } => RejoinReason::BelowFloor,
@@ -272,7 +291,8 @@ impl Lifecycle {
     }
 
     pub(crate) fn record_refusal(&mut self, highest: Incarnation, why: RejoinReason) {
-        self.rewound |= why == RejoinReason::Rewound;
+        // This is kept apart, because a refusal with a higher incarnation may replace the reason.
+        self.rolled_back |= why == RejoinReason::Rewound;
         if self.refusal.is_none_or(|known| known.highest < highest) {
             self.refusal = Some(Rejoin { highest, why });
         }
@@ -282,7 +302,8 @@ impl Lifecycle {
     pub(crate) fn report_conflict(&mut self, cx: &mut Context, claimed: &Identity, known: BootId) {
         cx.counters.conflicts += 1;
         let &Identity { ref id, incarnation, boot: other, .. } = claimed;
-        if self.conflicts.is_new(other) {
+        let first_report = self.conflicts.is_new(other);
+        if first_report {
             cx.events.push(Event::NameConflict { id: id.clone(), incarnation, known, other });
         }
     }

@@ -9,22 +9,31 @@ use std::time::Duration;
 use crate::core::types::identity::InstanceId;
 
 /// How long a neighbour's observation counts.
+/// It is a round figure. With less, observations would expire before a majority has replied. With more, those from before an earlier move would still count.
 const TTL_INTERVALS: u32 = 60;
 /// A majority of this many neighbours is evidence enough.
+/// It covers the default full mesh and the ten neighbours on the default rings. With fewer, a few peers behind one NAT could move the address.
 const OBSERVATIONS_MAX: usize = 16;
 
 #[derive(Debug, Clone)]
 pub(crate) struct OwnAddress {
     /// Whether the address is learnt from peers rather than configured.
     pub(crate) learnt: bool,
-    /// The neighbours that observed another address than the one in this node's record, with that address and the time.
-    seen: Vec<(InstanceId, IpAddr, Duration)>,
+    /// The neighbours' observations of another address than the one in this node's record, oldest first.
+    observations: Vec<Observation>,
+}
+
+#[derive(Debug, Clone)]
+struct Observation {
+    by: InstanceId,
+    ip: IpAddr,
+    at: Duration,
 }
 
 impl OwnAddress {
     /// The node learns its address if `addr` is unspecified.
     pub(crate) fn new(addr: SocketAddr) -> Self {
-        Self { learnt: addr.ip().is_unspecified(), seen: Vec::new() }
+        Self { learnt: addr.ip().is_unspecified(), observations: Vec::new() }
     }
 
     /// Records the address at which a peer sees this node, and returns it as the new address if most of the `hearing`
@@ -40,20 +49,23 @@ impl OwnAddress {
         if !self.learnt || ip.is_unspecified() {
             return None;
         }
-        self.seen.retain(|(instance, _, at)| *instance != by && now < *at + TTL_INTERVALS * interval);
+        // Each neighbour counts once, with its latest observation.
+        self.observations.retain(|known| known.by != by && now < known.at + TTL_INTERVALS * interval);
+        // A neighbour that sees the present address has thereby withdrawn its earlier observation.
         if ip == own.ip() {
             return None;
         }
-        self.seen.push((by, ip, now));
-        if self.seen.len() > OBSERVATIONS_MAX {
-            self.seen.remove(0);
+        self.observations.push(Observation { by, ip, at: now });
+        if self.observations.len() > OBSERVATIONS_MAX {
+            self.observations.remove(0);
         }
-        let agree = self.seen.iter().filter(|(_, seen, _)| *seen == ip).count();
-        let moves = own.ip().is_unspecified() || 2 * agree > hearing.min(OBSERVATIONS_MAX);
-        if moves {
-            self.seen.clear();
+        let agree = self.observations.iter().filter(|known| known.ip == ip).count();
+        // Any address is better than none, so the first one needs no majority.
+        if !own.ip().is_unspecified() && 2 * agree <= hearing.min(OBSERVATIONS_MAX) {
+            return None;
         }
-        moves.then(|| SocketAddr::new(ip, own.port()))
+        self.observations.clear();
+        Some(SocketAddr::new(ip, own.port()))
     }
 }
 
@@ -69,7 +81,7 @@ mod tests {
 
     #[test]
     fn a_majority_of_neighbours_changes_the_address() {
-        let mut address = OwnAddress { learnt: true, seen: Vec::new() };
+        let mut address = OwnAddress { learnt: true, observations: Vec::new() };
         let mut hear = |by: u64, observed: u8, now: u32| {
             address.on_observed((InstanceId(by), at(observed)), at(1), 4, (now * INTERVAL, INTERVAL))
         };
@@ -87,7 +99,7 @@ mod tests {
     fn only_an_unspecified_address_is_learnt_from_the_first_reply() {
         let unknown = SocketAddr::from(([0, 0, 0, 0], 7000));
         let hear = |learnt: bool, own| {
-            let mut address = OwnAddress { learnt, seen: Vec::new() };
+            let mut address = OwnAddress { learnt, observations: Vec::new() };
             address.on_observed((InstanceId(1), at(9)), own, 4, (INTERVAL, INTERVAL))
         };
         assert_eq!(hear(true, unknown), Some(at(9)));

@@ -27,26 +27,34 @@ pub struct RejoinBackoff {
     healthy: Option<Duration>,
     was_healthy: bool,
     /// The times of the first and the last call of `note` in this incarnation.
-    seen: Option<(Duration, Duration)>,
+    noted: Option<(Duration, Duration)>,
 }
 
 impl RejoinBackoff {
+    /// The first delay. It is a round figure of several default lease lengths, so that the delay and not the eviction sets the pace.
     const DELAY_MIN: Duration = Duration::from_secs(5);
+    /// The longest delay. With less, a broken node costs more decisions. With more, a repaired one stays out for longer.
     const DELAY_MAX: Duration = Duration::from_secs(300);
     /// An incarnation that merely started too low is refused within this time.
+    /// With less, a slow refusal would count as an eviction. With more, a quick eviction would escape the backoff.
     const REFUSAL_TIME_MAX: Duration = Duration::from_secs(1);
     /// The backoff is reset after the node has been healthy for this long.
+    /// It is twice the longest delay, so that a node that keeps flapping does not start from the shortest again.
     const RESET_AFTER: Duration = Duration::from_secs(600);
+    /// Keeps the doubling from overflowing. The longest delay is reached well before.
+    const FAILURES_MAX: u32 = 16;
 
     /// Records whether the node [is healthy](crate::core::Node::is_well) at `now`. Call it after every input.
     pub fn note(&mut self, now: Duration, healthy: bool) {
-        self.seen = Some((self.seen.map_or(now, |(first, _)| first), now));
+        let (first, _) = self.noted.unwrap_or((now, now));
+        self.noted = Some((first, now));
         if !healthy {
             self.healthy = None;
             return;
         }
         self.was_healthy = true;
-        if now >= *self.healthy.get_or_insert(now) + Self::RESET_AFTER {
+        let since = *self.healthy.get_or_insert(now);
+        if now >= since + Self::RESET_AFTER {
             self.failures = 0;
         }
     }
@@ -55,7 +63,7 @@ impl RejoinBackoff {
     pub fn wait(&mut self, why: RejoinReason) -> Duration {
         let was_healthy = std::mem::take(&mut self.was_healthy);
         self.healthy = None;
-        let lasted = self.seen.take().map_or(Duration::ZERO, |(first, last)| last.saturating_sub(first));
+        let lasted = self.noted.take().map_or(Duration::ZERO, |(first, last)| last.saturating_sub(first));
         // A node that also receives little may learn of its eviction only from a refusal of its incarnation.
         let declared_dead = match why {
             RejoinReason::Evicted { .. } => true,
@@ -65,8 +73,9 @@ impl RejoinBackoff {
         if was_healthy || !declared_dead {
             return Duration::ZERO;
         }
-        self.failures = (self.failures + 1).min(16);
+        self.failures = (self.failures + 1).min(Self::FAILURES_MAX);
         match self.failures {
+            // A single failure may be chance.
             1 => Duration::ZERO,
             failures => (Self::DELAY_MIN * (1 << (failures - 2))).min(Self::DELAY_MAX),
         }

@@ -7,22 +7,27 @@ use super::offset::ClockOffset;
 /// Reports a condition once it has held in several consecutive surveys.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) struct Debounce {
-    seen: u8,
+    surveys: u8,
     pub(crate) reported: bool,
 }
 
 impl Debounce {
+    /// After a clock is stepped, nodes learn of it in different surveys, so one or two could blame the wrong clock. More only delay the report.
     const SURVEYS: u8 = 3;
 
     /// Counts a survey in which the condition holds. Returns whether to report it now.
     pub(crate) fn observe(&mut self) -> bool {
-        self.seen = (self.seen + 1).min(Self::SURVEYS);
-        self.seen == Self::SURVEYS && !std::mem::replace(&mut self.reported, true)
+        self.surveys = (self.surveys + 1).min(Self::SURVEYS);
+        if self.surveys < Self::SURVEYS || self.reported {
+            return false;
+        }
+        self.reported = true;
+        true
     }
 
     /// Restarts the count. A condition that was reported stays reported until [`clear`](Self::clear).
     pub(crate) fn restart(&mut self) {
-        self.seen = 0;
+        self.surveys = 0;
     }
 
     /// Ends the condition. Returns whether it had been reported.
@@ -49,10 +54,15 @@ impl OffsetAlarm {
     /// Checks a clock's offset from the cluster time. To avoid flapping, a wrong clock recovers only within four fifths of the limit.
     pub(crate) fn check(&mut self, ahead: ClockOffset, limit: Duration) -> Option<AlarmChange> {
         if ahead.is_beyond(limit) {
-            return self.off.observe().then_some(AlarmChange::Off);
+            let is_due = self.off.observe();
+            return is_due.then_some(AlarmChange::Off);
         }
         self.off.restart();
-        (self.off.reported && ahead.is_within(limit * 4 / 5) && self.off.clear()).then_some(AlarmChange::Good)
+        if self.off.reported && ahead.is_within(limit * 4 / 5) {
+            self.off.clear();
+            return Some(AlarmChange::Good);
+        }
+        None
     }
 
     /// Records a survey in which the clock could not be checked.

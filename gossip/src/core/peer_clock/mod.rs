@@ -39,8 +39,10 @@ impl Sample {
 
 impl PeerClock {
     /// How many samples are intersected. An older one may have had a shorter delay, and so tighter bounds.
+    /// More would gain little, because drift widens the bounds of old samples, and each costs time for every heartbeat.
     const SAMPLES: usize = 4;
     /// The maximum age of a sample, in intervals.
+    /// It must stay below the ten for which a neighbour guarantees a steady rate. With less, a link at the reduced rate would have few samples to intersect.
     const SAMPLE_INTERVALS_MAX: i64 = 8;
     /// The `boot` clock is sent in six bytes, so it wraps after nine years.
     const WRAP_US: i64 = 1 << 48;
@@ -58,6 +60,7 @@ impl PeerClock {
     pub(crate) fn record_heartbeat(&mut self, sent: Duration, sent_at: SendTime, drift: f64) {
         let mut sent = micros(sent);
         if let Some(before) = self.sent {
+            // Of all readings that differ by whole wraps, the one nearest to the previous reading is taken.
             let wraps = (before - sent + Self::WRAP_US / 2).div_euclid(Self::WRAP_US);
             sent += wraps * Self::WRAP_US;
         }
@@ -65,7 +68,9 @@ impl PeerClock {
         // The clock is sent in whole microseconds, rounded down.
         let ahead = ClockOffset { at_least: sent - sent_at.latest, at_most: sent + 1 - sent_at.earliest };
         let new = Sample { ahead, at: sent_at.earliest };
-        if self.boot_offset(sent_at.latest, drift).is_some_and(|known| known.intersect(ahead).is_none()) {
+        if let Some(known) = self.boot_offset(sent_at.latest, drift)
+            && known.intersect(ahead).is_none()
+        {
             // One of the two clocks was stopped, or exceeded the drift limit.
             self.boot_offset = [None; Self::SAMPLES];
         }
@@ -92,6 +97,7 @@ impl PeerClock {
         self.wall = Some(Sample { ahead, at: sent_at.earliest });
         let before = before?;
         let by = ahead.at_least - before.ahead.at_least;
+        // A change that drift can explain is no step.
         let step_min = offset::STEP_MIN_US.max(2 * max_drift(drift, sent_at.latest - before.at));
         (by.abs() > step_min).then_some(by)
     }
@@ -99,6 +105,7 @@ impl PeerClock {
     /// How far the neighbour's `boot` clock is ahead of this node's `raw` clock, which shows `now`.
     fn boot_offset(&self, now: i64, drift: f64) -> Option<ClockOffset> {
         let known = self.boot_offset.iter().flatten().map(|sample| sample.offset_at(now, drift));
+        // Bounds that contradict each other cannot both hold, so one of them is used alone.
         known.reduce(|a, b| a.intersect(b).unwrap_or(b))
     }
 
@@ -111,7 +118,8 @@ impl PeerClock {
 
     /// Drops all samples, because this node's own clock has stood still.
     pub(crate) fn forget(&mut self) {
-        (self.boot_offset, self.wall) = ([None; Self::SAMPLES], None);
+        self.boot_offset = [None; Self::SAMPLES];
+        self.wall = None;
     }
 }
 

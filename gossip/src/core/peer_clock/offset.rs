@@ -6,9 +6,11 @@ use std::time::Duration;
 pub use crate::core::types::time::ClockOffset;
 
 /// The longest that reading all clocks may take, in microseconds. A slower reading is discarded.
+/// Every bound is wider by this much. With less, readings would be discarded on hosts on which each clock takes a system call.
 pub(crate) const READ_TIME_MAX_US: i64 = 20;
 
 /// A wall clock that has jumped by more than this many microseconds counts as stepped.
+/// It is a round figure, far above the error of a reading and far below the default `clock_offset_max`.
 pub(crate) const STEP_MIN_US: i64 = 1_000;
 
 impl ClockOffset {

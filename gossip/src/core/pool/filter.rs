@@ -63,11 +63,14 @@ impl Filter {
 
     /// Whether this metadata meets all conditions, readiness included.
     pub fn matches(&self, metadata: &Metadata) -> bool {
-        let has = |(key, wanted): &(String, Option<String>)| {
-            metadata.value(key).is_some_and(|value| wanted.as_deref().is_none_or(|wanted| wanted == value))
-        };
         let available = metadata.is_ready() && !metadata.is_draining();
-        (available || self.include_unready) && self.required.iter().all(has)
+        if !available && !self.include_unready {
+            return false;
+        }
+        self.required.iter().all(|(key, wanted)| match wanted {
+            Some(wanted) => metadata.value(key) == Some(wanted),
+            None => metadata.value(key).is_some(),
+        })
     }
 
     /// Whether a pool with this filter adds the member: it [takes work](Member::takes_work), and its metadata

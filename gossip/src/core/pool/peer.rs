@@ -47,7 +47,9 @@ impl From<Arc<Record>> for Peer {
 
 impl PartialEq for Peer {
     fn eq(&self, other: &Self) -> bool {
-        let (a, b) = (&self.0, &other.0);
+        let a = &self.0;
+        let b = &other.0;
+        // The version and the status are left out, so that an announced pause does not count as an update.
         Arc::ptr_eq(a, b) || (a.identity == b.identity && a.addr == b.addr && a.metadata == b.metadata)
     }
 }

@@ -13,6 +13,7 @@ use super::Peer;
 use crate::hash;
 
 /// How many replicas are found in one pass, without sorting or allocating.
+/// Three is the usual replication factor. Each further one would slow down that pass for all callers.
 const REPLICAS_USUAL: usize = 3;
 
 /// The members that have a weight, prepared for placing keys. Results are indices into the list that it was made from.
@@ -64,6 +65,7 @@ impl Placement {
 
     pub(super) fn replicas(&self, key: &[u8]) -> impl Iterator<Item = usize> + use<'_> {
         let key = hash::bytes(key);
+        // All candidates are sorted only if the caller reads beyond the usual replicas.
         let rest = iter::once_with(move || sorted(&self.all, key).into_iter().skip(REPLICAS_USUAL));
         lowest::<REPLICAS_USUAL>(&self.all, key).chain(rest.flatten()).map(|score| score.index)
     }
@@ -73,6 +75,7 @@ impl Placement {
         let key = hash::bytes(key);
         let mut first: Vec<Score> = self.zones.iter().flat_map(|zone| lowest::<1>(zone, key)).collect();
         first.sort_unstable_by_key(Score::order);
+        // The later rounds are computed only if the caller reads beyond the first.
         let rest = iter::once_with(move || {
             let rounds = self.zones.iter().flat_map(|zone| sorted(zone, key).into_iter().enumerate().skip(1));
             let mut rounds: Vec<(usize, Score)> = rounds.collect();
@@ -115,11 +118,15 @@ impl Score {
 fn lowest<const N: usize>(candidates: &[Candidate], key: u64) -> impl Iterator<Item = Score> + use<N> {
     // A bound's lowest bits are replaced by the candidate's position.
     let position_mask = candidates.len().next_power_of_two() as u64 - 1;
-    let (mut bounds, mut others_bound) = ([u64::MAX; N], u64::MAX);
+    let mut bounds = [u64::MAX; N];
+    let mut others_bound = u64::MAX;
     for (position, candidate) in candidates.iter().enumerate() {
         let mut bound = (candidate.bound(key).to_bits() & !position_mask) | position as u64;
         for kept in &mut bounds {
-            (*kept, bound) = (bound.min(*kept), bound.max(*kept));
+            // The lower bound stays, and the higher one moves on to the next place.
+            let higher = bound.max(*kept);
+            *kept = bound.min(*kept);
+            bound = higher;
         }
         others_bound = others_bound.min(bound);
     }
@@ -128,10 +135,13 @@ fn lowest<const N: usize>(candidates: &[Candidate], key: u64) -> impl Iterator<I
         insert(&mut best, candidates[(bound & position_mask) as usize].score(key));
     }
     let limit = best[N - 1].cost;
+    // Another candidate may still cost less, so all that could are scored exactly.
     if others_bound & !position_mask <= limit.to_bits() {
         best = [Score::NONE; N];
-        for candidate in candidates.iter().filter(|candidate| candidate.bound(key) <= limit) {
-            insert(&mut best, candidate.score(key));
+        for candidate in candidates {
+            if candidate.bound(key) <= limit {
+                insert(&mut best, candidate.score(key));
+            }
         }
     }
     best.into_iter().take(candidates.len())

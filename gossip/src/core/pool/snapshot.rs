@@ -51,6 +51,10 @@ impl Change {
 impl Snapshot {
     /// `peers` must be sorted by name, with no name twice.
     pub(super) fn new(peers: Vec<Peer>, local: Option<&NodeId>) -> Self {
+        debug_assert!(
+            peers.is_sorted_by(|a, b| a.id() < b.id()),
+            "ranks and lookups need sorted, distinct names"
+        );
         let rank = local.and_then(|id| position(&peers, id));
         Self(Arc::new(Inner { placement: Placement::new(&peers), rank, peers }))
     }
@@ -99,13 +103,20 @@ impl Snapshot {
         if Arc::ptr_eq(&self.0, &after.0) {
             return Vec::new();
         }
-        let removed = self.iter().filter(|peer| after.get(peer.id()).is_none()).cloned().map(Change::Removed);
-        let present = after.iter().filter_map(|peer| match self.get(peer.id()) {
-            None => Some(Change::Added(peer.clone())),
-            Some(before) if before == peer => None,
-            Some(before) => Some(Change::Updated { before: before.clone(), after: peer.clone() }),
-        });
-        removed.chain(present).collect()
+        let mut changes = Vec::new();
+        for peer in self {
+            if after.get(peer.id()).is_none() {
+                changes.push(Change::Removed(peer.clone()));
+            }
+        }
+        for peer in after {
+            match self.get(peer.id()) {
+                None => changes.push(Change::Added(peer.clone())),
+                Some(before) if before == peer => {}
+                Some(before) => changes.push(Change::Updated { before: before.clone(), after: peer.clone() }),
+            }
+        }
+        changes
     }
 }
 

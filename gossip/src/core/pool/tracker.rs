@@ -7,6 +7,8 @@ use super::{Filter, Peer, Snapshot};
 use crate::{Member, NodeId, Status, Verdict};
 
 /// How long a suspected member stays in a pool by default. With the default detector, a crashed member is out within 2 s.
+///
+/// With a shorter hold, each brief false suspicion would move keys. With a longer one, requests go to a crashed member for longer.
 pub const HOLD_DEFAULT: Duration = Duration::from_millis(500);
 
 /// A pool as a state machine without I/O, for programs that drive a [`core::Node`](crate::core::Node) themselves.
@@ -59,11 +61,13 @@ impl Tracker {
         }
         let before = self.entries.len();
         self.entries.retain(|_, entry| {
+            // Clearing the mark here prepares the entry for the next update.
             let listed = std::mem::take(&mut entry.listed);
             (listed || entry.inherited) && entry.deadline.is_none_or(|deadline| now < deadline)
         });
         changed |= self.entries.len() != before;
         self.find_deadline();
+        // Building a snapshot hashes every name, so the old one is kept if nothing has changed.
         if changed {
             let peers = self.entries.values().map(|entry| entry.peer.clone()).collect();
             self.snapshot = Snapshot::new(peers, Some(&self.local));
@@ -78,6 +82,7 @@ impl Tracker {
         let deadline = now.saturating_add(grace.max(self.hold));
         for entry in self.entries.values_mut() {
             entry.inherited = true;
+            // A member that is already suspected keeps its earlier deadline.
             entry.deadline.get_or_insert(deadline);
         }
         self.find_deadline();
@@ -85,17 +90,25 @@ impl Tracker {
 
     /// Returns true if the member was added or updated. An entry that is not marked as listed is removed afterwards.
     fn on_member(&mut self, now: Duration, member: Member) -> bool {
-        let (eligible, works) = (self.is_eligible(&member), member.takes_work());
+        let eligible = self.is_eligible(&member);
+        let works = member.takes_work();
         let peer = Peer::from(member.record);
         let Some(entry) = self.entries.get_mut(peer.id()) else {
+            // The hold time only keeps members in. A suspected one is not added.
             if eligible && works {
                 let id = peer.id().clone();
                 self.entries.insert(id, Entry { peer, deadline: None, inherited: false, listed: true });
             }
             return eligible && works;
         };
-        (entry.listed, entry.inherited) = (eligible, false);
-        entry.deadline = if works { None } else { entry.deadline.or(Some(now.saturating_add(self.hold))) };
+        entry.listed = eligible;
+        entry.inherited = false;
+        if works {
+            entry.deadline = None;
+        } else {
+            // The hold time counts from the start of the suspicion, so later updates do not extend it.
+            entry.deadline.get_or_insert(now.saturating_add(self.hold));
+        }
         let updated = entry.peer != peer;
         entry.peer = peer;
         updated

@@ -23,6 +23,8 @@ pub struct NodeId(Arc<str>);
 
 impl NodeId {
     /// The longest name, in bytes.
+    ///
+    /// It has room for a host name, and is short enough that a message with the names of all voters fits in one datagram.
     pub const LEN_MAX: usize = 64;
 
     /// Validates a name.
@@ -110,6 +112,8 @@ macro_rules! counter {
             /// The first value.
             pub const FIRST: Self = Self(1);
             /// The largest valid value.
+            ///
+            /// It is far above any real count, and leaves room for sums and successors in a `u64`.
             pub const MAX: Self = Self(1 << 48);
 
             /// Validates a number.
@@ -200,18 +204,16 @@ pub struct Identity {
 impl Identity {
     /// The hash that represents this identity in datagrams.
     pub fn instance_id(&self) -> InstanceId {
-        let half = |b: &[u8; 16], at: usize| {
-            let mut word = [0; 8];
-            word.copy_from_slice(&b[at..at + 8]);
-            u64::from_le_bytes(word)
-        };
+        let storage = u128::from_le_bytes(self.storage.0);
+        let boot = u128::from_le_bytes(self.boot.0);
+        // Every release must derive the same id, so these words and their order never change.
         InstanceId(hash::words(&[
             self.id.key().0,
             self.incarnation.get(),
-            half(&self.storage.0, 0),
-            half(&self.storage.0, 8),
-            half(&self.boot.0, 0),
-            half(&self.boot.0, 8),
+            storage as u64,
+            (storage >> 64) as u64,
+            boot as u64,
+            (boot >> 64) as u64,
         ]))
     }
 }
@@ -235,6 +237,7 @@ macro_rules! fixed_width {
                 self.0.to_le_bytes().serialize(to)
             }
         }
+
         impl<'de> Deserialize<'de> for $name {
             fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
                 <[u8; 8]>::deserialize(from).map(|b| Self(u64::from_le_bytes(b)))

@@ -25,12 +25,20 @@ pub struct Metadata {
 
 impl Metadata {
     /// The maximum number of pairs.
+    ///
+    /// Each pair costs two lengths in a datagram and two allocations on every node, which the total length does not count.
     pub const COUNT_MAX: usize = 16;
     /// The longest key, in bytes.
+    ///
+    /// It is a round figure with room for a name and its prefix, such as `gossip.draining`.
     pub const KEY_LEN_MAX: usize = 32;
     /// The longest value, in bytes.
+    ///
+    /// It has room for any DNS name, and leaves nearly half of the total to the other pairs.
     pub const VALUE_LEN_MAX: usize = 256;
     /// The maximum total length of all keys and values, in bytes.
+    ///
+    /// A record is never split, so it must fit in one datagram beside a heartbeat. Nodes reject records beyond any of these limits.
     pub const TOTAL_LEN_MAX: usize = 512;
 
     /// The value of `key`.
@@ -62,12 +70,15 @@ impl Metadata {
             Err(_) if self.entries.len() == Self::COUNT_MAX => return Err(MetadataError::Count),
             Err(at) => self.entries.insert(at, (key.into(), value.into())),
         }
+        debug_assert_eq!(self.total(), total, "the length that was checked is that of the pairs");
         Ok(true)
     }
 
     /// Removes `key`. Returns true if it existed.
     pub fn remove(&mut self, key: &str) -> bool {
-        self.position(key).map(|at| self.entries.remove(at)).is_ok()
+        let Ok(at) = self.position(key) else { return false };
+        self.entries.remove(at);
+        true
     }
 
     /// The differences between this metadata and `after`, sorted by key.
@@ -83,12 +94,19 @@ impl Metadata {
     /// ```
     pub fn changes_to(&self, after: &Self) -> Vec<MetadataChange> {
         let keys: BTreeSet<&str> = self.iter().chain(after.iter()).map(|(key, _)| key).collect();
-        let change = |key: &str| MetadataChange {
-            key: key.into(),
-            before: self.value(key).map(Into::into),
-            after: after.value(key).map(Into::into),
-        };
-        keys.into_iter().map(change).filter(|change| change.before != change.after).collect()
+        let mut changes = Vec::new();
+        for key in keys {
+            let old = self.value(key);
+            let new = after.value(key);
+            if old != new {
+                changes.push(MetadataChange {
+                    key: key.into(),
+                    before: old.map(Into::into),
+                    after: new.map(Into::into),
+                });
+            }
+        }
+        changes
     }
 
     fn position(&self, key: &str) -> Result<usize, usize> {
@@ -151,6 +169,7 @@ impl<'de> Deserialize<'de> for Metadata {
                 let mut metadata = Metadata::default();
                 // The pairs are borrowed from the datagram, and copied only after the limit checks.
                 while let Some((key, value)) = pairs.next_element::<(&str, &str)>()? {
+                    // Requiring the order gives equal metadata a single encoding, and rules out duplicate keys.
                     if metadata.entries.last().is_some_and(|(last, _)| **last >= *key) {
                         return Err(de::Error::custom(MetadataError::Order));
                     }

@@ -54,14 +54,18 @@ pub struct Suspicion {
 pub struct Level(u16);
 
 impl Level {
-    /// The first value that holds a reason, and the number of values for each of the three possible reasons.
+    /// The first value that holds a reason. It is above any level that a detector reaches, and the saturated level lies beyond the range.
     const REASONS_FROM: u16 = 0xf000;
+    /// How many reasons the range has room for. Two are in use.
+    const REASONS: u16 = 3;
+    /// The number of values for each reason. They reach φ = 102.3, just above the highest `threshold`.
     const PER_REASON: u16 = 0x400;
 
     /// Rounds φ down to a multiple of 0.1 and clamps it to the range.
     pub fn of(phi: f64) -> Self {
         // `as` saturates, and turns a NaN into zero.
         let level = Self((phi * 10.0) as u16);
+        // A real level in the reserved range would be read as a reason.
         if level.split().is_some() { Self(Self::REASONS_FROM - 1) } else { level }
     }
 
@@ -96,8 +100,10 @@ impl Level {
 
     /// The index of the reason and φ in tenths, if the value holds a reason.
     fn split(self) -> Option<(u16, u16)> {
-        let offset =
-            self.0.checked_sub(Self::REASONS_FROM).filter(|offset| *offset < 3 * Self::PER_REASON)?;
+        let offset = self.0.checked_sub(Self::REASONS_FROM)?;
+        if offset >= Self::REASONS * Self::PER_REASON {
+            return None;
+        }
         Some((offset / Self::PER_REASON, offset % Self::PER_REASON))
     }
 }
@@ -122,7 +128,7 @@ impl Doubt {
 
     /// Whether both have the same target, incarnation and opinion. The level may differ.
     pub(crate) fn counts_like(&self, other: &Self) -> bool {
-        (self.target, self.incarnation, self.opinion) == (other.target, other.incarnation, other.opinion)
+        self.target == other.target && self.incarnation == other.incarnation && self.opinion == other.opinion
     }
 }
 
@@ -136,6 +142,7 @@ pub struct Opinions {
     /// Counts the observer's changes to this set.
     pub version: Version,
     /// The opinions other than *trust*.
+    #[doc(alias = "opinions")]
     pub doubts: Doubts,
 }
 
@@ -158,6 +165,8 @@ pub struct Doubts(Vec<Doubt>);
 
 impl Doubts {
     /// The maximum number of entries, which equals the size of the largest full mesh.
+    ///
+    /// With fewer, a node of such a mesh could not report all its peers. A set is never split, so it must also fit in one datagram.
     pub const COUNT_MAX: usize = 48;
 
     /// Sorts `doubts`. Beyond the limit, it drops *unsure* opinions first, and lower levels before higher ones.
@@ -165,6 +174,7 @@ impl Doubts {
         doubts.sort_unstable_by_key(|d| d.target);
         doubts.dedup_by_key(|d| d.target);
         if doubts.len() > Self::COUNT_MAX {
+            // The sort is stable, so of equal opinions those with the lowest targets stay.
             doubts.sort_by_key(|d| (!d.is_suspicion(), std::cmp::Reverse(d.level)));
             doubts.truncate(Self::COUNT_MAX);
             doubts.sort_unstable_by_key(|d| d.target);
@@ -201,6 +211,7 @@ impl<'de> Deserialize<'de> for Doubts {
                 }
                 let mut doubts: Vec<Doubt> = Vec::with_capacity(count);
                 while let Some(doubt) = seq.next_element::<Doubt>()? {
+                    // Lookups use binary search, and take a missing entry for trust.
                     if doubt.opinion == Opinion::Trust
                         || doubts.last().is_some_and(|d| d.target >= doubt.target)
                     {

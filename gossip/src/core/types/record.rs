@@ -53,6 +53,7 @@ pub enum Status {
 pub struct Pause(u32);
 
 impl Pause {
+    /// One hour, the highest `pause_max`. No observer would tolerate a longer pause.
     const MILLIS_MAX: u32 = 3_600_000;
 
     /// Rounds up to milliseconds and clamps to the range.
