@@ -11,7 +11,7 @@ use crate::{LeaseName, NameError, Token};
 /// [`highest`](Self::highest) in the same transaction as the data and [`resume`](Self::resume) from it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FencingGate {
-    genesis: u64,
+    cluster_id: u64,
     lease: LeaseName,
     highest: Option<Token>,
 }
@@ -43,13 +43,13 @@ pub enum Refused {
 }
 
 impl FencingGate {
-    /// Creates a gate for `lease` in the cluster with the id `genesis`. It has admitted no token yet.
+    /// Creates a gate for `lease` in the cluster with the id `cluster_id`. It has admitted no token yet.
     ///
     /// # Errors
     ///
     /// [`NameError`] if `lease` is not a valid lease name.
-    pub fn new(genesis: u64, lease: &str) -> Result<Self, NameError> {
-        Self::resume(genesis, lease, None)
+    pub fn new(cluster_id: u64, lease: &str) -> Result<Self, NameError> {
+        Self::resume(cluster_id, lease, None)
     }
 
     /// Creates a gate that continues from an earlier one, whose highest admitted token was `highest`.
@@ -57,8 +57,8 @@ impl FencingGate {
     /// # Errors
     ///
     /// [`NameError`] if `lease` is not a valid lease name.
-    pub fn resume(genesis: u64, lease: &str, highest: Option<Token>) -> Result<Self, NameError> {
-        Ok(Self { genesis, lease: LeaseName::new(lease)?, highest })
+    pub fn resume(cluster_id: u64, lease: &str, highest: Option<Token>) -> Result<Self, NameError> {
+        Ok(Self { cluster_id, lease: LeaseName::new(lease)?, highest })
     }
 
     /// Admits this token, and rejects all lower ones from now on. Call it before reads too (rule T3 of `docs/protocol.md`).
@@ -66,8 +66,8 @@ impl FencingGate {
     /// # Errors
     ///
     /// [`Refused`] says why the token was rejected. Do not carry out the request.
-    pub fn admit(&mut self, genesis: u64, lease: &str, token: Token) -> Result<(), Refused> {
-        self.check(genesis, lease, token)?;
+    pub fn admit(&mut self, cluster_id: u64, lease: &str, token: Token) -> Result<(), Refused> {
+        self.check(cluster_id, lease, token)?;
         self.highest = self.highest.max(Some(token));
         Ok(())
     }
@@ -77,9 +77,9 @@ impl FencingGate {
     /// # Errors
     ///
     /// [`Refused`] says why the token would not be admitted.
-    pub fn check(&self, genesis: u64, lease: &str, token: Token) -> Result<(), Refused> {
-        if genesis != self.genesis {
-            return Err(Refused::Genesis { gate: self.genesis, given: genesis });
+    pub fn check(&self, cluster_id: u64, lease: &str, token: Token) -> Result<(), Refused> {
+        if cluster_id != self.cluster_id {
+            return Err(Refused::Genesis { gate: self.cluster_id, given: cluster_id });
         }
         if lease != self.lease.as_str() {
             return Err(Refused::Lease { gate: self.lease });
@@ -97,7 +97,7 @@ impl FencingGate {
 
     /// The cluster id that tokens must have.
     pub fn cluster_id(&self) -> u64 {
-        self.genesis
+        self.cluster_id
     }
 
     /// The name of [`cluster_id`](Self::cluster_id) in earlier releases.

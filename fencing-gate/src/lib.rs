@@ -26,7 +26,7 @@
 //!
 //! # How to use it
 //!
-//! - **The cluster id** (`genesis`) identifies the cluster that issued a token. A holder gets it with its lease
+//! - **The cluster id** identifies the cluster that issued a token. A holder gets it with its lease
 //!   (`Lease::cluster_id`, `Permit::cluster_id` in the crate `gossip`) and presents it with the token. When you create the gate, take
 //!   it from a node of the cluster (`Node::cluster_id`) or from your configuration, not from the first client that connects.
 //! - **Keep the gate locked while you act.** `admit` only says that the token is valid *now*, and a higher token may be admitted

@@ -6,7 +6,7 @@ use crate::calibration::Calibration;
 use crate::error::ConfigError;
 use core::time::Duration;
 
-/// What an [`ProbingDetector`](crate::ProbingDetector) has learnt about how quickly a live peer replies to a probe.
+/// What a [`ProbingDetector`](crate::ProbingDetector) has learnt about how quickly a live peer replies to a probe.
 ///
 /// Save it with the [`Learnt`](crate::Learnt) of the same detector, which covers heartbeats. The feature `serde` makes it serialisable.
 ///

@@ -8,7 +8,7 @@ use fleet::State;
 use gossip::NodeId;
 use gossip::error::StopReason;
 use gossip::report::{QuorumStatus, Report, Suspicion};
-use gossip_page::{Picture, Story};
+use gossip_page::{Collector, Overview};
 use serde::Serialize;
 
 use super::order::{Order, place};
@@ -29,7 +29,7 @@ pub(crate) struct Watched {
 #[derive(Debug)]
 struct Told {
     name: NodeId,
-    story: Story,
+    story: Collector,
     standing: Option<QuorumStatus>,
     /// Its last answer to `suspicions`.
     suspicions: Option<Report>,
@@ -51,7 +51,7 @@ struct Controls {
 #[derive(Debug, Serialize)]
 struct Shown {
     #[serde(flatten)]
-    picture: Picture,
+    picture: Overview,
     controls: Controls,
 }
 
@@ -60,7 +60,7 @@ impl Watched {
         let names = (0..count).map(|index| NodeId::new(Nodes::name(index))).collect::<Result<Vec<_>, _>>()?;
         let told = |name: &NodeId| Told {
             name: name.clone(),
-            story: Story::new("cluster", name.clone()).with_cast(names.iter().cloned()),
+            story: Collector::new("cluster", name.clone()).with_cast(names.iter().cloned()),
             standing: None,
             suspicions: None,
         };

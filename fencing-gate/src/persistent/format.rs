@@ -58,7 +58,7 @@ pub(super) fn parse(file: &[u8], path: &Path) -> Result<FencingGate, GateError> 
         return Err(corrupt());
     }
     // The checksum is right, so what follows cannot fail on a file that this program wrote.
-    let genesis = array(file, 10).map(u64::from_le_bytes).ok_or_else(corrupt)?;
+    let cluster_id = array(file, 10).map(u64::from_le_bytes).ok_or_else(corrupt)?;
     let highest = array(file, 19).map(u64::from_le_bytes).map(Token::new).ok_or_else(corrupt)?;
     let highest = match file[18] {
         0 => None,
@@ -66,7 +66,7 @@ pub(super) fn parse(file: &[u8], path: &Path) -> Result<FencingGate, GateError> 
         _ => return Err(corrupt()),
     };
     let lease = std::str::from_utf8(&checked[HEAD_LEN..]).map_err(|_| corrupt())?;
-    FencingGate::resume(genesis, lease, highest).map_err(|_| corrupt())
+    FencingGate::resume(cluster_id, lease, highest).map_err(|_| corrupt())
 }
 
 fn array<const N: usize>(file: &[u8], at: usize) -> Option<[u8; N]> {

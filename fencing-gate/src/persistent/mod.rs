@@ -53,8 +53,8 @@ impl PersistentGate {
     ///
     /// [`GateError::Exists`] if the file already exists, [`GateError::Link`] if the path is a symbolic link, or another error if
     /// a file operation failed. If only the last step failed, the file may exist afterwards: then [`open`](Self::open) it.
-    pub fn create(path: impl AsRef<Path>, genesis: u64, lease: &str) -> Result<Self, GateError> {
-        let gate = FencingGate::new(genesis, lease)?;
+    pub fn create(path: impl AsRef<Path>, cluster_id: u64, lease: &str) -> Result<Self, GateError> {
+        let gate = FencingGate::new(cluster_id, lease)?;
         Ok(Self { stored: StoredGate::create(Files::lock(&locate_new(path.as_ref())?)?, gate)? })
     }
 
@@ -66,8 +66,8 @@ impl PersistentGate {
     ///
     /// [`GateError`] if the file is missing, truncated, corrupt or locked, belongs to another resource, or cannot be read and
     /// written. Its contents are unchanged.
-    pub fn open(path: impl AsRef<Path>, genesis: u64, lease: &str) -> Result<Self, GateError> {
-        let wanted = FencingGate::new(genesis, lease)?;
+    pub fn open(path: impl AsRef<Path>, cluster_id: u64, lease: &str) -> Result<Self, GateError> {
+        let wanted = FencingGate::new(cluster_id, lease)?;
         Ok(Self { stored: StoredGate::open(Files::lock(&locate(path.as_ref())?)?, &wanted)? })
     }
 
@@ -78,8 +78,8 @@ impl PersistentGate {
     ///
     /// [`GateError::Refused`] says why the token was rejected. Any other error means that a write has failed. The contents of the
     /// file are then unknown, so the gate admits no token until it is opened again.
-    pub fn admit(&mut self, genesis: u64, lease: &str, token: Token) -> Result<(), GateError> {
-        self.stored.admit(genesis, lease, token)
+    pub fn admit(&mut self, cluster_id: u64, lease: &str, token: Token) -> Result<(), GateError> {
+        self.stored.admit(cluster_id, lease, token)
     }
 
     /// Whether [`admit`](Self::admit) would admit this token. It records nothing, so it does not fence off earlier holders.
@@ -88,9 +88,9 @@ impl PersistentGate {
     ///
     /// [`GateError::Refused`] says why the token would not be admitted. [`GateError::Broken`] means that an earlier
     /// write has failed, so that [`admit`](Self::admit) would fail too.
-    pub fn check(&self, genesis: u64, lease: &str, token: Token) -> Result<(), GateError> {
+    pub fn check(&self, cluster_id: u64, lease: &str, token: Token) -> Result<(), GateError> {
         self.stored.check_not_broken()?;
-        Ok(self.stored.gate.check(genesis, lease, token)?)
+        Ok(self.stored.gate.check(cluster_id, lease, token)?)
     }
 
     /// The highest token admitted so far, if any.
@@ -140,10 +140,10 @@ impl<D: Disk> StoredGate<D> {
         }
     }
 
-    fn admit(&mut self, genesis: u64, lease: &str, token: Token) -> Result<(), GateError> {
+    fn admit(&mut self, cluster_id: u64, lease: &str, token: Token) -> Result<(), GateError> {
         self.check_not_broken()?;
         let mut next = self.gate.clone();
-        next.admit(genesis, lease, token)?;
+        next.admit(cluster_id, lease, token)?;
         if next != self.gate {
             // Cleared only when all steps have succeeded: after a failure, the write may be partly or fully durable.
             self.broken = true;

@@ -146,8 +146,8 @@ fn every_truncation_and_every_flipped_bit_is_found() {
 #[test]
 fn the_gate_of_another_lease_or_cluster_is_rejected() {
     let (_dir, path, _) = used();
-    for (genesis, lease) in [(2, "db"), (1, "mail")] {
-        let error = PersistentGate::open(&path, genesis, lease).expect_err("foreign");
+    for (cluster_id, lease) in [(2, "db"), (1, "mail")] {
+        let error = PersistentGate::open(&path, cluster_id, lease).expect_err("foreign");
         assert!(matches!(&error, GateError::Foreign { .. }), "{error}");
     }
 }

@@ -1,24 +1,72 @@
-//! The protocol as two state machines without I/O: [`Node`] and [`Quorum`](quorum::Quorum).
+//! The protocol as a state machine without I/O, for other runtimes and for simulators.
 //!
-//! [`Node`] is a complete member: it joins, gossips and detects failures. It contains a `Quorum`, which decides views, evictions and
-//! leases, and can also be driven alone. Inputs are datagrams, timeouts and commands, each with a reading of the clocks. Outputs are
-//! datagrams, the next timeout, events and state to store. The core has no sockets, tasks, clocks or unseeded randomness, so equal
-//! inputs give equal outputs. Each component changes only its own state, and reads the others through arguments.
+//! [`Node`] is a complete member: it joins, gossips, detects failures, votes and holds leases. Its inputs are datagrams, timeouts and commands, each with a reading of the clocks. Its outputs are datagrams, the next timeout, events and state to store. It has no sockets, tasks, clocks or unseeded randomness, so equal inputs give equal outputs.
 //!
-//! | folder | contents |
-//! | --- | --- |
-//! | `node` | `Node`, which owns the components and routes between them |
-//! | `membership` | the member list, rings, dissemination, anti-entropy and broadcasts |
-//! | `detection` | heartbeats, probes and this node's opinions |
-//! | `lifecycle` | seeds, this node's address, graceful leave and rejoin |
-//! | `quorum` | bootstrap, eviction, vouchers, leases, reconfiguration and catch-up |
-//! | `view`, `paxos` | the decided state, and the consensus on each change to it |
-//! | `status` | verdicts, the health of the voters and the cluster version |
-//! | `state` | each member's key/value state, and its replication |
-//! | `peer_clock`, `clock_offset` | bounds on one neighbour's clock; offsets between all clocks, and cluster time |
-//! | `context` | what all components share: identity, time, timers and output queues |
-//! | `types`, `events` | plain data, events and counters |
+//! This is a minimal driver on a blocking socket, for a node that has no storage. [The full loop](#the-drivers-loop) is below.
+//!
+//! ```
+//! use std::net::UdpSocket;
+//! use std::time::{Duration, Instant};
+//!
+//! use gossip::core::{DATAGRAM_MAX, Minor, Node, Now, Setup};
+//! use gossip::{Config, Event, Identity, Incarnation, NodeId};
+//!
+//! # fn main() -> Result<(), Box<dyn std::error::Error>> {
+//! # let (random_bytes, rng_seed) = ([7; 11], 7);
+//! let socket = UdpSocket::bind("127.0.0.1:0")?;
+//! let start = Instant::now();
+//! let now = || Now::from(start.elapsed());
+//! let mut node = Node::new(now(), Setup {
+//!     config: Config::builder("demo").build()?,
+//!     identity: Identity {
+//!         id: NodeId::new("n1")?,
+//!         storage: Default::default(),
+//!         incarnation: Incarnation::FIRST, // must be higher at each start
+//!         boot: Minor::announce(random_bytes),
+//!     },
+//!     addr: socket.local_addr()?,
+//!     seeds: Vec::new(),
+//!     metadata: Default::default(),
+//!     durable: Default::default(),
+//!     rng_seed,
+//! });
+//!
+//! let mut buf = [0; DATAGRAM_MAX];
+//! while let Some(due) = node.poll_timeout() {
+//!     let wait = due.saturating_sub(start.elapsed());
+//!     socket.set_read_timeout(Some(wait.max(Duration::from_millis(1))))?;
+//!     if let Ok((len, from)) = socket.recv_from(&mut buf) {
+//!         node.handle_datagram(now(), from, &buf[..len]);
+//!     }
+//!     node.handle_timeout(now());
+//!     while let Some(transmit) = node.poll_transmit(&mut buf) {
+//!         socket.send_to(&buf[..transmit.len], transmit.to)?;
+//!     }
+//!     while let Some(event) = node.poll_event() {
+//!         println!("{event}");
+//!         if event == Event::Ready {
+//!             node.leave(now())?;
+//!         }
+//!     }
+//! }
+//! # Ok(())
+//! # }
+//! ```
+//!
+//! # The driver's loop
+//!
+//! 1. Wait for a datagram, a command, or the deadline from [`Node::poll_timeout`].
+//! 2. Pass all pending datagrams to [`Node::handle_datagram`], with a clock reading taken after receiving them.
+//! 3. Run the command, if any.
+//! 4. Call [`Node::handle_timeout`] if the deadline has passed.
+//! 5. Persist what [`Node::poll_write`] returns, and report the result to [`Node::handle_written`]. Until then the
+//!    node holds back everything that depends on it. Pass the last state written as [`Setup::durable`] at the next start.
+//! 6. Drain [`Node::poll_transmit`], and send the datagrams.
+//! 7. Drain [`Node::poll_event`].
+//! 8. Check whether the node has stopped permanently ([`Node::end`]) or needs a new incarnation ([`Node::must_rejoin`]).
+//!    Events report both too, but may be dropped.
 
+// `docs/architecture.md` maps these folders. Each is a component that changes only its own state, and reads the others through arguments.
 pub(crate) mod clock_offset;
 mod context;
 #[cfg(feature = "seal")]
@@ -27,12 +75,15 @@ mod detection;
 pub(crate) mod events;
 pub(crate) mod holder;
 mod lifecycle;
+mod mass_failure;
 mod membership;
 pub(crate) mod node;
 pub(crate) mod paxos;
 pub(crate) mod peer_clock;
 pub(crate) mod pool;
+mod probing;
 pub mod quorum;
+mod reachability;
 pub(crate) mod state;
 pub(crate) mod status;
 pub(crate) mod types;
@@ -59,6 +110,9 @@ pub use self::node::{Node, Setup};
 pub use self::types::identity::InstanceId;
 pub use self::types::time::Now;
 pub use crate::codec::limits::DATAGRAM_MAX;
+pub use crate::codec::minor::Minor;
+pub use crate::wire::classify::looks_like_heartbeat;
+pub use crate::wire::frame::Reject;
 
 // Documented at the root of the crate, and in `member`.
 #[doc(hidden)]

@@ -29,7 +29,7 @@ const COUNTERS: [CounterMetric; 19] = [
     ("gossip_members_refused_total", "New members refused at the member limit", |c| c.members_refused),
     ("gossip_conflicts_total", "Records whose name belongs to another process", |c| c.conflicts),
     ("gossip_syncs_total", "Anti-entropy exchanges", |c| c.syncs),
-    ("gossip_probes_total", "Probe rounds for silent neighbours", |c| c.probes),
+    ("gossip_probes_total", "Direct probes sent, mostly to silent members", |c| c.probes),
     ("gossip_news_dropped_total", "Updates dropped from the dissemination queue", |c| c.news_dropped),
     ("gossip_sends_dropped_total", "Datagrams that were not sent in time", |c| c.sends_dropped),
     ("gossip_send_errors_total", "Datagrams that the operating system refused to send", |c| c.send_errors),

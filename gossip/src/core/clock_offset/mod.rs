@@ -23,9 +23,9 @@ use crate::core::detection::peer::Peer;
 use crate::core::events::event::Event;
 use crate::core::membership::Membership;
 use crate::core::peer_clock::alarm::{AlarmChange, Debounce, OffsetAlarm};
-use crate::core::peer_clock::offset;
 pub use crate::core::peer_clock::offset::ClockOffset;
 use crate::core::peer_clock::send_time::SendTime;
+use crate::core::peer_clock::{PeerClock, offset};
 use crate::core::types::identity::NodeId;
 use crate::core::types::time::{Moment, Now};
 use crate::core::view::View;
@@ -87,13 +87,15 @@ impl Default for Clocks {
 /// This host's own clocks.
 impl Clocks {
     /// Processes each reading of the clocks, and detects a step of the wall clock or a suspend of the host.
-    pub(crate) fn read(&mut self, cx: &mut Context, detection: &mut Detection) {
+    pub(crate) fn read<'a>(&mut self, cx: &mut Context, peers: impl Iterator<Item = &'a mut PeerClock>) {
         match self.local.read(cx.now, cx.config.clock_drift_max) {
             ClockEvent::Nothing => {}
             ClockEvent::Stepped(by) => cx.events.push(Event::ClockStepped { id: cx.identity.id.clone(), by }),
             ClockEvent::Suspended => {
                 (self.clock, self.relayed) = (Clock::UNKNOWN, None);
-                detection.peers.iter_mut().for_each(|peer| peer.clock.forget());
+                for peer in peers {
+                    peer.forget();
+                }
             }
         }
     }
@@ -118,7 +120,7 @@ impl Clocks {
     pub(crate) fn on_heartbeat(
         &mut self,
         cx: &mut Context,
-        peer: &mut Peer,
+        peer: &mut PeerClock,
         beat: &Heartbeat,
         acked: Moment,
         time: Option<&Time>,
@@ -127,25 +129,25 @@ impl Clocks {
         let drift = cx.config.clock_drift_max;
         let held = Duration::from_micros(beat.ack.map_or(0, |ack| u64::from(ack.held)));
         let Some(sent_at) = SendTime::between(acked.raw, held, self.arrived_raw(cx), drift) else {
-            peer.clock.forget();
+            peer.forget();
             return;
         };
-        peer.clock.expire(sent_at, beat.interval.get());
-        peer.clock.record_heartbeat(beat.sent.get(), sent_at, drift);
+        peer.expire(sent_at, beat.interval.get());
+        peer.record_heartbeat(beat.sent.get(), sent_at, drift);
         if let Some(time) = time {
             self.adopt_relayed_time(cx, sent_at, time, beat.interval.get());
         }
         let Some(survey) = &beat.survey else { return };
-        let set = peer.clock.record_wall(survey.wall.map(Duration::from_micros), sent_at, drift);
+        let set = peer.record_wall(survey.wall.map(Duration::from_micros), sent_at, drift);
         let stepped = set.and_then(|by| Some(Event::ClockStepped { id: name()?, by }));
         cx.events.extend(stepped);
-        let change = match (peer.clock.wall(sent_at.latest, drift), self.clock.raw_offset(cx.now)) {
+        let change = match (peer.wall(sent_at.latest, drift), self.clock.raw_offset(cx.now)) {
             (Some((wall, _)), Some(time)) if self.agree => {
                 let ahead = wall.minus(time);
-                peer.clock.alarm.check(ahead, cx.config.clock_offset_max).map(|change| (change, ahead))
+                peer.alarm.check(ahead, cx.config.clock_offset_max).map(|change| (change, ahead))
             }
             _ => {
-                peer.clock.alarm.skip();
+                peer.alarm.skip();
                 None
             }
         };
@@ -284,11 +286,11 @@ impl Clocks {
     ) -> Vec<MemberClock> {
         let time = self.clock(cx, detection, view).raw_offset(now);
         let Some(own) = wall_raw_offset(now) else { return Vec::new() };
-        let known = detection.peers.iter().filter(|peer| peer.neighbour).filter_map(|peer| {
-            let (wall, age) = peer.clock.wall(offset::micros(now.raw), cx.config.clock_drift_max)?;
+        let known = detection.peers().neighbours().filter_map(|peer| {
+            let (wall, age) = peer.notes.clock.wall(offset::micros(now.raw), cx.config.clock_drift_max)?;
             let id = membership.members.record(peer.key)?.identity.id.clone();
             let off = time.map(|time| wall.minus(time));
-            let is_recent = age <= SAMPLE_TTL * peer.detector.interval();
+            let is_recent = age <= SAMPLE_TTL * peer.silence.detector.interval();
             is_recent.then_some(MemberClock { id, ahead: wall.minus(own), off, age })
         });
         known.collect()
@@ -302,13 +304,14 @@ fn voters<'a>(
     view: &'a View,
 ) -> impl Iterator<Item = Option<&'a Peer>> {
     let others = view.electorate.voters.iter().filter(|(storage, _)| **storage != cx.identity.storage);
-    others.map(move |(storage, name)| detection.peers.get(name.key()).filter(|peer| peer.storage == *storage))
+    others
+        .map(move |(storage, name)| detection.peers().get(name.key()).filter(|peer| peer.storage == *storage))
 }
 
 /// How far a peer's wall clock is ahead of this node's `raw` clock, if the peer has sent a recent sample.
 fn wall_offset(cx: &Context, peer: &Peer) -> Option<ClockOffset> {
-    let (wall, age) = peer.clock.wall(offset::micros(cx.now.raw), cx.config.clock_drift_max)?;
-    (age <= SAMPLE_TTL * peer.detector.interval()).then_some(wall)
+    let (wall, age) = peer.notes.clock.wall(offset::micros(cx.now.raw), cx.config.clock_drift_max)?;
+    (age <= SAMPLE_TTL * peer.silence.detector.interval()).then_some(wall)
 }
 
 fn alarm_event((change, ahead): (AlarmChange, ClockOffset), id: NodeId) -> Event {

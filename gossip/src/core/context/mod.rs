@@ -14,8 +14,22 @@ use crate::core::context::timers::Timers;
 use crate::core::events::counters::Counters;
 use crate::core::events::event::Events;
 use crate::core::types::identity::{Identity, InstanceId, Key};
+use crate::core::types::record::Record;
 use crate::core::types::time::Now;
 use crate::wire::{DATAGRAM_MAX, Encoder, Head, Item, Minor, Tag};
+
+/// Where a datagram goes: the address, and the tag of the incarnation that it is for.
+pub(crate) type Route = (SocketAddr, Tag);
+
+/// The route to a member, according to its record.
+pub(crate) fn route_to(record: &Record) -> Route {
+    (record.addr, record.identity.instance_id().tag())
+}
+
+/// Compares IP address and port only. A received link-local address also has a host-specific scope id, which records lack.
+pub(crate) fn is_same_addr(one: SocketAddr, other: SocketAddr) -> bool {
+    (one.ip(), one.port()) == (other.ip(), other.port())
+}
 
 #[derive(Debug, Clone)]
 pub(crate) struct Context {
@@ -35,7 +49,7 @@ pub(crate) struct Context {
     pub(crate) deaf_after: Duration,
     pub(crate) counters: Counters,
     /// Incremented whenever a known record or opinion changes.
-    pub(crate) revision: u64,
+    revision: u64,
 }
 
 impl Context {
@@ -55,6 +69,15 @@ impl Context {
             revision: 0,
             config,
         }
+    }
+
+    pub(crate) fn revision(&self) -> u64 {
+        self.revision
+    }
+
+    /// Notes that something has changed that the queries about members show.
+    pub(crate) fn note_change(&mut self) {
+        self.revision += 1;
     }
 
     /// Updates the time. If a monotonic clock goes back, its highest reading so far is kept.
@@ -114,7 +137,7 @@ pub(crate) mod tests {
     use super::*;
     use crate::core::types::identity::{BootId, Incarnation, NodeId, StorageId, Version};
     use crate::core::types::metadata::Metadata;
-    use crate::core::types::record::{Record, Status};
+    use crate::core::types::record::Status;
 
     /// The first incarnation of node `n<number>`, with its own storage id.
     pub(crate) fn identity(number: u8) -> Identity {

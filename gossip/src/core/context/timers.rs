@@ -18,7 +18,7 @@ pub(crate) enum Timer {
     Heartbeats = 5,
     /// When to send pending suspicion broadcasts.
     Suspicions = 6,
-    /// When to forward failure reports.
+    /// When to forward reports to the next group of neighbours.
     Reports = 7,
     /// When a voter sends the next probes of its sweep.
     Sweep = 8,
@@ -56,6 +56,11 @@ impl Timers {
 
     pub(crate) fn clear(&mut self) {
         self.0 = [None; Timer::ALL.len()];
+    }
+
+    /// Whether the node has stopped. It then has no timers, and must not get one.
+    pub(crate) fn are_stopped(&self) -> bool {
+        self.next().is_none()
     }
 
     pub(crate) fn next(&self) -> Option<Duration> {

@@ -13,7 +13,7 @@ use crate::config::{Cluster, Config};
 use crate::core::types::identity::InstanceId;
 use crate::wire::{self, Minor, Reject, Tag};
 
-/// Encrypts the datagrams that one node sends, and decrypts those that it receives. The [module](super) has the rules.
+/// Encrypts the datagrams that one node sends, and decrypts those that it receives. The [module](crate::crypto) has the rules.
 ///
 /// The node must leave room for the overhead in its datagrams ([`ConfigBuilder::sealed`](crate::ConfigBuilder::sealed)).
 ///

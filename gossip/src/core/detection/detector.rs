@@ -25,30 +25,37 @@ pub(crate) struct Prior(Learnt, LearntAnswers);
 impl Prior {
     /// Pools the detectors that have this heartbeat interval. `None` if none of them has had a heartbeat.
     pub(crate) fn of<'a>(detectors: impl Iterator<Item = &'a Detector>, interval: Duration) -> Option<Self> {
-        let matching = detectors.filter(|detector| detector.interval == interval && detector.heartbeats > 0);
-        let pool = |mut pool: Self, other: Self| {
-            pool.0.pool(&other.0);
-            pool.1.pool(&other.1);
-            pool
-        };
-        let learnt = |Detector { phi, .. }: &Detector| Self(phi.heartbeats().learnt(), phi.learnt_answers());
-        matching.map(learnt).reduce(pool)
+        let mut pooled: Option<Self> = None;
+        for detector in detectors {
+            if detector.interval != interval || detector.heartbeats == 0 {
+                continue;
+            }
+            let learnt = Self(detector.phi.heartbeats().learnt(), detector.phi.learnt_answers());
+            match &mut pooled {
+                Some(pooled) => {
+                    pooled.0.pool(&learnt.0);
+                    pooled.1.pool(&learnt.1);
+                }
+                None => pooled = Some(learnt),
+            }
+        }
+        pooled
     }
 }
 
 impl Detector {
     pub(crate) fn new(interval: Duration, prior: Option<&Prior>) -> Self {
-        // The configuration and the decoder both limit intervals to between 10 ms and 60 s. The other settings are defaults.
-        #[expect(clippy::expect_used, reason = "invariant: intervals are checked")]
-        let start = |config, first_answer| match prior {
+        // A node replies once it gets a CPU. With a quarter instead of a third, new detectors err twice as often under loss.
+        let (config, first_answer) = (Config::new(interval), read_delay_max(interval) / 3);
+        let phi = match prior {
             Some(Prior(heartbeats, answers)) => {
                 ProbingDetector::with_prior(config, first_answer, heartbeats, answers)
-                    .expect("a valid interval")
             }
-            None => ProbingDetector::new(config, first_answer).expect("a valid interval"),
+            None => ProbingDetector::new(config, first_answer),
         };
-        // A node replies once it gets a CPU. With a quarter instead of a third, new detectors err twice as often under loss.
-        let phi = start(Config::new(interval), read_delay_max(interval) / 3);
+        // The configuration and the decoder both limit intervals to between 10 ms and 60 s. The other settings are defaults.
+        #[expect(clippy::expect_used, reason = "invariant: intervals are checked")]
+        let phi = phi.expect("a valid interval");
         Self { phi, interval, heartbeats: 0, skipped: Duration::ZERO, skip: Duration::ZERO }
     }
 

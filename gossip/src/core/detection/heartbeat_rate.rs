@@ -5,16 +5,16 @@
 
 use crate::wire::Pace;
 
-/// How long a link stays at the full rate after it was created or had a fault.
+/// How long a link stays at the full rate after it was created or had a fault. Its detector gets that many samples quickly, and a second fault is seen without delay. The value is a round figure.
 const FULL_RATE_INTERVALS: u64 = 20;
 
 /// One end of a link. Times are this node's heartbeat numbers.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct HeartbeatRate {
     /// Whether this node relies on the peer's vouchers, or gives vouchers to all peers.
-    pub(crate) vouchers: bool,
+    vouchers: bool,
     /// The offset that staggers this link's heartbeats at the reduced rate.
-    pub(super) round: u8,
+    round: u8,
     /// The pace in the peer's newest heartbeat. `None` if the peer wants every heartbeat, with vouchers.
     heard: Option<Pace>,
     /// The pace in this node's newest heartbeat.
@@ -25,6 +25,18 @@ pub(crate) struct HeartbeatRate {
 }
 
 impl HeartbeatRate {
+    pub(crate) fn carries_vouchers(&self) -> bool {
+        self.vouchers
+    }
+
+    pub(super) fn set_carries_vouchers(&mut self, vouchers: bool) {
+        self.vouchers = vouchers;
+    }
+
+    pub(super) fn set_round(&mut self, round: u8) {
+        self.round = round;
+    }
+
     /// Switches both directions to the full rate for a while.
     pub(super) fn use_full_rate(&mut self, seq: u64) {
         self.full_rate_until = seq + FULL_RATE_INTERVALS;
@@ -34,14 +46,19 @@ impl HeartbeatRate {
         self.full_rate_until = 0;
     }
 
-    /// Whether to send heartbeat `seq`, if this node may skip `spares` in a row. An `urgent` one is always sent and shifts no other.
-    pub(super) fn sends(&mut self, seq: u64, wall_offset: u8, spares: Option<u8>, urgent: bool) -> bool {
-        let spares = spares.filter(|_| !self.vouchers);
-        let spares = spares.map(|spares| if seq < self.full_rate_until { 0 } else { spares });
+    /// Decides whether to send heartbeat `seq`, and when the next is due, if this node may skip `spares` in a row. An `urgent` one is always sent and shifts no other.
+    pub(super) fn schedule(&mut self, seq: u64, wall_offset: u8, spares: Option<u8>, urgent: bool) -> bool {
+        let spares = match spares {
+            // Without a pace, the peer knows that this node relies on its vouchers.
+            _ if self.vouchers => None,
+            Some(_) if seq < self.full_rate_until => Some(0),
+            spares => spares,
+        };
         let agreed = spares.unwrap_or(0).min(self.heard.map_or(0, Pace::spares));
         if seq < self.due && agreed > 0 && !urgent {
             return false;
         }
+        // The next heartbeat goes out in this link's round.
         let skips = agreed - ((seq + u64::from(wall_offset + self.round)) % u64::from(agreed + 1)) as u8;
         self.due = seq + 1 + u64::from(skips);
         self.announced = spares.map(|spares| Pace::new(skips, spares));
@@ -62,7 +79,7 @@ impl HeartbeatRate {
 
     /// How many heartbeats the peer may have skipped after a lost one.
     pub(super) fn skips_max(&self) -> u32 {
-        self.heard.filter(|_| self.announced.is_some()).map_or(0, |_| Pace::SKIPS_MAX.into())
+        if self.heard.is_some() && self.announced.is_some() { Pace::SKIPS_MAX.into() } else { 0 }
     }
 
     /// Whether the peer may rely on vouchers. At the reduced rate they would keep expiring.
@@ -80,7 +97,7 @@ mod tests {
     }
 
     fn sent(rate: &mut HeartbeatRate, seqs: std::ops::Range<u64>) -> Vec<u64> {
-        seqs.filter(|&seq| rate.sends(seq, 0, Some(3), false)).collect()
+        seqs.filter(|&seq| rate.schedule(seq, 0, Some(3), false)).collect()
     }
 
     #[test]
@@ -96,7 +113,7 @@ mod tests {
     #[test]
     fn an_urgent_heartbeat_does_not_delay_the_next() {
         let mut rate = reduced();
-        assert!(rate.sends(4, 0, Some(3), false) && rate.sends(6, 0, Some(3), true));
+        assert!(rate.schedule(4, 0, Some(3), false) && rate.schedule(6, 0, Some(3), true));
         assert_eq!(rate.announced(), Some(Pace::new(1, 3)));
         assert_eq!(sent(&mut rate, 7..12), [8]);
     }

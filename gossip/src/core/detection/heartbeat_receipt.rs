@@ -1,6 +1,5 @@
 //! Receiving heartbeats: arrival times, loss, acknowledgements, round-trip time and the return of trust.
 
-use std::net::SocketAddr;
 use std::time::Duration;
 
 use super::Detection;
@@ -9,11 +8,23 @@ use super::peer::Peer;
 use crate::core::context::Context;
 use crate::core::context::timers::Timer;
 use crate::core::types::opinion::Opinion;
+use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::time::Moment;
-use crate::wire::{Heartbeat, Pace};
+use crate::wire::{Heartbeat, Minor, Pace};
 
+/// What a heartbeat has done to this node's opinion of its sender.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum TrustChange {
+    None,
+    /// The peer is trusted now, and no doubt about it was published.
+    Gained,
+    /// The peer is trusted again.
+    Regained,
+}
+
+/// `at` is the position of the heartbeat's sender.
 impl Detection {
-    /// Records a heartbeat of the peer at position `at`. Returns false if it is stale.
+    /// Records the arrival of a heartbeat. Returns false if it is stale.
     pub(crate) fn record(
         &mut self,
         cx: &mut Context,
@@ -21,19 +32,27 @@ impl Detection {
         beat: &Heartbeat,
         pace: Option<Pace>,
     ) -> bool {
-        let peer = self.peers.at(at);
-        let steps = peer.heard.map_or(1, |(seq, _)| beat.seq.get().saturating_sub(seq));
-        if steps == 0 || peer.exited {
+        let peer = &mut self.peers[at];
+        let steps = peer.silence.newest().map_or(1, |(seq, _)| beat.seq.get().saturating_sub(seq));
+        if steps == 0 || peer.judgement.has_exited() {
             cx.counters.heartbeats_stale += 1;
             return false;
         }
-        peer.end_skip(steps, cx.arrived);
-        if peer.is_away(cx.arrived) {
-            peer.returned = Some(cx.now.boot);
+        // The silence that this heartbeat ends is measured first.
+        peer.silence.end_skip(steps, cx.arrived);
+        if peer.silence.is_long(cx.arrived) {
+            peer.judgement.note_return(cx.now.boot);
         }
         self.lateness.note(cx.now.boot, peer.late_by(cx.arrived), cx.config.interval);
-        peer.on_heartbeat(beat, pace.map_or(0, Pace::skips), cx.arrived, cx.now.into());
-        peer.slew = self.schedule.slew(cx.now.into());
+
+        let now = cx.now.into();
+        peer.silence.on_heartbeat(
+            beat,
+            pace.map_or(0, Pace::skips),
+            cx.arrived,
+            now,
+            self.schedule.slew(now),
+        );
         let lost = peer.rate.record(pace, steps);
         if lost > 0 {
             peer.rate.use_full_rate(self.schedule.seq());
@@ -48,71 +67,70 @@ impl Detection {
         beat.ack.is_some_and(|ack| ack.seq.get() > self.schedule.seq())
     }
 
-    /// Records the source address of a peer's newest heartbeat. Returns whether it has changed.
-    pub(crate) fn follow(&mut self, at: usize, from: SocketAddr) -> bool {
-        !is_same_addr(std::mem::replace(&mut self.peers.at(at).addr, from), from)
+    /// Records what the sender of a fresh heartbeat says about itself.
+    pub(crate) fn note_status(&mut self, cx: &Context, at: usize, beat: &Heartbeat, reads: Minor) {
+        let peer = &mut self.peers[at];
+        peer.reads = reads;
+        peer.acks.set_lag(beat.ack_lag);
+        peer.isolation.set_isolated(beat.standing == QuorumStatus::Isolated, cx.now.boot);
     }
 
     /// Records an acknowledgement and the round-trip time, less the hold time. Returns when the acknowledged heartbeat was sent.
-    pub(crate) fn acknowledged(&mut self, cx: &Context, at: usize, beat: &Heartbeat) -> Option<Moment> {
-        let peer = self.peers.at(at);
-        peer.ack_lag = beat.ack_lag;
+    pub(crate) fn note_ack(&mut self, cx: &Context, at: usize, beat: &Heartbeat) -> Option<Moment> {
+        let peer = &mut self.peers[at];
         let ack = beat.ack?;
-        let sent = self.schedule.sent_at(ack.seq.get(), peer.turn, cx.config.interval)?;
-        if peer.acked.is_none_or(|acked| acked < ack.seq.get()) {
-            peer.acked = Some(ack.seq.get());
+        let seq = ack.seq.get();
+        let sent = self.schedule.sent_at(seq, peer.turn, cx.config.interval)?;
+        if peer.acks.newest() < Some(seq) {
             let held = Duration::from_micros(u64::from(ack.held));
-            let sample = cx.arrived.saturating_sub(sent.boot).saturating_sub(held);
-            peer.rtt = Some(peer.rtt.map_or(sample, |rtt| (7 * rtt + sample) / 8));
+            peer.acks.record(seq, cx.arrived.saturating_sub(sent.boot).saturating_sub(held));
         }
         // An earlier entry for this peer may have sent that heartbeat in another turn, and no turn is earlier than the first (V4).
-        if ack.seq.get() <= peer.added_at_seq {
-            return self.schedule.sent_at(ack.seq.get(), Turn::default(), cx.config.interval);
+        if seq <= peer.acks.added_at_seq() {
+            return self.schedule.sent_at(seq, Turn::default(), cx.config.interval);
         }
         Some(sent)
     }
 
-    /// Ends a peer's silence. Returns whether the peer has regained trust, which the caller must publish.
-    pub(crate) fn on_fresh_heartbeat(&mut self, cx: &mut Context, at: usize) -> bool {
-        let (now, interval) = (cx.now.boot, cx.config.interval);
-        self.peers.at(at).probe = None;
+    /// Ends a peer's silence. If the opinion changes, the caller must publish it.
+    pub(crate) fn on_fresh_heartbeat(&mut self, cx: &mut Context, at: usize) -> TrustChange {
+        self.peers[at].probes = None;
         self.withdraw_reason(cx, at);
-        // The next turn checks the new silence.
-        let look_at = std::mem::replace(&mut self.peers.at(at).check_at, Duration::MAX);
-        if cx.timers.at(Timer::Detection) == Some(look_at) {
+        // The next turn looks at the new silence.
+        let examine_at = std::mem::replace(&mut self.peers[at].examine_at, Duration::MAX);
+        if cx.timers.at(Timer::Detection) == Some(examine_at) {
             // The timer was set for this peer.
-            self.arm(cx);
+            self.set_timer(cx);
         }
-        let peer = self.peers.at(at);
-        if peer.opinion == Opinion::Trust {
-            return false;
+
+        let peer = &mut self.peers[at];
+        if peer.is_trusted() {
+            return TrustChange::None;
         }
-        if peer.recovery_beats == 0 {
-            peer.returned = Some(now);
+        let has_recovered = peer.judgement.recover(cx.now.boot, cx.config.interval);
+        if !has_recovered {
+            return TrustChange::None;
         }
-        peer.recovery_beats += 1;
-        // The more often a peer was suspected recently, the more heartbeats it needs: 1, 2, 4, … 32.
-        let wanted = 1 << peer.recent_suspicions(now, interval).saturating_sub(1).min(5);
-        let trusted = peer.recovery_beats >= wanted;
-        if trusted {
-            let (key, was_doubted) = (peer.key, peer.is_doubted());
-            if was_doubted {
-                self.note_return(key);
-            }
-            self.form_opinion(cx, at, Opinion::Trust);
-        }
-        trusted
+        let change = if peer.is_doubted() { TrustChange::Regained } else { TrustChange::Gained };
+        self.form_opinion(cx, at, Opinion::Trust);
+        change
     }
 
     /// When this node sent the newest heartbeat that a peer has acknowledged.
     pub(crate) fn answered(&self, peer: &Peer, interval: Duration) -> Option<Duration> {
-        Some(self.schedule.sent_at(peer.acked?, peer.turn, interval)?.boot)
+        Some(self.schedule.sent_at(peer.acks.newest()?, peer.turn, interval)?.boot)
     }
-}
 
-/// Compares IP address and port only. A received link-local address also has a host-specific scope id, which records lack.
-pub(crate) fn is_same_addr(one: SocketAddr, other: SocketAddr) -> bool {
-    (one.ip(), one.port()) == (other.ip(), other.port())
+    /// Whether a peer that is heard has long acknowledged nothing, although it was sent enough heartbeats (T4).
+    pub(crate) fn is_deaf(&self, cx: &Context, peer: &Peer) -> bool {
+        // The peer may acknowledge a heartbeat from before it was last added. Nothing was sent to it in between.
+        let acked = peer.acks.newest().unwrap_or_default().max(peer.acks.added_at_seq());
+        let unacked = self.schedule.seq().saturating_sub(acked);
+        let sent_for = cx.config.interval.saturating_mul(u32::try_from(unacked).unwrap_or(u32::MAX));
+        // The peer's own count stops growing when its heartbeats stop, so a crashed peer is not deaf.
+        let reported = peer.silence.detector.interval().saturating_mul(u32::from(peer.acks.lag()));
+        peer.isolation.is_deaf(cx.now.boot, sent_for.min(reported), cx.deaf_after)
+    }
 }
 
 /// The earliest time at which the peer can have written `beat`, which acknowledges the heartbeat that this node `sent`.

@@ -24,21 +24,31 @@ pub(super) fn assign(places: &[Option<usize>], rounds: usize) -> Vec<u8> {
     let rounds = rounds.clamp(1, ROUNDS_MAX);
     let (share, mut spare) = (places.len() / rounds, places.len() % rounds);
     let mut loads = [0; ROUNDS_MAX];
-    let mut take_own = |place: &Option<usize>| {
-        let round = (*place)? % rounds;
-        if loads[round] >= share {
-            spare = spare.checked_sub(1).filter(|_| loads[round] == share)?;
+    let mut assigned = vec![None; places.len()];
+    for (place, assigned) in places.iter().zip(&mut assigned) {
+        let Some(place) = place else { continue };
+        let round = place % rounds;
+        // A round may take one link beyond its share, as long as the division has a remainder left.
+        if loads[round] == share && spare > 0 {
+            spare -= 1;
+        } else if loads[round] >= share {
+            continue;
         }
         loads[round] += 1;
-        Some(round)
-    };
-    let own: Vec<Option<usize>> = places.iter().map(&mut take_own).collect();
-    let mut take_emptiest = || {
-        let round = (0..rounds).min_by_key(|&round| loads[round]).unwrap_or_default();
-        loads[round] += 1;
-        round
-    };
-    own.into_iter().map(|round| round.unwrap_or_else(&mut take_emptiest) as u8).collect()
+        *assigned = Some(round);
+    }
+
+    // The other links fill up the emptiest rounds.
+    let mut all = Vec::with_capacity(places.len());
+    for round in assigned {
+        let round = round.unwrap_or_else(|| {
+            let emptiest = (0..rounds).min_by_key(|&round| loads[round]).unwrap_or_default();
+            loads[emptiest] += 1;
+            emptiest
+        });
+        all.push(round as u8);
+    }
+    all
 }
 
 #[cfg(test)]

@@ -9,6 +9,7 @@ use crate::core::types::time::Moment;
 
 /// The most turns in one interval. Each wakes the process, which is the main cost of an idle node.
 const TURNS_MAX: usize = 3;
+/// Turns closer together than the default interval would wake the process more often than the default profile does.
 const TURN_GAP_MIN: Duration = Duration::from_millis(100);
 
 /// The index of a turn within the interval.
@@ -69,15 +70,15 @@ impl Offset {
 }
 
 impl Schedule {
-    /// How many send times are kept. An acknowledgement of an older heartbeat is useless.
+    /// How many send times are kept. An acknowledgement of an older heartbeat is ignored, so this bounds the round trip: 1.3 s at the shortest interval.
     const KEPT_BEATS: usize = 128;
     /// How many unknown nodes are asked to identify themselves per interval, so that a flood of heartbeats causes no flood of replies.
     const WHO_MAX: usize = 8;
-    /// How many join requests of unknown nodes are answered per interval. The others retry.
+    /// How many join requests of unknown nodes are answered per interval. The others retry. A welcome can fill a datagram, so this bounds the traffic that forged requests cause.
     const WELCOMES_MAX: u32 = 64;
-    /// One heartbeat in this many carries a survey.
+    /// One heartbeat in this many carries a survey. A difference is acted on only after three intervals, so more surveys would not repair it sooner.
     const SURVEY_EVERY: u64 = 4;
-    /// The heartbeat numbers at which a node's detectors pool their statistics.
+    /// The heartbeat numbers at which a node's detectors pool their statistics: whenever the samples have doubled, until each has enough of its own.
     const POOLING_SEQS: [u64; 4] = [15, 30, 60, 120];
 
     /// Starts an interval and returns when the next is due: an interval after this one was due or, if that has passed, from now.
@@ -85,8 +86,11 @@ impl Schedule {
         let now = sent.boot;
         self.seq += 1;
         let at = self.seq as usize % Self::KEPT_BEATS;
-        (self.sent[at], self.offset[at]) = (sent, [Offset::NEVER; TURNS_MAX]);
-        (self.turn, self.asked_count, self.welcomes) = (0, 0, 0);
+        self.sent[at] = sent;
+        self.offset[at] = [Offset::NEVER; TURNS_MAX];
+        self.turn = 0;
+        self.asked_count = 0;
+        self.welcomes = 0;
         self.due += interval;
         if self.due <= now {
             self.due = now + interval;
@@ -111,8 +115,11 @@ impl Schedule {
     /// When the next turn of this interval is due, if one is left.
     pub(super) fn next_turn(&self, interval: Duration) -> Option<Duration> {
         let turns = turns(interval);
-        let before_next = interval * (turns - self.turn.min(turns)) as u32 / turns as u32;
-        (self.turn < turns).then(|| self.due.saturating_sub(before_next))
+        if self.turn >= turns {
+            return None;
+        }
+        let before_next = interval * (turns - self.turn) as u32 / turns as u32;
+        Some(self.due.saturating_sub(before_next))
     }
 
     /// By how much the `boot` clock has run ahead of the `raw` one in this interval.
@@ -137,13 +144,16 @@ impl Schedule {
 
     /// A close lower bound on when heartbeat `seq` was sent in this turn. `None` if it was not sent, or too long ago.
     pub(crate) fn sent_at(&self, seq: u64, turn: Turn, interval: Duration) -> Option<Moment> {
-        let known = seq >= 1 && seq <= self.seq && self.seq - seq < Self::KEPT_BEATS as u64;
+        if seq == 0 || seq > self.seq || self.seq - seq >= Self::KEPT_BEATS as u64 {
+            return None;
+        }
         let at = seq as usize % Self::KEPT_BEATS;
-        let offset =
-            self.offset[at].get(usize::from(turn.0)).copied().filter(|offset| *offset != Offset::NEVER)?;
-        let Moment { boot, raw } = self.sent[at];
-        let offset = offset.length(interval);
-        known.then(|| Moment { boot: boot + offset, raw: raw + offset })
+        let offset = *self.offset[at].get(usize::from(turn.0))?;
+        if offset == Offset::NEVER {
+            return None;
+        }
+        let (begun, offset) = (self.sent[at], offset.length(interval));
+        Some(Moment { boot: begun.boot + offset, raw: begun.raw + offset })
     }
 
     /// Whether the newest heartbeat to this peer, after which `skips` are skipped, carries a survey. Surveys to peers are staggered.
@@ -182,7 +192,9 @@ impl Turn {
     /// The turn that the fewest peers have.
     pub(super) fn rarest(taken: impl Iterator<Item = Self>, interval: Duration) -> Self {
         let mut counts = [0_u32; TURNS_MAX];
-        taken.for_each(|turn| counts[usize::from(turn.0)] += 1);
+        for turn in taken {
+            counts[usize::from(turn.0)] += 1;
+        }
         Self((0..turns(interval)).min_by_key(|&turn| counts[turn]).unwrap_or_default() as u8)
     }
 }

@@ -15,13 +15,18 @@ pub(crate) struct LocalHealth {
     /// Pauses up to this time have been subtracted from the peers' silences.
     accounted: Duration,
     /// No peer is judged until then, because datagrams sent during a pause may still be queued.
-    pub(super) quiet_until: Duration,
+    quiet_until: Duration,
     /// From 0 while this process is punctual to [`LocalHealth::SCORE_MAX`] while it is almost always late.
     score: u32,
 }
 
 impl LocalHealth {
+    /// As in Lifeguard. A process that has become punctual again has its normal threshold back after so many intervals.
     const SCORE_MAX: u32 = 8;
+    /// What a pause adds to the score. Each tick takes one off, so the score rises only if more than half of the intervals have a pause.
+    const SCORE_PER_PAUSE: u32 = 2;
+    /// The least time between two quiet periods, so that a slow process still judges most of the time.
+    const QUIET_GAP_INTERVALS: u32 = 4;
 
     /// How long after `due` this process was woken, if that exceeds normal scheduling delay and so could affect an opinion.
     pub(crate) fn lateness(&self, due: Duration, now: Duration, interval: Duration) -> Option<Duration> {
@@ -32,10 +37,14 @@ impl LocalHealth {
     /// Records a pause. A long one suspends judging for an interval, but not twice in a row, or a slow process would never judge.
     pub(super) fn handle_local_pause(&mut self, now: Duration, late: Duration, interval: Duration) {
         self.accounted = now;
-        if late >= interval && now >= self.quiet_until + 4 * interval {
+        if late >= interval && now >= self.quiet_until + Self::QUIET_GAP_INTERVALS * interval {
             self.quiet_until = now + interval;
         }
-        self.score = (self.score + 2).min(Self::SCORE_MAX);
+        self.score = (self.score + Self::SCORE_PER_PAUSE).min(Self::SCORE_MAX);
+    }
+
+    pub(crate) fn quiet_until(&self) -> Duration {
+        self.quiet_until
     }
 
     /// The time up to which local pauses have been subtracted from the peers' silences.

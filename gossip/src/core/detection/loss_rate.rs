@@ -1,10 +1,10 @@
 //! The datagram loss rate, estimated from gaps in heartbeat numbers. One link gives too few samples, so all links share one estimate.
 
-/// The weight of one heartbeat in the moving average.
+/// The weight of one heartbeat in the moving average. With ten neighbours, the estimate follows a change within a few seconds.
 const GAIN: f64 = 1.0 / 64.0;
-/// A longer gap is an outage rather than loss, and counts as this many lost heartbeats.
+/// A longer gap is an outage rather than loss, and counts as this many lost heartbeats, so that one outage raises the estimate by a fifth at most.
 const GAP_MAX: u64 = 16;
-/// The highest assumed probability that a relay reaches a live neighbour. The relay may have crashed too.
+/// The highest assumed probability that a relay reaches a live neighbour. The relay may have crashed too. With this value, a failed relay counts as a factor of ten.
 const REACH_MAX: f64 = 0.9;
 
 #[derive(Debug, Clone, Copy, Default)]

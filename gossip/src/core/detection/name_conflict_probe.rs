@@ -3,18 +3,19 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use super::Detection;
 use crate::core::context::Context;
+use crate::core::probing::{NO_NONCE, Prober};
 use crate::core::types::identity::InstanceId;
-use crate::wire::{Head, Tag};
 
-/// A known process that answers no probe for this long has ended.
+/// A known process that answers no probe for this long has ended. Twenty probes outlast heavy loss and short pauses, and a process that restarts at another address waits only two seconds by default.
 const TIMEOUT_INTERVALS: u32 = 20;
-/// A probe is dropped after this long without a new claim.
+/// A probe is dropped after this long without a new claim. The result must outlast the backoff between the claimant's join requests, or each would start over.
 const KEPT_INTERVALS: u32 = 200;
+/// The most processes probed at a time, which bounds the traffic that false claims can cause. Further claims wait.
+const PROBES_MAX: usize = 64;
 
 #[derive(Debug, Clone, Default)]
-pub(super) struct NameProbes(Vec<NameProbe>);
+pub(crate) struct NameProbes(Vec<NameProbe>);
 
 #[derive(Debug, Clone)]
 struct NameProbe {
@@ -37,52 +38,47 @@ pub(crate) enum Liveness {
 }
 
 impl NameProbes {
-    /// The most processes probed at a time. Further claims wait.
-    const MAX: usize = 64;
-}
-
-impl Detection {
     /// The result of probing the known process of a claimed name. It is probed now, and once per interval until the claims end.
-    pub(crate) fn probe_claimed_name(
-        &mut self,
-        cx: &mut Context,
-        instance: InstanceId,
-        addr: SocketAddr,
-    ) -> Liveness {
+    pub(crate) fn on_claim(&mut self, cx: &mut Context, instance: InstanceId, addr: SocketAddr) -> Liveness {
         let now = cx.now.boot;
-        if let Some(probe) = self.name_probes.0.iter_mut().find(|probe| probe.instance == instance) {
+        if let Some(probe) = self.find(instance) {
             probe.claimed = now;
-            return match now < probe.since + TIMEOUT_INTERVALS * cx.config.interval {
-                true if probe.answered => Liveness::Alive,
-                true => Liveness::Unknown,
-                false => Liveness::Ended,
-            };
+            if probe.has_timed_out(cx) {
+                return Liveness::Ended;
+            }
+            return if probe.answered { Liveness::Alive } else { Liveness::Unknown };
         }
-        if self.name_probes.0.len() < NameProbes::MAX {
-            self.name_probes.0.push(NameProbe { instance, addr, since: now, answered: false, claimed: now });
-            cx.counters.probes += 1;
-            cx.send(addr, instance.tag(), &Head::Ping { nonce: Tag::default(), origin: cx.key }, &[]);
+        if self.0.len() < PROBES_MAX {
+            self.0.push(NameProbe { instance, addr, since: now, answered: false, claimed: now });
+            Prober::probe(cx, (addr, instance.tag()), NO_NONCE);
         }
         Liveness::Unknown
     }
 
-    /// Probes the known process of every claimed name.
-    pub(super) fn probe_claimed_names(&mut self, cx: &mut Context) {
-        let (now, interval) = (cx.now.boot, cx.config.interval);
-        self.name_probes.0.retain(|probe| now < probe.claimed + KEPT_INTERVALS * interval);
-        for probe in &self.name_probes.0 {
-            if now < probe.since + TIMEOUT_INTERVALS * interval {
-                let ping = Head::Ping { nonce: Tag::default(), origin: cx.key };
-                cx.counters.probes += 1;
-                cx.send(probe.addr, probe.instance.tag(), &ping, &[]);
+    /// Probes the known process of every claimed name. Called once per interval.
+    pub(crate) fn tick(&mut self, cx: &mut Context) {
+        self.0.retain(|probe| cx.now.boot < probe.claimed + KEPT_INTERVALS * cx.config.interval);
+        for probe in &self.0 {
+            if !probe.has_timed_out(cx) {
+                Prober::probe(cx, (probe.addr, probe.instance.tag()), NO_NONCE);
             }
         }
     }
 
-    /// Records a pong, for name conflicts.
-    pub(crate) fn on_pong(&mut self, instance: InstanceId, now: Duration) {
-        if let Some(probe) = self.name_probes.0.iter_mut().find(|probe| probe.instance == instance) {
-            (probe.since, probe.answered) = (now, true);
+    pub(crate) fn on_probe_reply(&mut self, from: InstanceId, now: Duration) {
+        if let Some(probe) = self.find(from) {
+            probe.since = now;
+            probe.answered = true;
         }
+    }
+
+    fn find(&mut self, instance: InstanceId) -> Option<&mut NameProbe> {
+        self.0.iter_mut().find(|probe| probe.instance == instance)
+    }
+}
+
+impl NameProbe {
+    fn has_timed_out(&self, cx: &Context) -> bool {
+        cx.now.boot >= self.since + TIMEOUT_INTERVALS * cx.config.interval
     }
 }

@@ -4,9 +4,9 @@
 
 use std::time::Duration;
 
-/// How long one neighbour's lateness excuses the others.
+/// How long one neighbour's lateness excuses the others. Congestion comes in bursts, and this bridges gaps of a few seconds. A crash in that time is detected later.
 const KEPT_INTERVALS: u32 = 40;
-/// Greater lateness is an outage of that peer, and says nothing about the others.
+/// Greater lateness is an outage of that peer, and says nothing about the others. This also bounds by how much one peer can delay the suspicion of another.
 const LATENESS_MAX: Duration = Duration::from_millis(500);
 
 #[derive(Debug, Clone, Copy, Default)]
@@ -23,7 +23,7 @@ impl RecentLateness {
         }
     }
 
-    /// How late a neighbour may be without suspicion.
+    /// How late a neighbour may be without suspicion: a quarter more than the worst, because lateness that grows is not yet at its peak.
     pub(super) fn allows(&self, now: Duration) -> Duration {
         if now < self.until { self.worst * 5 / 4 } else { Duration::ZERO }
     }

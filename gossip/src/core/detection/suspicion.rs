@@ -1,253 +1,270 @@
-//! Turns silence into opinions.
+//! When silence becomes a suspicion.
 //!
-//! Punctual neighbours need no timer: the node checks for late ones whenever it sends heartbeats. For a late one, the detector gives
+//! Punctual neighbours need no timer: the node looks for late ones whenever it sends heartbeats. For a late one, the detector gives
 //! the time of the next relevant level. The node probes it directly and then indirectly, so that a lost datagram or a bad link is not
 //! taken for a crash. At the threshold, the node forms and publishes an opinion.
 
 use std::time::Duration;
 
+use super::Detection;
 use super::local_health::read_delay_max;
 use super::peer::Peer;
-use super::probe_state::Probe;
-use super::probing::{ROUNDS_MIN, first_probe_at, missed_at, reply_timeout, shortest_silence};
-use super::{Detection, OpinionChange};
+use super::peer::probe_rounds::ProbeRounds;
+use super::silence_probes::{ROUNDS_MIN, first_probe_at, missed_at, reply_timeout, shortest_silence};
 use crate::core::context::Context;
 use crate::core::context::timers::Timer;
-use crate::core::types::opinion::{Level, Opinion, SuspicionReason};
+use crate::core::probing::Prober;
+use crate::core::types::identity::Key;
+use crate::core::types::opinion::Opinion;
 
-/// The time after which a neighbour that has never been heard is reported.
+/// The time after which a neighbour that has never been heard is reported. It must first learn of this node or of the same ring change, which takes a few intervals.
 const UNHEARD_INTERVALS: u32 = 10;
-/// The level from which a neighbour is late and gets probed. One heartbeat in ten exceeds it.
+/// The level from which a neighbour is late and gets probed. One heartbeat in ten exceeds it, so probes add little traffic, and their replies are back before the threshold.
 const LATE_PHI: f64 = 1.0;
-/// A peer that replies, or was not probed, is not doubted until a second heartbeat is half an interval overdue.
+/// A peer that replies, or was not probed, is not doubted until a second heartbeat is half an interval overdue, so one lost heartbeat is never enough.
 const MIN_HALF_INTERVALS: u32 = 5;
-/// How long a reply counts: a little more than two probe rounds of a doubted neighbour.
+/// How long a reply counts: a little more than two probe rounds of a doubted neighbour, so that one lost reply changes no opinion.
 const REPLY_VALID_INTERVALS: u32 = 10;
-/// The time between two checks of a doubted neighbour.
-const RECHECK_INTERVALS: u32 = 4;
+/// The time between two examinations of a doubted neighbour. It equals the gap between its probes, and nothing changes in between.
+const REEXAMINE_INTERVALS: u32 = 4;
+/// The most examinations of one peer in an interval. Time must advance between two, and each wakes the process.
+const EXAMINATIONS_PER_INTERVAL: u32 = 16;
 /// The lateness allowed, in [`read_delay_max`], if two neighbours are late: twice the usual, as a slow network is the likelier cause.
-const SHARED_LATENESS_LOOKS: u32 = 6;
+const SHARED_LATENESS_DELAYS: u32 = 6;
 
+/// Scheduling.
 impl Detection {
-    /// Finds the late neighbours and schedules their checks.
+    /// Finds the late neighbours, and sets the time at which to examine each.
     pub(super) fn find_late_peers(&mut self, cx: &mut Context) {
         let (now, interval) = (cx.now.boot, cx.config.interval);
-        let horizon = now + interval;
-        // Neither test below holds for a peer whose silence began after this time.
-        let recent = now.saturating_sub(interval).max(horizon.saturating_sub(cx.config.silence_max));
-        for peer in self.peers.iter_mut().filter(|peer| peer.neighbour && peer.check_at == Duration::MAX) {
-            let excused = peer.paused_until.unwrap_or_default();
-            if peer.heard.is_none() {
-                peer.check_at = peer.silent_for(UNHEARD_INTERVALS * interval).max(excused);
-            } else if excused > Duration::ZERO {
-                peer.check_at = excused;
-            } else if peer.was_silent_at(recent) {
-                let overdue = peer.silent_for(cx.config.silence_max);
+        let next_tick = now + interval;
+        // A peer whose silence began after this time is neither late now, nor silent for `silence_max` by the next tick.
+        let recent = now.saturating_sub(interval).max(next_tick.saturating_sub(cx.config.silence_max));
+        for peer in self.peers.iter_mut() {
+            if !peer.neighbour || peer.examine_at != Duration::MAX {
+                continue;
+            }
+            let pause_end = peer.silence.paused_until().unwrap_or_default();
+            if !peer.is_heard() {
+                peer.examine_at = peer.silence.reaches(UNHEARD_INTERVALS * interval).max(pause_end);
+            } else if pause_end > Duration::ZERO {
+                peer.examine_at = pause_end;
+            } else if peer.silence.began_by(recent) {
+                let limit = peer.silence.reaches(cx.config.silence_max);
                 if now >= first_probe_at(peer, interval) {
-                    peer.check_at = peer.detector.deadline(LATE_PHI).min(overdue);
-                } else if overdue <= horizon {
-                    peer.check_at = overdue;
+                    peer.examine_at = peer.silence.detector.deadline(LATE_PHI).min(limit);
+                } else if limit <= next_tick {
+                    peer.examine_at = limit;
                 }
             }
         }
-        self.arm(cx);
+        self.set_timer(cx);
     }
 
-    /// Sets the timer for the earliest check.
-    pub(super) fn arm(&self, cx: &mut Context) {
-        let due = |peer: &Peer| peer.check_at.min(peer.refusals.deadline().unwrap_or(Duration::MAX));
-        let first = self.peers.iter().filter(|peer| peer.neighbour).map(due).min();
-        match first.filter(|&first| first < Duration::MAX) {
-            Some(first) => {
-                cx.timers.set(Timer::Detection, first.max(self.local_health.quiet_until).max(cx.now.boot));
-            }
-            None => cx.timers.unset(Timer::Detection),
+    /// Sets the timer for the earliest examination, or the earliest end of a wait for relays.
+    pub(super) fn set_timer(&self, cx: &mut Context) {
+        let mut first = Duration::MAX;
+        for peer in self.peers.neighbours() {
+            first = first.min(peer.examine_at).min(peer.refusals.deadline().unwrap_or(Duration::MAX));
+        }
+        if first == Duration::MAX {
+            cx.timers.unset(Timer::Detection);
+        } else {
+            cx.timers.set(Timer::Detection, first.max(self.local_health.quiet_until()).max(cx.now.boot));
         }
     }
 
-    /// Runs the checks that are due.
-    pub(crate) fn on_timeout(&mut self, cx: &mut Context) {
+    /// Examines the neighbours that are due.
+    pub(crate) fn on_timeout(&mut self, cx: &mut Context, prober: &mut Prober) {
         let now = cx.now.boot;
-        if now >= self.local_health.quiet_until {
+        if now >= self.local_health.quiet_until() {
             for at in 0..self.peers.len() {
-                self.conclude_check(cx, at);
-                if self.peers.at(at).neighbour && self.peers.at(at).check_at <= now {
-                    let next = self.check_peer(cx, at);
-                    // Time must advance between two checks.
-                    self.peers.at(at).check_at = next.max(now + cx.config.interval / 16);
+                self.conclude_refusal_check(cx, at);
+                if self.peers[at].neighbour && self.peers[at].examine_at <= now {
+                    let next = self.examine(cx, prober, at);
+                    self.peers[at].examine_at =
+                        next.max(now + cx.config.interval / EXAMINATIONS_PER_INTERVAL);
                 }
             }
         }
-        self.arm(cx);
+        self.set_timer(cx);
     }
+}
 
-    /// Checks one neighbour and returns when to check it again. `Duration::MAX` leaves that to the next turn.
-    fn check_peer(&mut self, cx: &mut Context, at: usize) -> Duration {
+/// Examining one neighbour. Each method returns when to examine it again.
+impl Detection {
+    fn examine(&mut self, cx: &mut Context, prober: &mut Prober, at: usize) -> Duration {
         let (now, interval) = (cx.now.boot, cx.config.interval);
-        let peer = self.peers.at(at);
-        if let Some(until) = peer.paused_until {
+        let peer = &mut self.peers[at];
+        if let Some(until) = peer.silence.paused_until() {
             if now < until {
                 return until;
             }
-            peer.end_pause(now);
+            peer.silence.end_pause(now);
         }
-        if peer.heard.is_none() {
-            // Local pauses do not count, because this node could not receive during them.
-            let deadline = peer.silent_for(UNHEARD_INTERVALS * interval);
-            if now < deadline {
-                return deadline;
-            }
-            self.report_never_heard(at);
-            return now + RECHECK_INTERVALS * interval;
+        if !peer.is_heard() {
+            return self.examine_unheard(cx, at);
         }
-        let reached = |probe: &Probe| probe.answered().is_some() && probe.unanswered_since().is_none();
-        if peer.opinion == Opinion::Suspect && peer.probe.as_ref().is_some_and(reached) {
+        if peer.opinion() == Opinion::Suspect && peer.probes.as_ref().is_some_and(ProbeRounds::is_answered) {
+            // The process runs, although its heartbeats do not arrive.
             self.form_opinion(cx, at, Opinion::Unsure);
         }
-        let peer = self.peers.at(at);
-        let overdue = peer.silent_for(cx.config.silence_max);
-        let late = now >= first_probe_at(peer, interval) && peer.detector.unheard(now) >= LATE_PHI;
-        if now < overdue && !late && peer.detector.phi(now) < LATE_PHI {
+
+        let peer = &mut self.peers[at];
+        let limit = peer.silence.reaches(cx.config.silence_max);
+        let phi = peer.silence.detector.phi(now);
+        let misses_heartbeat =
+            now >= first_probe_at(peer, interval) && peer.silence.detector.unheard(now) >= LATE_PHI;
+        let needs_probe = phi >= LATE_PHI || now >= limit;
+        if !needs_probe && !misses_heartbeat {
             return Duration::MAX;
         }
-        if std::mem::take(&mut peer.recovery_beats) > 0 && peer.opinion == Opinion::Suspect {
-            // The peer was heard again, but did not regain trust. This is a new suspicion, though no change of opinion.
-            peer.suspected_at = now;
-        }
-        let level = peer.detector.phi(now);
-        // A doubted peer may be reachable only through relays.
-        let indirect = level >= cx.config.probe_threshold || peer.opinion != Opinion::Trust;
-        // A peer that has just replied is late again an interval later.
-        let again = match level >= LATE_PHI || now >= overdue {
+        peer.judgement.interrupt_recovery(now);
+
+        let next_probe = if !needs_probe {
+            // A peer that has just replied is late again an interval later.
+            peer.silence.detector.deadline(LATE_PHI)
+        } else if peer.is_reported_twice() && peer.opinion() == Opinion::Suspect {
             // Hundreds of nodes would probe in vain until the verdict. If the peer is alive, its heartbeats refute the reports.
-            true if peer.agreed && peer.opinion == Opinion::Suspect => now + RECHECK_INTERVALS * interval,
-            true => self.probe_peer(cx, at, indirect),
-            false => peer.detector.deadline(LATE_PHI),
+            now + REEXAMINE_INTERVALS * interval
+        } else {
+            // A doubted peer may be reachable only through relays.
+            let uses_relays = phi >= cx.config.probe_threshold || !peer.is_trusted();
+            self.probe_silent_peer(cx, prober, at, uses_relays)
         };
-        let threshold = cx.config.threshold * self.local_health.threshold_factor();
-        let allowance = self.lateness.allows(now);
-        let peer = self.peers.at(at);
-        let (probe, round) = (peer.probe.as_ref(), reply_timeout(peer, interval));
-        let earliest = match (probe.and_then(Probe::unanswered_since), probe.and_then(Probe::is_out_of_reach))
-        {
-            (None, _) => {
-                peer.silent_for(MIN_HALF_INTERVALS * interval / 2 + peer.rate.skips_max() * interval)
-            }
-            // The relays of another observer have failed already.
-            (Some(since), _) if peer.reported => since + ROUNDS_MIN * round,
-            // If only the link is bad, a relay will still reach the peer.
-            (Some(_), Some(false)) => again.max(now + Duration::from_nanos(1)),
-            (Some(since), Some(true)) => since + ROUNDS_MIN * round,
-            (Some(since), None) => (since + ROUNDS_MIN * round).max(again),
-        };
-        // Whatever other observers report, the heartbeat must be late here too. A local pause may have been too short to notice.
-        let silent = peer.silent_for(shortest_silence(interval));
-        let earliest = earliest.max(silent).max(peer.next_due() + allowance);
-        let at_threshold = peer.detector.deadline(threshold).min(peer.detector.unheard_at(threshold));
-        let due = at_threshold.max(earliest).min(overdue);
+
+        let due = self.judgement_due(cx, &self.peers[at], next_probe).min(limit);
         if now < due {
-            return due.min(again);
+            return due.min(next_probe);
         }
-        let Some(opinion) = self.judge(cx, at) else { return now + read_delay_max(interval) / 2 };
+        let Some(opinion) = self.judge(cx, &self.peers[at]) else {
+            return now + read_delay_max(interval) / 2;
+        };
         self.form_opinion(cx, at, opinion);
-        now + RECHECK_INTERVALS * interval
+        now + REEXAMINE_INTERVALS * interval
     }
 
     /// Reports, once, a neighbour that should have been heard by now and has not.
-    fn report_never_heard(&mut self, at: usize) {
-        let peer = self.peers.at(at);
-        if !std::mem::replace(&mut peer.published, true) {
+    fn examine_unheard(&mut self, cx: &Context, at: usize) -> Duration {
+        let peer = &mut self.peers[at];
+        // Local pauses do not count, because this node could not receive during them.
+        let deadline = peer.silence.reaches(UNHEARD_INTERVALS * cx.config.interval);
+        if cx.now.boot < deadline {
+            return deadline;
+        }
+        if !peer.judgement.is_published() {
+            peer.judgement.set_published(true);
             self.queue_opinion(at, 0.0);
         }
+        cx.now.boot + REEXAMINE_INTERVALS * cx.config.interval
+    }
+}
+
+/// Judging.
+impl Detection {
+    /// The threshold, raised while this process is often late itself.
+    fn threshold(&self, cx: &Context) -> f64 {
+        cx.config.threshold * self.local_health.threshold_factor()
+    }
+
+    /// When a silent peer's level has reached the threshold, and its probes have had their chance.
+    fn judgement_due(&self, cx: &Context, peer: &Peer, next_probe: Duration) -> Duration {
+        let (detector, threshold) = (&peer.silence.detector, self.threshold(cx));
+        let at_threshold = detector.deadline(threshold).min(detector.unheard_at(threshold));
+        // Whatever other observers report, the heartbeat must be late here too. A local pause may have been too short to notice.
+        let late_here = peer.silence.reaches(shortest_silence(cx.config.interval));
+        let later_than_others = peer.next_due() + self.lateness.allows(cx.now.boot);
+        at_threshold.max(probes_fail_at(cx, peer, next_probe)).max(late_here).max(later_than_others)
     }
 
     /// The opinion for a silence beyond the threshold. `None` while the network may still be the cause.
-    fn judge(&mut self, cx: &Context, at: usize) -> Option<Opinion> {
+    fn judge(&self, cx: &Context, peer: &Peer) -> Option<Opinion> {
         let (now, interval) = (cx.now.boot, cx.config.interval);
-        let valid_for = REPLY_VALID_INTERVALS * interval;
-        let peer = self.peers.at(at);
-        if peer.probe.as_ref().is_some_and(|probe| probe.shows_alive(now, valid_for)) {
+        if let Some(probes) = &peer.probes
+            && probes.show_alive(now, REPLY_VALID_INTERVALS * interval)
+        {
             return Some(Opinion::Unsure);
         }
-        let (instance, silent_since) = (peer.instance, peer.silent_for(interval));
-        let allowance = interval + SHARED_LATENESS_LOOKS * read_delay_max(interval);
-        let allowed_until = peer.silent_for(allowance.min(cx.config.silence_max));
-        if self.seems_cut_off(silent_since) {
-            let expected = self.trusted().any(|p| now < missed_at(p, interval));
-            return (!expected).then_some(Opinion::Unsure);
+        if self.seems_cut_off(peer.silence.reaches(interval)) {
+            // The next heartbeat of another neighbour may still show that it is not.
+            let expects_heartbeat = self.trusted().any(|other| now < missed_at(other, interval));
+            return if expects_heartbeat { None } else { Some(Opinion::Unsure) };
         }
-        let is_late = |p: &Peer| p.neighbour && !p.is_pausing(now) && now >= missed_at(p, interval);
-        let waits = now < allowed_until && self.trusted().any(|p| p.instance != instance && is_late(p));
-        // During a mass failure, other late neighbours are to be expected.
-        (!waits || self.mass_failure).then_some(Opinion::Suspect)
-    }
-
-    /// Whether all neighbours have been silent `since` then, so that this node may be cut off itself. One or two are too few to tell.
-    pub(super) fn seems_cut_off(&self, since: Duration) -> bool {
-        let heard = || self.peers.iter().filter(|p| p.neighbour && p.heard.is_some());
-        heard().all(|p| p.last_contact() <= since) && heard().count() + self.retired.doubts().count() > 2
-    }
-
-    /// Changes this node's opinion of a peer, and reports it.
-    pub(super) fn form_opinion(&mut self, cx: &mut Context, at: usize, opinion: Opinion) {
-        let (now, interval) = (cx.now.boot, cx.config.interval);
-        let peer = self.peers.at(at);
-        let opinion = if peer.exited { Opinion::Suspect } else { opinion };
-        if peer.opinion == opinion {
-            return;
-        }
-        let phi = peer.level(now);
-        peer.opinion = opinion;
-        // Silence adds nothing to a suspicion that has another reason, but any other opinion replaces it.
-        peer.reason.take_if(|_| opinion != Opinion::Suspect);
-        let is_new = peer.reason.is_none();
-        if is_new {
-            peer.level = Level::of(phi);
-        }
-        peer.published = true;
-        cx.revision += 1;
-        let peer = self.peers.at(at);
-        if opinion == Opinion::Suspect {
-            peer.suspicions = peer.recent_suspicions(now, interval).saturating_add(1);
-            peer.suspected_at = now;
-            peer.recovery_beats = 0;
-        }
-        if is_new {
-            self.queue_opinion(at, phi);
-        }
-    }
-
-    /// Suspects a neighbour at once, for a reason other than silence. What the quorum sees does not change.
-    pub(crate) fn suspect_for(&mut self, cx: &mut Context, at: usize, reason: SuspicionReason) {
-        let peer = self.peers.at(at);
-        if !peer.neighbour || peer.reason == Some(reason) {
-            return;
-        }
-        let is_new = peer.stated_opinion() != Opinion::Suspect;
-        let (key, incarnation, phi) =
-            (peer.key, peer.incarnation, peer.level(cx.now.boot).max(cx.config.threshold));
-        (peer.reason, peer.level, peer.published) = (Some(reason), Level::of(phi), true);
-        cx.revision += 1;
-        if is_new {
-            self.queue_opinion(at, phi);
-        }
-        self.changes.push_back(OpinionChange::Reason { key, incarnation, reason });
-    }
-
-    /// Drops all evidence but silence against a peer that has proved to be alive.
-    pub(super) fn withdraw_reason(&mut self, cx: &mut Context, at: usize) {
-        let peer = self.peers.at(at);
-        if peer.exited {
-            return;
-        }
-        peer.refusals.refute(cx);
-        peer.restore_skip();
-        if peer.reason.take().is_some() {
-            cx.revision += 1;
-            if peer.opinion != Opinion::Suspect {
-                let phi = peer.level(cx.now.boot);
-                self.queue_opinion(at, phi);
+        let allowance =
+            (interval + SHARED_LATENESS_DELAYS * read_delay_max(interval)).min(cx.config.silence_max);
+        if !self.expects_failures && now < peer.silence.reaches(allowance) {
+            for other in self.trusted() {
+                if other.instance != peer.instance
+                    && !other.silence.is_pausing(now)
+                    && now >= missed_at(other, interval)
+                {
+                    return None;
+                }
             }
         }
+        Some(Opinion::Suspect)
+    }
+
+    /// Whether all neighbours have been silent `since` then, so that this node may be cut off itself.
+    fn seems_cut_off(&self, since: Duration) -> bool {
+        let mut silent = self.retired.doubts().count();
+        for peer in self.peers.neighbours().filter(|peer| peer.is_heard()) {
+            if peer.silence.last_contact() > since {
+                return false;
+            }
+            silent += 1;
+        }
+        // One or two are too few to tell.
+        silent > 2
+    }
+
+    /// Forms the opinion of a neighbour that has turned out to be unreachable. A node that hears no other may be cut off itself.
+    pub(crate) fn give_up_on(&mut self, cx: &mut Context, key: Key) {
+        let Some(at) = self.peers.position_of_key(key) else { return };
+        let peer = &self.peers[at];
+        if !peer.neighbour || !peer.is_heard() {
+            return;
+        }
+        if !self.seems_cut_off(peer.silence.reaches(2 * cx.config.interval)) {
+            self.form_opinion(cx, at, Opinion::Suspect);
+        } else if peer.is_trusted() {
+            self.form_opinion(cx, at, Opinion::Unsure);
+        }
+    }
+
+    /// The neighbours that have sent neither a heartbeat nor a reply for `length`, and are not trusted. Those count too whose suspicion
+    /// level is above the threshold, and that are only trusted because there is no relay left to ask.
+    pub(crate) fn silent_neighbours(&self, cx: &Context, length: Duration) -> impl Iterator<Item = Key> {
+        let (now, threshold) = (cx.now.boot, self.threshold(cx));
+        let since = now.saturating_sub(length);
+        let silent = self.peers.neighbours().filter(move |peer| {
+            // The first test is the cheap one, and rules out every punctual peer.
+            peer.silence.began_by(since)
+                && peer.is_silent(now, length)
+                && (!peer.is_trusted() || peer.silence.detector.phi(now) >= threshold)
+        });
+        silent.map(|peer| peer.key)
+    }
+}
+
+/// When the probes of a silent peer count as having failed.
+fn probes_fail_at(cx: &Context, peer: &Peer, next_probe: Duration) -> Duration {
+    let interval = cx.config.interval;
+    let probes = peer.probes.as_ref();
+    let Some(since) = probes.and_then(ProbeRounds::unanswered_since) else {
+        // No probe is outstanding, so only missing heartbeats count. The peer may have announced a skip in a lost one.
+        return peer.silence.reaches(MIN_HALF_INTERVALS * interval / 2 + peer.rate.skips_max() * interval);
+    };
+    let direct_fail_at = since + ROUNDS_MIN * reply_timeout(peer, interval);
+    if peer.is_reported() {
+        // The relays of another observer have failed already.
+        return direct_fail_at;
+    }
+    match probes.and_then(ProbeRounds::have_relays_failed) {
+        Some(true) => direct_fail_at,
+        // If only the link is bad, a relay will still reach the peer. So the time is never now.
+        Some(false) => next_probe.max(cx.now.boot + Duration::from_nanos(1)),
+        // The next round may still ask relays.
+        None => direct_fail_at.max(next_probe),
     }
 }

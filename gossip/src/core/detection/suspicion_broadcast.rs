@@ -13,13 +13,24 @@ use crate::core::types::identity::Key;
 use crate::core::types::opinion::Opinions;
 use crate::wire::{Head, Item};
 
-/// The most queued suspicions. The excess, and any that do not fit in one datagram, are piggybacked on heartbeats.
+/// The most queued suspicions: about as many as fit in one datagram. The excess is piggybacked on heartbeats.
 const WAITING_MAX: usize = 32;
+/// The most broadcasts in a burst. The sustained rate is one per interval, which at worst doubles the node's datagrams. A few crashes in a row stay far below this.
+const BURST_MAX: usize = 24;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct SuspicionBroadcast {
     waiting: Vec<Queued>,
     not_before: Duration,
+    /// The recent broadcasts.
+    sent: usize,
+}
+
+impl SuspicionBroadcast {
+    /// Allows one more broadcast. Called once per interval.
+    pub(super) fn refill(&mut self) {
+        self.sent = self.sent.saturating_sub(1);
+    }
 }
 
 #[derive(Debug, Clone)]
@@ -37,8 +48,7 @@ impl Detection {
         if waiting.len() < WAITING_MAX {
             waiting.push(Queued { opinions: opinions.clone(), known_to: vec![opinions.observer] });
         }
-        // A stopped node has no timers, and must not get one.
-        if cx.timers.next().is_some() {
+        if !cx.timers.are_stopped() {
             cx.timers.set(Timer::Suspicions, self.suspicions.not_before.max(cx.now.boot));
         }
     }
@@ -46,21 +56,29 @@ impl Detection {
     /// Records that a peer has sent these opinions, so that they are not sent back to it.
     pub(crate) fn note_sent_by(&mut self, peer: Key, opinions: &Opinions) {
         let same = self.suspicions.waiting.iter_mut().find(|waiting| *waiting.opinions == *opinions);
-        if let Some(same) = same.filter(|same| !same.known_to.contains(&peer)) {
+        if let Some(same) = same
+            && !same.known_to.contains(&peer)
+        {
             same.known_to.push(peer);
         }
     }
 
-    /// Sends the queued suspicions, or drops them if failure reports have `replaced` them.
+    /// Sends the queued suspicions, or drops them if something else has `replaced` them.
     pub(crate) fn flush_suspicions(&mut self, cx: &mut Context, replaced: bool) {
         let waiting = std::mem::take(&mut self.suspicions.waiting);
-        if replaced || !self.budget.may_broadcast() {
+        if replaced || self.suspicions.sent >= BURST_MAX {
             return;
         }
+        self.suspicions.sent += 1;
+        // The other observers' suspicions arrive within this time, and then share a datagram.
         self.suspicions.not_before = cx.now.boot + read_delay_max(cx.config.interval) / 4;
-        let new_to = |key: Key| waiting.iter().filter(move |queued| !queued.known_to.contains(&key));
         for peer in self.trusted() {
-            let items: Vec<Item> = new_to(peer.key).map(|new| Item::Opinions(new.opinions.clone())).collect();
+            let mut items = Vec::new();
+            for queued in &waiting {
+                if !queued.known_to.contains(&peer.key) {
+                    items.push(Item::Opinions(queued.opinions.clone()));
+                }
+            }
             cx.send_all(peer.addr, peer.instance.tag(), &Head::Delta, &items, 1);
         }
     }

@@ -1,10 +1,14 @@
+use std::net::SocketAddr;
+
 use super::*;
 use crate::config::Config;
+use crate::core::context::outbox::Outgoing;
 use crate::core::context::tests::{addr, context, identity, record};
-use crate::core::types::identity::Version;
-use crate::core::types::opinion::{Doubt, Level};
+use crate::core::context::timers::Timer;
+use crate::core::probing::{Prober, Reply};
+use crate::core::types::opinion::{Doubt, Doubts, Level, Opinion, Opinions};
 use crate::core::types::quorum_status::QuorumStatus;
-use crate::wire::{self, Count, Head, Heartbeat, HeartbeatInterval, Micros};
+use crate::wire::{self, Count, Head, Heartbeat, HeartbeatInterval, Micros, Tag};
 
 const INTERVAL: Duration = Duration::from_millis(100);
 
@@ -12,12 +16,16 @@ const INTERVAL: Duration = Duration::from_millis(100);
 struct Observer {
     cx: Context,
     detection: Detection,
+    prober: Prober,
 }
 
 impl Observer {
     fn of(peers: std::ops::RangeInclusive<u8>) -> Self {
-        let mut observer =
-            Self { cx: context(1, &Config::builder("watch")), detection: Detection::default() };
+        let mut observer = Self {
+            cx: context(1, &Config::builder("watch")),
+            detection: Detection::default(),
+            prober: Prober::default(),
+        };
         for number in peers {
             observer.detection.add_peer(&observer.cx, &record(number), true);
         }
@@ -52,7 +60,7 @@ impl Observer {
         while let Some(at) = self.cx.timers.next().filter(|&at| at < next) {
             self.cx.now.boot = at;
             self.cx.timers.unset(Timer::Detection);
-            self.detection.on_timeout(&mut self.cx);
+            self.detection.on_timeout(&mut self.cx, &mut self.prober);
         }
         self.cx.now.boot = next;
         self.detection.schedule.next(self.cx.now.into(), INTERVAL);
@@ -60,7 +68,8 @@ impl Observer {
             self.beat(number, seq);
         }
         self.detection.find_late_peers(&mut self.cx);
-        self.detection.tick(&mut self.cx);
+        self.prober.tick(self.detection.peers.len());
+        self.detection.tick(&self.cx);
     }
 
     /// The nonce and destination of each probe sent since the last call.
@@ -82,7 +91,10 @@ impl Observer {
             self.pass(seq, 2..=4);
             if let Some(&(nonce, _)) = self.probes().last().filter(|_| answers) {
                 self.cx.arrived = self.cx.now.boot;
-                self.detection.on_answer(&mut self.cx, nonce, identity(5).instance_id());
+                self.detection.on_probe_reply(
+                    &mut self.cx,
+                    Reply { from: identity(5).instance_id(), nonce, relay: None },
+                );
             }
         }
     }
@@ -139,8 +151,8 @@ fn a_peer_that_another_observer_suspects_is_probed_before_it_is_late() {
         version: Version::FIRST,
         doubts: Doubts::sorted(vec![doubt]),
     };
-    observer.detection.handle_suspicions(&mut observer.cx, &opinions);
-    observer.detection.on_timeout(&mut observer.cx);
+    observer.detection.handle_suspicions(&mut observer.cx, &mut observer.prober, &opinions);
+    observer.detection.on_timeout(&mut observer.cx, &mut observer.prober);
     assert!(observer.probes().iter().any(|&(_, to)| to == addr(5)));
     assert_eq!(observer.changes(), [], "another observer's suspicion is no proof");
     observer.pass_with_a_silent_one(100..105, false);
@@ -181,7 +193,7 @@ fn a_local_pause_does_not_count_as_silence() {
     let pause = 20 * INTERVAL;
     observer.cx.now.boot += pause;
     observer.detection.handle_local_pause(&mut observer.cx, pause);
-    observer.detection.on_timeout(&mut observer.cx);
+    observer.detection.on_timeout(&mut observer.cx, &mut observer.prober);
     (120..130).for_each(|seq| observer.pass(seq, 2..=5));
     assert_eq!(observer.changes(), []);
     assert_eq!(observer.cx.counters.pauses, 1);
@@ -203,9 +215,9 @@ fn a_guest_gives_way_to_a_neighbour_and_not_the_other_way_round() {
     assert_eq!(observer.detection.peers.len(), Peers::MAX);
     let first = identity(1);
     observer.detection.add_peer(&observer.cx, &record(1), false);
-    assert_eq!(observer.detection.address(first.instance_id()), None);
+    assert_eq!(observer.detection.route(first.instance_id()), None);
     observer.detection.add_peer(&observer.cx, &record(1), true);
-    assert_eq!(observer.detection.address(first.instance_id()), Some((addr(1), first.instance_id().tag())));
+    assert_eq!(observer.detection.route(first.instance_id()), Some((addr(1), first.instance_id().tag())));
     assert!(observer.detection.neighbour(identity(2).id.key()).is_some());
 }
 
@@ -214,13 +226,14 @@ fn a_heartbeat_that_is_a_little_late_does_not_delay_the_return_of_trust() {
     let mut observer = Observer::of(2..=5);
     (1..300).for_each(|seq| observer.pass(seq, 2..=5));
     let at = observer.detection.peers.position(identity(5).instance_id()).expect("a peer");
-    for (late, recovery_beats) in [(INTERVAL / 5, 7), (INTERVAL * 3 / 5, 0)] {
+    for (late, is_recovering) in [(INTERVAL / 5, true), (INTERVAL * 3 / 5, false)] {
         let (mut cx, mut detection) = (observer.cx.clone(), observer.detection.clone());
-        let peer = detection.peers.at(at);
-        (peer.opinion, peer.recovery_beats) = (Opinion::Suspect, 7);
+        let judgement = &mut detection.peers[at].judgement;
+        judgement.change(Opinion::Suspect, 5.0, cx.now.boot, INTERVAL);
+        judgement.recover(cx.now.boot, INTERVAL);
         cx.now.boot += INTERVAL + late;
         detection.find_late_peers(&mut cx);
-        detection.on_timeout(&mut cx);
-        assert_eq!(detection.peers.at(at).recovery_beats, recovery_beats, "{late:?}");
+        detection.on_timeout(&mut cx, &mut Prober::default());
+        assert_eq!(detection.peers[at].judgement.is_recovering(), is_recovering, "{late:?}");
     }
 }

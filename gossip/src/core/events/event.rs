@@ -235,7 +235,7 @@ pub enum Event {
     },
     /// Datagrams arrive that are encrypted with an unknown key, or unencrypted although this node requires encryption.
     /// The sender has other keys or is in another cluster. The node rejects and counts them
-    /// ([`Reject::Key`](crate::wire::Reject::Key)), and reports this at most once a minute in total.
+    /// ([`Reject::Key`](crate::core::Reject::Key)), and reports this at most once a minute in total.
     #[cfg(feature = "seal")]
     KeyUnknown {
         /// The source address of one such datagram.

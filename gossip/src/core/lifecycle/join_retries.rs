@@ -10,7 +10,6 @@ use crate::core::detection::Detection;
 use crate::core::events::event::Event;
 use crate::core::membership::Membership;
 use crate::core::types::identity::Key;
-use crate::core::types::opinion::Opinion;
 
 #[derive(Debug, Clone)]
 pub(crate) struct Seeds {
@@ -225,7 +224,7 @@ impl Seeds {
             return None;
         }
         let addr = self.addrs[cx.rng.below(self.addrs.len())];
-        let trusted = detection.peers.iter().any(|p| p.addr == addr && p.opinion == Opinion::Trust);
+        let trusted = detection.peers().iter().any(|p| p.addr == addr && p.is_trusted());
         (addr != membership.own().addr && !trusted).then_some(addr)
     }
 }
@@ -249,9 +248,8 @@ const DOUBTED_SAMPLES: usize = 8;
 
 /// Whether this node has heard from neighbours before, but trusts none of them now.
 fn is_alone(detection: &Detection) -> bool {
-    let mut neighbours =
-        detection.peers.iter().filter(|peer| peer.neighbour && peer.heard.is_some()).peekable();
-    neighbours.peek().is_some() && neighbours.all(|peer| peer.opinion != Opinion::Trust)
+    let mut neighbours = detection.peers().iter().filter(|peer| peer.neighbour && peer.is_heard()).peekable();
+    neighbours.peek().is_some() && neighbours.all(|peer| !peer.is_trusted())
 }
 
 /// Schedules the next round with jitter, so that nodes that started together do not stay synchronized.
@@ -264,9 +262,9 @@ fn schedule_round(cx: &mut Context, delay: Duration) {
 /// a reply reveals it. The first node of a cluster has no peer to ask until another node joins.
 fn ask_own_addr(cx: &mut Context, membership: &Membership, detection: &Detection) -> bool {
     let unknown = membership.own().addr.ip().is_unspecified();
-    if unknown && detection.peers.len() > 0 {
-        let index = cx.rng.below(detection.peers.len());
-        if let Some(peer) = detection.peers.iter().nth(index) {
+    if unknown && detection.peers().len() > 0 {
+        let index = cx.rng.below(detection.peers().len());
+        if let Some(peer) = detection.peers().iter().nth(index) {
             membership.request_join(cx, peer.addr);
         }
     }
@@ -290,7 +288,7 @@ fn pick_doubted(
         // Keys are hashes, so the member after a random key is a roughly uniform sample.
         let start = Key(cx.rng.word());
         let Some((key, slot)) = membership.members.at_or_after(start) else { continue };
-        let doubted = detection.peers.iter().any(|peer| peer.key == key && peer.opinion != Opinion::Trust);
+        let doubted = detection.peers().iter().any(|peer| peer.key == key && !peer.is_trusted());
         if key != cx.key && (doubted || slot.suspected_by > 0) {
             return Some((slot.record.addr, key));
         }

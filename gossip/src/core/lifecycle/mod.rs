@@ -167,7 +167,7 @@ impl Lifecycle {
     pub(crate) fn stop(&mut self, cx: &mut Context, end: End) {
         self.phase = Phase::Stopped(end);
         cx.timers.clear();
-        cx.revision += 1;
+        cx.note_change();
     }
 
     /// Starts waiting for the voters to record the leave.

@@ -3,6 +3,7 @@
 //! Only the owner's incarnation and version decide which record is newer. The effects of a change are in `merge`.
 
 mod opinions;
+mod reported;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::net::SocketAddr;
@@ -11,7 +12,7 @@ use std::time::Duration;
 
 use super::digest::Digest;
 use super::dirty_set::DirtySet;
-use super::failure_reports::FailureReports;
+use super::reports::Reports;
 use super::slot::Slot;
 use super::table::Table;
 use super::trie::Trie;
@@ -38,7 +39,7 @@ pub(crate) struct Members {
     doubted: BTreeSet<Key>,
     /// Members whose incarnation has changed, or the doubts about them.
     pub(crate) dirty: DirtySet,
-    pub(crate) reports: FailureReports,
+    reports: Reports,
     digest: Digest,
     /// Added to `digest`, this takes the void opinions out of it. The shares are those of their observers.
     void: Digest,
@@ -92,7 +93,7 @@ impl Members {
             doubters: BTreeSet::new(),
             doubted: BTreeSet::new(),
             dirty: DirtySet::default(),
-            reports: FailureReports::default(),
+            reports: Reports::default(),
             digest: Digest::default(),
             void: Digest::default(),
             void_shares: BTreeMap::new(),
@@ -268,6 +269,11 @@ impl Members {
     pub(crate) fn by_tag(&self, tag: Tag) -> Option<Key> {
         let mut found = self.instances.with_upper_half(tag.0);
         found.next().copied().filter(|_| found.next().is_none())
+    }
+
+    /// The upper half of a member's instance id.
+    pub(crate) fn tag_of(&self, member: Key) -> Option<Tag> {
+        Some(self.listed(member)?.record.identity.instance_id().tag())
     }
 
     /// The part of the table that anti-entropy compares with a peer of this minor version.

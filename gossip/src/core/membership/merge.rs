@@ -66,18 +66,17 @@ impl Membership {
     }
 
     /// Merges another observer's opinions if they are newer, reports the changes, and queues them for dissemination if
-    /// `forward` is set. Returns whether they are to be broadcast.
+    /// `forward` is set. Returns `None` if they are not newer, and otherwise the set that they replace, if any.
     pub(crate) fn learn_opinions(
         &mut self,
         cx: &mut Context,
         opinions: &Arc<Opinions>,
         forward: bool,
-    ) -> bool {
-        let Some(before) = self.members.learn_opinions(opinions) else { return false };
+    ) -> Option<Option<Arc<Opinions>>> {
+        let before = self.members.learn_opinions(opinions)?;
         self.changed(cx);
-        if forward && !self.mass_failure.is_active() {
-            let (key, stamp) = (opinions.observer, opinions.stamp());
-            self.updates.push(Topic { key, kind: Kind::Opinions, stamp });
+        if forward {
+            self.disseminate_opinions(opinions);
         }
         let mut targets: Vec<Key> = opinions.doubts.iter().map(|doubt| doubt.target).collect();
         targets.extend(before.iter().flat_map(|set| set.doubts.iter()).map(|doubt| doubt.target));
@@ -87,7 +86,7 @@ impl Membership {
             self.report_opinion(cx, before.as_deref(), opinions, target);
             self.report_reason(cx, before.as_deref(), opinions, target);
         }
-        self.is_for_broadcast(cx, before.as_deref(), opinions)
+        Some(before)
     }
 
     /// Reports another observer's new reason, other than silence, to suspect one target.

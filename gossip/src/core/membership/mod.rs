@@ -7,13 +7,13 @@ pub(crate) mod anti_entropy;
 pub(crate) mod broadcast;
 mod digest;
 pub(crate) mod dirty_set;
-mod failure_reports;
 pub(crate) mod join_messages;
-pub(crate) mod mass_failure;
 pub(crate) mod members;
 mod merge;
+mod merge_reports;
 mod name_conflicts;
 mod reachability;
+pub(crate) mod reports;
 pub(crate) mod retransmit_queue;
 mod rings;
 pub(crate) mod roster;
@@ -22,17 +22,18 @@ pub(crate) mod storage_rollback;
 pub(crate) mod table;
 mod trie;
 pub(crate) mod unreachable;
+mod void_opinions;
 mod voter_addrs;
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use self::anti_entropy::AntiEntropy;
-use self::mass_failure::MassFailure;
 use self::members::{Members, Merged};
 use self::retransmit_queue::{Kind, Topic, UpdateQueue};
 use self::rings::Rings;
 use self::storage_rollback::Rollbacks;
+use self::void_opinions::VoidOpinions;
 use self::voter_addrs::VoterAddrs;
 use super::context::Context;
 use crate::core::types::identity::{Identity, Key, StorageId};
@@ -49,7 +50,7 @@ pub(crate) struct Membership {
     rings: Rings,
     pub(crate) updates: UpdateQueue,
     pub(crate) anti_entropy: AntiEntropy,
-    pub(crate) mass_failure: MassFailure,
+    void: VoidOpinions,
     pub(crate) rollbacks: Rollbacks,
     /// Previous incarnations of restarted nodes, until a view has their tombstones.
     pub(crate) superseded: Vec<Subject>,
@@ -72,7 +73,7 @@ impl Membership {
             rings: Rings::new(cx.config.cluster.hash, cx.config.rings, cx.key),
             updates: UpdateQueue::new(2 * cx.config.members_max),
             anti_entropy: AntiEntropy::default(),
-            mass_failure: MassFailure::default(),
+            void: VoidOpinions::default(),
             rollbacks: Rollbacks::default(),
             superseded: Vec::new(),
             voter_addrs: VoterAddrs::default(),
@@ -99,12 +100,24 @@ impl Membership {
         self.changed(cx);
     }
 
-    /// Publishes this node's own opinions. Returns whether they are to be broadcast.
-    pub(crate) fn publish(&mut self, cx: &mut Context, opinions: &Arc<Opinions>) -> bool {
-        let before = self.members.learn_opinions(opinions).flatten();
-        self.spread_own(cx, before.as_deref(), opinions);
+    /// Stores this node's own new opinions, and returns the previous ones. They are not disseminated yet.
+    pub(crate) fn replace_own_opinions(
+        &mut self,
+        cx: &mut Context,
+        opinions: &Arc<Opinions>,
+    ) -> Option<Arc<Opinions>> {
         self.changed(cx);
-        self.is_for_broadcast(cx, before.as_deref(), opinions)
+        self.members.learn_opinions(opinions).flatten()
+    }
+
+    /// Queues an observer's opinions for dissemination.
+    pub(crate) fn disseminate_opinions(&mut self, opinions: &Opinions) {
+        self.updates.push(Topic { key: opinions.observer, kind: Kind::Opinions, stamp: opinions.stamp() });
+    }
+
+    /// Takes all opinions out of the dissemination queue.
+    pub(crate) fn stop_disseminating_opinions(&mut self) {
+        self.updates.drop_opinions();
     }
 
     pub(crate) fn own_opinions(&self) -> Option<Arc<Opinions>> {
@@ -120,7 +133,7 @@ impl Membership {
 
     /// Notes a change of the table, and resets the anti-entropy backoff.
     pub(crate) fn changed(&mut self, cx: &mut Context) {
-        cx.revision += 1;
+        cx.note_change();
         self.anti_entropy.reset_backoff();
     }
 

@@ -25,7 +25,7 @@ impl Membership {
         let moved = self.members.mark_reachable(key);
         if moved {
             self.rings.add(key);
-            if self.members.reports.of(key).is_some() {
+            if self.members.reports().of(key).is_some() {
                 self.refute_reports(cx, key);
             }
             self.report_reach(cx, key, Reach::Reachable);
@@ -38,7 +38,7 @@ impl Membership {
         let Some(record) = self.members.forget(key) else { return };
         let Identity { id, incarnation, .. } = record.identity.clone();
         cx.events.push(Event::Forgotten { id, incarnation });
-        cx.revision += 1;
+        cx.note_change();
         if requested {
             let stamp = (incarnation, Version::FIRST);
             self.updates.push(Topic { key, kind: Kind::Reach(Reach::Forgotten), stamp });
@@ -66,8 +66,8 @@ impl Membership {
             Reach::Reachable => Event::Reachable { id, incarnation },
             _ => Event::Unreachable { id, incarnation },
         });
-        // Every node draws the same conclusion from two failure reports. They are refuted when the member is reachable again.
-        if !self.members.reports.is_agreed(key) {
+        // Every node draws the same conclusion from two reports. They are refuted when the member is reachable again.
+        if !self.members.reports().is_reported_twice(key) {
             self.updates.push(Topic { key, kind: Kind::Reach(reach), stamp: (incarnation, Version::FIRST) });
         }
         self.changed(cx);

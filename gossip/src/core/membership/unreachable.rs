@@ -80,6 +80,10 @@ impl Unreachable {
         self.forgotten.by_key.get(&key)
     }
 
+    pub(crate) fn mark_or_tombstone(&self, key: Key) -> Option<&Mark> {
+        self.mark(key).or_else(|| self.tombstone(key))
+    }
+
     /// The unreachable members, beginning with the one that has been silent longest.
     pub(crate) fn oldest_first(&self) -> impl Iterator<Item = &Mark> {
         self.listed.by_age.iter().filter_map(|(_, key)| self.mark(*key))

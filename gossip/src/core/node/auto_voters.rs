@@ -63,7 +63,8 @@ impl Node {
             return;
         }
         let rank = self.note_unhealthy();
-        let decides = self.has_majority() && self.voter_mark(&self.cx.identity.id) != Some(NO_STORE);
+        let decides =
+            self.knowledge().has_majority() && self.voter_mark(&self.cx.identity.id) != Some(NO_STORE);
         let wanted = decides.then(|| self.wanted_voters(view)).flatten();
         let auto = &mut self.auto_voters;
         if wanted.is_none() {

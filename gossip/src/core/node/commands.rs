@@ -112,8 +112,8 @@ impl Node {
             }
         }
         self.update_neighbours();
-        self.detection.peers.iter_mut().for_each(|peer| peer.presumed = false);
-        self.cx.revision += 1;
+        self.detection.end_presumption(None);
+        self.cx.note_change();
     }
 
     /// Like [`introduce`](Self::introduce), for a shared roster. A node that knows no other keeps only pointers until an entry changes.
@@ -127,8 +127,8 @@ impl Node {
             self.verdicts.reset_estimate(key);
         }
         self.update_neighbours();
-        self.detection.peers.iter_mut().for_each(|peer| peer.presumed = false);
-        self.cx.revision += 1;
+        self.detection.end_presumption(None);
+        self.cx.note_change();
     }
 
     /// Announces that this node will be silent for up to `max`, so that its observers do not suspect it. The pause ends at
@@ -145,7 +145,7 @@ impl Node {
         self.cx.timers.set(Timer::Resume, self.cx.now.boot + max.get());
         // The process may already be stopped when the next heartbeat is due.
         let record = [Item::Record(self.membership.own().clone())];
-        for peer in self.detection.peers.iter() {
+        for peer in self.detection.peers().iter() {
             self.cx.send(peer.addr, peer.instance.tag(), &Head::Delta, &record);
         }
         Ok(())

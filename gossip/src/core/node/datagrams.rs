@@ -1,4 +1,4 @@
-//! Dispatches received datagrams, relays indirect probes, and merges the records and opinions in them.
+//! Dispatches received datagrams, and merges the records and opinions in them.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -8,7 +8,6 @@ use crate::core::events::event::{Event, Refusal};
 use crate::core::lifecycle::End;
 use crate::core::membership::anti_entropy;
 use crate::core::membership::members::Merged;
-use crate::core::types::identity::Key;
 use crate::core::types::opinion::Opinions;
 use crate::core::types::record::{Record, Status};
 use crate::wire::{Frame, Head, Item, Minor, More, Tag};
@@ -29,44 +28,20 @@ impl Node {
             && let Some(key) = self.membership.members.by_instance(frame.from)
         {
             // The datagram may be a replay, so the sender must answer a probe before it counts as reachable.
-            self.check_rumour(key, frame.from);
+            let (tracker, mut env) = self.reachability_and_surroundings();
+            tracker.check_rumour(&mut env, key, frame.from);
         }
         self.note_heard(frame.from);
-        if let Head::Alive { life, .. } = frame.head {
-            self.note_heard(life);
-        }
-        let (cx, members) = (&mut self.cx, self.membership.members.table_for(frame.reads));
-        // Anti-entropy runs only between peers.
-        let peer = || self.detection.address(frame.from);
         match &frame.head {
             Head::Heartbeat(heartbeat) => self.on_heartbeat(from, frame, heartbeat, items),
             Head::Hello { reply } => self.on_hello(from, frame, *reply, items, len),
             Head::Welcome { observed } => self.on_welcome(from, frame, *observed, items),
             Head::Refused(reason) => self.on_refused(from, frame, *reason),
             Head::Who => self.on_who(from, frame),
-            Head::Probe { nonce, target } => self.on_probe(from, frame, *nonce, *target, items),
-            Head::Ping { nonce, origin } => {
-                cx.send(from, frame.from.tag(), &Head::Pong { nonce: *nonce, origin: *origin }, &[]);
+            Head::Probe { .. } | Head::Ping { .. } | Head::Pong { .. } | Head::Alive { .. } => {
+                self.on_probe_message(from, frame, items)
             }
-            Head::Pong { nonce, origin } => self.on_pong(from, frame, *nonce, *origin),
-            Head::Alive { nonce, life: instance } => {
-                self.detection.on_answer(cx, *nonce, *instance);
-                self.on_check_answer(*nonce, *instance, (from, frame.from));
-            }
-            Head::Summary { bucket, sums } => {
-                peer().into_iter().for_each(|to| anti_entropy::on_summary(cx, members, to, *bucket, sums));
-            }
-            Head::Versions { first, last } => {
-                peer()
-                    .into_iter()
-                    .for_each(|to| anti_entropy::on_versions(cx, members, to, (*first, *last), items));
-            }
-            Head::Want => {
-                if let Some(to) = peer() {
-                    anti_entropy::on_want(cx, members, to, items);
-                    self.membership.send_leave_records(cx, to, items);
-                }
-            }
+            Head::Summary { .. } | Head::Versions { .. } | Head::Want => self.on_anti_entropy(frame, items),
             Head::Delta => self.on_delta(from, frame, items),
             Head::Leave => self.on_leave(from, frame, items),
             Head::LeaveAck { version } => self.lifecycle.on_leave_ack(frame.from, *version),
@@ -84,34 +59,19 @@ impl Node {
         }
     }
 
-    /// Pings the target for another member.
-    fn on_probe(&mut self, from: SocketAddr, frame: &Frame, nonce: Tag, target: Key, items: &[Item]) {
-        let Some(origin) =
-            self.membership.members.by_instance(frame.from).filter(|_| self.detection.may_relay())
-        else {
-            return;
-        };
-        if let Some(record) = self.membership.members.listed(target).map(|slot| slot.record.clone()) {
-            let ping = Head::Ping { nonce, origin };
-            self.cx.send(record.addr, record.identity.instance_id().tag(), &ping, &[]);
-            if items.contains(&Item::More(More::ReportRefusal)) {
-                self.report_refusal(from, frame, nonce, &record);
+    fn on_anti_entropy(&mut self, frame: &Frame, items: &[Item]) {
+        // Anti-entropy runs only between peers.
+        let Some(to) = self.detection.route(frame.from) else { return };
+        let (cx, members) = (&mut self.cx, self.membership.members.table_for(frame.reads));
+        match &frame.head {
+            Head::Summary { bucket, sums } => anti_entropy::on_summary(cx, members, to, *bucket, sums),
+            Head::Versions { first, last } => {
+                anti_entropy::on_versions(cx, members, to, (*first, *last), items)
             }
-        }
-    }
-
-    /// Handles the reply to this node's own ping, or forwards it to the prober, which must be a member.
-    fn on_pong(&mut self, from: SocketAddr, frame: &Frame, nonce: Tag, origin: Key) {
-        if origin == self.cx.key {
-            self.detection.on_pong(frame.from, self.cx.now.boot);
-            self.detection.on_answer(&mut self.cx, nonce, frame.from);
-            self.on_check_answer(nonce, frame.from, (from, frame.from));
-            self.on_own_pong(frame.from, nonce.0);
-        } else if let Some(record) = self.membership.members.listed(origin).map(|slot| &slot.record) {
-            let addr = self.detection.peers.by_key(origin).map_or(record.addr, |peer| peer.addr);
-            self.detection.forget_relayed(nonce);
-            let alive = Head::Alive { nonce, life: frame.from };
-            self.cx.send(addr, record.identity.instance_id().tag(), &alive, &[]);
+            _ => {
+                anti_entropy::on_want(cx, members, to, items);
+                self.membership.send_leave_records(cx, to, items);
+            }
         }
     }
 }
@@ -129,7 +89,7 @@ impl Node {
             }
             return;
         }
-        let Some(key) = self.detection.peers.by_instance(frame.from).map(|peer| peer.key) else { return };
+        let Some(key) = self.detection.peers().by_instance(frame.from).map(|peer| peer.key) else { return };
         for item in items {
             if let Item::More(More::Reachability(report)) = item {
                 self.on_reachability(frame.from, *report, false);
@@ -138,7 +98,7 @@ impl Node {
                 self.detection.on_probe_refused(&mut self.cx, frame.from, *nonce);
             }
             if let Item::More(More::FailureReports(reports)) = item {
-                self.on_failure_reports((key, frame.from), reports);
+                self.on_reports((key, frame.from), reports);
             }
             let own = matches!(item, Item::Opinions(opinions) if opinions.observer == key);
             // Other nodes that list the member as unreachable have missed its leave too.
@@ -153,7 +113,8 @@ impl Node {
             }
         }
         if frame.reads >= Minor::REACHABILITY {
-            self.dispute((from, frame.from), items);
+            let (tracker, mut env) = self.reachability_and_surroundings();
+            tracker.dispute(&mut env, (from, frame.from), items);
         }
     }
 
@@ -170,12 +131,7 @@ impl Node {
                 Item::Opinions(opinions) if opinions.observer == self.cx.key => {
                     self.on_own_opinions(opinions);
                 }
-                Item::Opinions(opinions) => {
-                    if self.membership.learn_opinions(&mut self.cx, opinions, disseminate) {
-                        self.detection.broadcast_suspicion(&mut self.cx, opinions);
-                        self.detection.handle_suspicions(&mut self.cx, opinions);
-                    }
-                }
+                Item::Opinions(opinions) => self.on_opinions(opinions, disseminate),
                 Item::Stamp(_) | Item::Want(_) | Item::Padding(_) | Item::More(_) => {}
             }
         }
@@ -204,20 +160,15 @@ impl Node {
                 if matches!(learnt, Merged::New) {
                     self.verdicts.reset_estimate(key);
                 }
-                self.detection.peers.remove(key);
-                self.detection.cancel_check(key);
-                self.retries.unconfirmed.remove(&key);
+                self.detection.remove_peer(key);
+                self.reachability.clear(&mut self.cx, key);
                 self.seeds.forget_dead(record.addr);
                 self.update_neighbours();
-                self.detection.peers.by_key(key).into_iter().for_each(|peer| peer.presumed = false);
+                self.detection.end_presumption(Some(key));
             }
-            Merged::Newer(before) => {
-                if let Some(peer) = self.detection.peers.by_key(key) {
-                    peer.update(before, record, self.cx.config.pause_max, self.cx.now.boot);
-                }
-            }
+            Merged::Newer(before) => self.detection.update_peer(&self.cx, before, record),
             Merged::Left(_) => {
-                self.detection.peers.remove(key);
+                self.detection.remove_peer(key);
                 self.update_neighbours();
             }
             Merged::Conflict { known } => {

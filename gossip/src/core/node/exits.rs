@@ -11,11 +11,11 @@ impl Node {
     /// The addresses to which to send an [`ExitNotice`] about this node: those of its peers and of the voters. Nodes of
     /// releases that know no notices are left out.
     pub fn exit_recipients(&self) -> impl Iterator<Item = SocketAddr> {
-        let peers = self.detection.peers.iter().map(|peer| (peer.addr, peer.reads));
+        let peers = self.detection.peers().iter().map(|peer| (peer.addr, peer.reads));
         let config = self.quorum.view().map(|view| &view.electorate);
         let voters = config.into_iter().flat_map(|config| config.voters.iter()).map(|(_, name)| name.key());
         let others = voters
-            .filter(|&key| key != self.cx.key && self.detection.peers.iter().all(|peer| peer.key != key))
+            .filter(|&key| key != self.cx.key && self.detection.peers().iter().all(|peer| peer.key != key))
             .filter_map(|key| self.membership.members.record(key))
             .map(|record| (record.addr, Minor::announced(record.identity.boot)));
         peers.chain(others).filter(|(_, reads)| *reads >= Minor::REACHABILITY).map(|(addr, _)| addr)

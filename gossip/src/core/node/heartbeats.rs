@@ -3,15 +3,19 @@
 use std::net::SocketAddr;
 
 use super::Node;
-use crate::core::detection::{is_same_addr, written_after};
+use crate::core::context::is_same_addr;
+use crate::core::detection::{TrustChange, written_after};
 use crate::core::events::event::{Event, Refusal};
 use crate::core::types::identity::InstanceId;
 use crate::wire::{Frame, Head, Heartbeat, Item, Minor, More, Survey};
 
 impl Node {
     pub(super) fn on_heartbeat(&mut self, from: SocketAddr, frame: &Frame, beat: &Heartbeat, items: &[Item]) {
-        let known =
-            self.detection.peers.position(frame.from).or_else(|| self.readmit_guest(from, frame.from, beat));
+        let known = self
+            .detection
+            .peers()
+            .position(frame.from)
+            .or_else(|| self.readmit_guest(from, frame.from, beat));
         // A sender with a view proves that a cluster exists. But an unknown one may be in the cluster that this node abandoned.
         if known.is_some() || self.cx.config.abandoned.is_none() {
             self.quorum.note_cluster_epoch(beat.epoch);
@@ -24,7 +28,7 @@ impl Node {
             }
             return;
         };
-        if beat.returning && !self.detection.peers.at(at).neighbour {
+        if beat.returning && !self.detection.peers()[at].neighbour {
             // Neither node regards the other as a neighbour. Without this check, they would answer each other for ever.
             return;
         }
@@ -46,9 +50,9 @@ impl Node {
             // This process has forgotten its votes and vouchers since the snapshot, as with rolled-back storage.
             return self.handle_refusal(from, Refusal::Rewound { highest: self.cx.identity.incarnation });
         }
-        let (key, moved) = (self.detection.peers.at(at).key, self.detection.follow(at, from));
-        self.detection.peers.at(at).reads = frame.reads;
-        if let Some(sent) = self.detection.acknowledged(&self.cx, at, beat) {
+        let (key, moved) = (self.detection.peers()[at].key, self.detection.move_peer(at, from));
+        self.detection.note_status(&self.cx, at, beat, frame.reads);
+        if let Some(sent) = self.detection.note_ack(&self.cx, at, beat) {
             if frame.reads >= Minor::MORE {
                 // Release 0.1.0 does not read its clocks together.
                 self.handle_peer_clock(at, beat, sent, items);
@@ -61,19 +65,25 @@ impl Node {
                 self.on_voucher(at, voucher, sent);
             }
         }
-        self.on_peer_status(at, from, beat);
+        self.on_peer_epoch(at, from, beat);
         if moved && let Some(record) = self.membership.members.record(key) {
             self.cx.events.push(Event::AddrChanged { id: record.identity.id.clone(), addr: from });
         }
-        self.detection.pass_check(&self.cx, key);
-        if self.detection.on_fresh_heartbeat(&mut self.cx, at) {
+        self.reachability.on_heard(&self.cx, key);
+        let trust = self.detection.on_fresh_heartbeat(&mut self.cx, at);
+        if trust == TrustChange::Regained {
+            self.reachability.on_return(&self.detection, key);
+        }
+        if trust != TrustChange::None {
             self.mark_reachable(key, from);
             self.publish_opinions();
             self.run_quorum();
         }
         // Choosing new neighbours may have moved the peer.
-        if let Some((survey, at)) =
-            beat.survey.as_ref().and_then(|survey| Some((survey, self.detection.peers.position(frame.from)?)))
+        if let Some((survey, at)) = beat
+            .survey
+            .as_ref()
+            .and_then(|survey| Some((survey, self.detection.peers().position(frame.from)?)))
         {
             self.on_survey(at, survey);
         }
@@ -110,19 +120,13 @@ impl Node {
     /// Compares a peer's digest of the member list with this node's.
     fn on_survey(&mut self, at: usize, survey: &Survey) {
         self.send_observed_addr(at);
-        let peer = self.detection.peers.at(at);
-        let members = self.membership.members.table_for(peer.reads);
-        if survey.digest.0 == members.digest() {
-            peer.differs_since = None;
-            self.become_ready();
-            return;
-        }
-        let since = *peer.differs_since.get_or_insert(self.cx.now.boot);
-        let to = (peer.addr, peer.instance.tag());
-        let state = (
-            self.seeds.ready,
-            self.membership.updates.is_flood() || self.membership.mass_failure.is_active(),
-        );
+        let peer = &self.detection.peers()[at];
+        let (to, members) = (peer.route(), self.membership.members.table_for(peer.reads));
+        let differs = survey.digest.0 != members.digest();
+        let Some(since) = self.detection.notes_mut(at).surveys.note_digest(differs, self.cx.now.boot) else {
+            return self.become_ready();
+        };
+        let state = (self.seeds.ready, self.membership.updates.is_flood() || self.is_in_mass_failure());
         self.membership.anti_entropy.on_difference(&mut self.cx, members, to, since, state);
     }
 
@@ -138,7 +142,7 @@ impl Node {
             return None;
         }
         self.add_guest(&record);
-        self.detection.peers.position(instance)
+        self.detection.peers().position(instance)
     }
 
     /// Asks an unknown sender to identify itself, rate-limited.

@@ -5,13 +5,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::Node;
-use crate::core::detection::Liveness;
+use crate::core::detection::name_conflict_probe::Liveness;
 use crate::core::events::event::{Event, Refusal};
 use crate::core::membership::join_messages::{caller, cluster_id_item};
 use crate::core::membership::members::Merged;
 use crate::core::quorum::Recipient;
 use crate::core::types::identity::{Identity, InstanceId};
-use crate::core::types::opinion::Opinion;
 use crate::core::types::record::{Record, Status};
 use crate::core::view::{ClusterId, Epoch};
 use crate::wire::{self, Caller, DATAGRAM_MAX, Frame, Head, History, Item, Minor, Reject, Tag};
@@ -88,19 +87,19 @@ impl Node {
     fn name_liveness(&mut self, from: SocketAddr, claim: &Record) -> Liveness {
         let Some(known) = self.membership.conflicting_record(claim) else { return Liveness::Ended };
         let (key, instance) = (known.identity.id.key(), known.identity.instance_id());
-        let peer = self.detection.neighbour(key).filter(|peer| peer.heard.is_some());
+        let peer = self.detection.neighbour(key).filter(|peer| peer.is_heard());
         let addr = peer.map_or(known.addr, |peer| peer.addr);
         let trusted = match () {
             () if key == self.cx.key => return Liveness::Alive,
             // A running process keeps its address bound, so a sender at that address has replaced it.
             () if known.addr == from || self.membership.members.of(key).is_none() => Some(false),
-            () if self.membership.is_full_mesh() => Some(self.is_trusted(key)),
+            () if self.membership.is_full_mesh() => Some(self.knowledge().is_trusted(key)),
             () => peer.map(|_| !self.detection.doubts(key)),
         };
         if trusted == Some(false) {
             return Liveness::Ended;
         }
-        match self.detection.probe_claimed_name(&mut self.cx, instance, addr) {
+        match self.name_probes.on_claim(&mut self.cx, instance, addr) {
             // Its heartbeats kept arriving while it was probed.
             Liveness::Ended if trusted.is_some() => Liveness::Alive,
             probed => probed,
@@ -214,7 +213,7 @@ impl Node {
         let key = record.identity.id.key();
         let is_current =
             self.membership.members.listed(key).is_some_and(|slot| slot.record.identity == record.identity);
-        if is_current && self.detection.peers.by_key(key).is_none() {
+        if is_current && self.detection.peers().get(key).is_none() {
             self.detection.add_peer(&self.cx, record, false);
         }
     }
@@ -271,28 +270,25 @@ impl Node {
         if let Some(key) = self.membership.members.by_instance(instance) {
             self.mark_reachable(key, from);
         }
-        let Some(at) = self.detection.peers.position(instance) else { return };
-        let peer = self.detection.peers.at(at);
-        let (lost, key) = (peer.heard.is_some() && peer.opinion != Opinion::Trust, peer.key);
+        let Some(at) = self.detection.peers().position(instance) else { return };
+        let peer = &self.detection.peers()[at];
+        let (lost, key) = (peer.is_heard() && !peer.is_trusted(), peer.key);
         if lost
-            && self.detection.follow(at, from)
+            && self.detection.move_peer(at, from)
             && let Some(record) = self.membership.members.record(key)
         {
             self.cx.events.push(Event::AddrChanged { id: record.identity.id.clone(), addr: from });
         }
     }
 
-    /// Tells a peer its observed address if its record differs, with exponential backoff: on some networks the two always differ.
+    /// Tells a peer its observed address if its record differs.
     pub(super) fn send_observed_addr(&mut self, at: usize) {
-        let peer = self.detection.peers.at(at);
+        let peer = &self.detection.peers()[at];
         let (addr, reader, key) = (peer.addr, (peer.instance, peer.reads), peer.key);
         let known = self.membership.members.of(key).map(|slot| slot.record.addr.ip());
-        if known.is_none_or(|ip| ip == addr.ip()) {
-            peer.addr_mismatches = 0;
-            return;
-        }
-        peer.addr_mismatches = peer.addr_mismatches.saturating_add(1);
-        if peer.addr_mismatches.is_power_of_two() {
+        let differs = known.is_some_and(|ip| ip != addr.ip());
+        let is_due = self.detection.notes_mut(at).surveys.note_addr(differs);
+        if is_due {
             self.membership.send_observed_addr(&mut self.cx, addr, reader);
         }
     }
@@ -357,7 +353,7 @@ impl Node {
             return;
         }
         self.seeds.refused |= self.seeds.has(from);
-        let at_addr = || self.detection.peers.iter().filter(|peer| peer.addr == from);
+        let at_addr = || self.detection.peers().iter().filter(|peer| peer.addr == from);
         if let Some(peer) = at_addr().find(|peer| peer.instance == frame.from).or_else(|| at_addr().next()) {
             let addressee = Some(peer.key).filter(|_| !self.seeds.has(from));
             self.membership.answer_for(&mut self.cx, from, (frame.from, frame.reads), addressee);

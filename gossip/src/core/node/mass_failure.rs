@@ -1,114 +1,185 @@
-//! Routes failure reports between the wire, the member list, the detectors and the voters' probes.
+//! Routes between the mass-failure component and the rest of the node.
+
+use std::sync::Arc;
 
 use super::Node;
-use crate::core::detection::sweep;
-use crate::core::membership::mass_failure::GROUPS;
+use crate::core::context::Route;
+use crate::core::detection::peer::Peer;
+use crate::core::mass_failure::Audience;
+use crate::core::quorum::{Message, View};
 use crate::core::types::identity::{InstanceId, Key};
-use crate::core::types::opinion::Opinion;
-use crate::wire::{FailureReport, Head, Item, Minor, More};
+use crate::core::types::opinion::Opinions;
+use crate::wire::FailureReport;
 
+/// Opinions and reports.
 impl Node {
-    pub(super) fn on_failure_reports(
-        &mut self,
-        (from, sender): (Key, InstanceId),
-        reports: &[FailureReport],
-    ) {
-        for report in reports {
-            // The subject's other observers probe it at once, so that a second report or a refutation follows soon.
-            if let Some(first) = self.membership.learn_report(&mut self.cx, from, *report) {
-                self.detection.handle_suspicions(&mut self.cx, &first);
+    /// Whether this node is in a mass failure, in which it saves traffic and CPU time where it can.
+    pub(super) fn is_in_mass_failure(&self) -> bool {
+        self.mass_failure.is_active()
+    }
+
+    /// Merges another observer's opinions. If `disseminate` is true, new ones are queued for dissemination.
+    pub(super) fn on_opinions(&mut self, opinions: &Arc<Opinions>, disseminate: bool) {
+        let forward = disseminate && !self.mass_failure.is_active();
+        let Some(before) = self.membership.learn_opinions(&mut self.cx, opinions, forward) else { return };
+        let is_urgent =
+            self.mass_failure.on_opinions(&mut self.cx, &mut self.membership, before.as_deref(), opinions);
+        if is_urgent {
+            self.detection.broadcast_suspicion(&mut self.cx, opinions);
+            self.detection.handle_suspicions(&mut self.cx, &mut self.prober, opinions);
+        }
+    }
+
+    /// Publishes this node's own new opinions.
+    pub(super) fn spread_opinions(&mut self, opinions: &Arc<Opinions>) {
+        let Self { cx, membership, mass_failure, detection, .. } = self;
+        let before = membership.replace_own_opinions(cx, opinions);
+        mass_failure.spread_own_opinions(cx, membership, before.as_deref(), opinions);
+        let is_urgent = mass_failure.on_opinions(cx, membership, before.as_deref(), opinions);
+        if is_urgent {
+            detection.broadcast_suspicion(cx, opinions);
+        }
+    }
+
+    pub(super) fn on_reports(&mut self, (from, sender): (Key, InstanceId), reports: &[FailureReport]) {
+        for &report in reports {
+            let first = self.mass_failure.on_report(&mut self.cx, &mut self.membership, from, report);
+            if let Some(first) = first {
+                // The subject's other observers probe it at once, so that a second report or a refutation follows soon.
+                self.detection.handle_suspicions(&mut self.cx, &mut self.prober, &first);
             }
-            if let Some(subject) =
-                self.membership.members.by_tag(report.subject).filter(|_| report.suspicion.is_none())
+            if report.suspicion.is_none()
+                && let Some(subject) = self.membership.members.by_tag(report.subject)
             {
-                self.on_refuted(subject, sender);
+                let (tracker, mut env) = self.reachability_and_surroundings();
+                tracker.on_refuted(&mut env, subject, sender);
             }
         }
-        self.apply_failure_reports();
+        self.apply_reports();
     }
 
-    /// Ends this node's own doubts about a member that `source` knows to have been heard.
-    fn on_refuted(&mut self, member: Key, source: InstanceId) {
-        if self.membership.members.of(member).is_none() {
-            self.check_rumour(member, source);
-        } else if self.detection.neighbour(member).is_none() {
-            self.detection.cancel_check(member);
-            self.cx.revision += u64::from(self.retries.unconfirmed.remove(&member));
+    /// Notes that a member has just been heard, directly or through a relay.
+    pub(super) fn note_heard(&mut self, member: InstanceId) {
+        let has_refuted = self.mass_failure.on_heard(&mut self.cx, &mut self.membership, member);
+        if has_refuted {
+            self.apply_reports();
         }
     }
 
+    pub(super) fn forward_refutation(&mut self, member: Key) {
+        self.mass_failure.forward_refutation(&mut self.cx, &self.membership, member);
+    }
+
+    /// Tells detection which peers are reported and, as a voter, starts the probes that are called for.
+    fn apply_reports(&mut self) {
+        let members = &self.membership.members;
+        self.detection.set_reports(|key| members.reports().count(key), self.mass_failure.is_active());
+        if !self.membership.is_full_mesh() && self.is_voter() {
+            self.mass_failure.review_sweep(&mut self.cx, members, &self.detection);
+        }
+    }
+}
+
+/// Timers.
+impl Node {
     /// Once an interval: the periodic work of a mass failure, and the sweep that a voter may need without one.
     pub(super) fn tick_mass_failure(&mut self) {
-        self.membership.review_mass_failure(&mut self.cx);
-        self.tick_view_tree();
-        self.apply_failure_reports();
-        if self.detection.mass_failure || !self.membership.members.reports.is_empty() {
-            self.verify_failure_reports();
+        self.mass_failure.tick(&mut self.cx, &mut self.membership);
+        self.membership.drop_void_opinions(&mut self.cx);
+        if self.mass_failure.is_burst_due(self.cx.now.boot) {
+            self.send_held_views();
         }
+        self.apply_reports();
+        self.mass_failure.verify_reports(&mut self.cx, &self.membership.members);
     }
 
-    /// Probes some reported members, in case this node has missed their refutations.
-    fn verify_failure_reports(&mut self) {
-        for key in self.membership.reports_to_verify(&self.cx) {
-            sweep::ping(&mut self.cx, &self.membership.members, key);
-        }
-    }
-
-    /// Refutes the reports about a member that has just been heard, directly or through a relay. A datagram that arrives shortly after
-    /// a report may have been sent before the failure.
-    pub(super) fn note_heard(&mut self, member: InstanceId) {
-        let members = &self.membership.members;
-        self.detection.on_sweep_reply(members, member);
-        let is_active = self.membership.mass_failure.is_active();
-        let is_refuted = |key: &Key| match members.reports.of(*key) {
-            Some(entry) => {
-                !entry.is_refuted() && self.cx.arrived >= entry.since + self.cx.config.interval / 2
-            }
-            None => is_active && members.is_suspected_without_reports(*key),
-        };
-        if (is_active || !members.reports.is_empty())
-            && let Some(key) = members.by_instance(member).filter(is_refuted)
-        {
-            self.membership.refute_reports(&mut self.cx, key);
-            self.apply_failure_reports();
-        }
-    }
-
-    /// Sends the queued reports to the neighbours that may lack them. Doubted ones get only refutations: they may be back too.
-    pub(super) fn forward_failure_reports(&mut self) {
-        self.apply_failure_reports();
-        let (group, queued) = self.membership.mass_failure.flush(&mut self.cx);
-        let peers = self.detection.peers.iter().filter(|peer| peer.neighbour && peer.reads >= Minor::REPORTS);
-        for peer in peers.filter(|peer| peer.instance.0 % GROUPS == group) {
-            let lacking = queued.iter().filter(|queued| !queued.senders.contains(&peer.key));
-            let is_wanted = |report: &FailureReport| {
-                report.suspicion.is_none() || peer.stated_opinion() == Opinion::Trust && !peer.reported
-            };
-            let reports: Vec<FailureReport> = lacking.map(|queued| queued.report).filter(is_wanted).collect();
-            for reports in reports.chunks(FailureReport::PER_DATAGRAM) {
-                let item = Item::More(More::FailureReports(reports.into()));
-                self.cx.send_newest(peer.addr, peer.instance.tag(), &Head::Delta, &[item]);
-            }
-        }
-    }
-
-    /// Marks the peers that are reported and, as a voter, starts the probes that are called for.
-    pub(super) fn apply_failure_reports(&mut self) {
-        self.detection.mass_failure = self.membership.mass_failure.is_active();
-        for peer in self.detection.peers.iter_mut() {
-            let entry = self.membership.members.reports.of(peer.key).filter(|entry| !entry.is_refuted());
-            (peer.reported, peer.agreed) = (entry.is_some(), entry.is_some_and(|entry| entry.is_agreed()));
-        }
-        if !self.membership.is_full_mesh() && self.is_voter() {
-            self.detection.review_sweep(&mut self.cx, &self.membership.members);
-        }
+    pub(super) fn forward_reports(&mut self) {
+        self.apply_reports();
+        self.mass_failure.forward_reports(&mut self.cx, self.detection.peers());
     }
 
     pub(super) fn advance_sweep(&mut self) {
         if !self.is_voter() {
-            self.detection.end_sweep();
-        } else if self.detection.advance_sweep(&mut self.cx, &self.membership) {
+            return self.mass_failure.end_sweep();
+        }
+        let has_news = self.mass_failure.advance_sweep(&mut self.cx, &self.membership, &self.detection);
+        if has_news {
             self.run_quorum();
         }
     }
+}
+
+/// Views and the voters' messages.
+impl Node {
+    /// Sends a view to the peers that may lack it. In a full mesh, only the node that decided the view does so.
+    pub(super) fn disseminate_view(&mut self, view: &View, before: Option<&View>, decided_here: bool) {
+        let Some(decision) = self.quorum.decision(view.epoch) else { return };
+        if self.membership.is_full_mesh() && !decided_here {
+            return;
+        }
+        let is_voter = self.is_voter();
+        let audience = self.mass_failure.on_view(
+            &self.cx,
+            &self.membership.members,
+            (view, before),
+            &decision,
+            is_voter,
+        );
+        if audience != Audience::Voters {
+            self.send_held_views();
+        }
+        let voters = if is_voter { self.voter_keys() } else { Vec::new() };
+        for at in 0..self.detection.peers().len() {
+            let peer = &self.detection.peers()[at];
+            if audience.includes(peer, &voters, self.cx.now.boot) && lacks_view(peer, view, before) {
+                self.send_quorum_to_peer(at, decision.clone());
+            }
+        }
+    }
+
+    fn send_held_views(&mut self) {
+        let (voters, version) = (self.voter_keys(), self.decided_version());
+        for (at, decision) in
+            self.mass_failure.release_views(self.cx.now.boot, self.detection.peers(), &voters, version)
+        {
+            self.send_quorum_to_peer(at, decision);
+        }
+    }
+
+    /// Notes a fetch or a decision from a peer.
+    pub(super) fn note_view_message(&mut self, from: InstanceId, message: &Message) {
+        let Some(at) = self.detection.peers().position(from) else { return };
+        let fetch = self.mass_failure.on_quorum_message(
+            &self.cx,
+            self.detection.notes_mut(at),
+            message,
+            self.quorum.newest_epoch(),
+        );
+        if let Some(fetch) = fetch {
+            self.send_quorum_to_peer(at, fetch);
+        }
+    }
+
+    /// Whether this node waits for the next burst of views from its parent. Voters and nodes that want a lease never do.
+    pub(super) fn awaits_views(&self) -> bool {
+        self.mass_failure.awaits_burst(self.cx.now.boot, &self.membership.members)
+            && !self.quorum.relies_on_vouchers()
+    }
+
+    /// Holds a message back for [`send_batches`](Self::send_batches), or returns it if it has to go alone.
+    pub(super) fn batch(&mut self, to: Route, message: Message) -> Option<Message> {
+        self.mass_failure.batch(self.detection.peers(), to, message)
+    }
+
+    pub(super) fn send_batches(&mut self) {
+        self.mass_failure.send_batches(&mut self.cx, &self.quorum);
+    }
+}
+
+/// Whether a peer may lack a view, and can use it.
+fn lacks_view(peer: &Peer, view: &View, before: Option<&View>) -> bool {
+    // A node that does not support the cluster version gets the decision that raises it, if it can read that, and no later one.
+    let can_read = peer.reads.can_be_sent(view.cluster_version())
+        && before.is_none_or(|before| peer.reads >= before.cluster_version());
+    can_read && peer.notes.views.newest() < Some(view.epoch)
 }

@@ -1,7 +1,6 @@
 //! [`Node`]: its state, its inputs and its periodic work. It owns the core's components, and only it routes between them.
 
 mod auto_voters;
-mod batches;
 mod commands;
 mod datagrams;
 mod end_of_incarnation;
@@ -14,14 +13,13 @@ pub(crate) mod member;
 mod neighbours;
 mod next_holder;
 mod observations;
+mod probes;
 mod queries;
 mod quorum;
 mod reachability;
-mod refusals;
 mod state;
 mod store;
 mod transmit;
-mod view_tree;
 mod views;
 mod voter_leave;
 mod vouchers;
@@ -30,11 +28,8 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use self::auto_voters::AutoVoters;
-use self::batches::Batches;
 use self::observations::LocalObservations;
-use self::reachability::Retries;
 use self::store::StoreState;
-use self::view_tree::ViewTree;
 use self::voter_leave::VoterLeave;
 use super::context::Context;
 use super::quorum::{Durable, Quorum, Start};
@@ -43,13 +38,18 @@ use crate::config::Config;
 use crate::core::clock_offset::Clocks;
 use crate::core::context::timers::Timer;
 use crate::core::detection::Detection;
+use crate::core::detection::name_conflict_probe::NameProbes;
 use crate::core::events::event::Event;
 use crate::core::lifecycle::Lifecycle;
 use crate::core::lifecycle::join_retries::Seeds;
 use crate::core::lifecycle::own_address::OwnAddress;
+use crate::core::mass_failure::MassFailure;
 use crate::core::membership::Membership;
 use crate::core::membership::broadcast::Broadcasts;
+use crate::core::probing::Prober;
+use crate::core::reachability::ReachabilityTracker;
 use crate::core::status::cluster_version::VersionUpgrade;
+use crate::core::status::knowledge::Knowledge;
 use crate::core::status::verdicts::Verdicts;
 use crate::core::status::voter_monitor::{HealthSources, VoterMonitor};
 use crate::core::types::identity::{Identity, Version};
@@ -65,7 +65,7 @@ pub struct Setup {
     /// The node's settings.
     pub config: Config,
     /// The node's identity. The incarnation must exceed all earlier ones of this name. The boot id must be random and come from
-    /// [`Minor::announce`](wire::Minor::announce), which advertises this release's wire version; otherwise the cluster version is never raised.
+    /// [`Minor::announce`](crate::core::Minor::announce), which advertises this release's wire version; otherwise the cluster version is never raised.
     pub identity: Identity,
     /// The address at which other nodes reach this one. An unspecified IP address is replaced by the one that the first reply reports.
     pub addr: SocketAddr,
@@ -144,6 +144,10 @@ pub struct Node {
     lifecycle: Lifecycle,
     membership: Membership,
     detection: Detection,
+    prober: Prober,
+    name_probes: NameProbes,
+    reachability: ReachabilityTracker,
+    mass_failure: MassFailure,
     seeds: Seeds,
     quorum: Quorum,
     verdicts: Verdicts,
@@ -154,9 +158,6 @@ pub struct Node {
     broadcasts: Broadcasts,
     upgrade: VersionUpgrade,
     own_address: OwnAddress,
-    retries: Retries,
-    view_tree: ViewTree,
-    batches: Batches,
     clocks: Clocks,
     state: state::State,
     /// When a datagram other than a heartbeat was last sent or received.
@@ -198,6 +199,10 @@ impl Node {
             lifecycle: Lifecycle::default(),
             membership: Membership::new(&cx, record),
             detection: Detection::default(),
+            prober: Prober::default(),
+            name_probes: NameProbes::default(),
+            reachability: ReachabilityTracker::default(),
+            mass_failure: MassFailure::default(),
             seeds: Seeds::new(seeds),
             quorum: Quorum::new(now, start),
             verdicts: Verdicts::default(),
@@ -208,9 +213,6 @@ impl Node {
             broadcasts: Broadcasts::default(),
             upgrade: VersionUpgrade::default(),
             own_address: OwnAddress::new(addr),
-            retries: Retries::default(),
-            view_tree: ViewTree::default(),
-            batches: Batches::default(),
             clocks: Clocks::default(),
             state: state::State::default(),
             last_exchange: now.boot,
@@ -283,13 +285,14 @@ impl Node {
                 Timer::Tick => self.on_tick(),
                 Timer::Heartbeats => self.send_heartbeats(),
                 Timer::Detection => {
-                    self.detection.on_timeout(&mut self.cx);
+                    self.detection.on_timeout(&mut self.cx, &mut self.prober);
                     self.publish_opinions();
                 }
                 Timer::Suspicions => {
-                    self.detection.flush_suspicions(&mut self.cx, self.membership.mass_failure.is_active());
+                    // In a mass failure, reports replace them.
+                    self.detection.flush_suspicions(&mut self.cx, self.mass_failure.is_active());
                 }
-                Timer::Reports => self.forward_failure_reports(),
+                Timer::Reports => self.forward_reports(),
                 Timer::Sweep => self.advance_sweep(),
                 Timer::Join => {
                     let absent = !self.absent_voters().is_empty();
@@ -304,13 +307,14 @@ impl Node {
     /// Advances the clocks and detects a local pause.
     fn advance(&mut self, now: Now) {
         self.cx.advance(now);
-        self.clocks.read(&mut self.cx, &mut self.detection);
+        self.clocks.read(&mut self.cx, self.detection.all_notes_mut().map(|notes| &mut notes.clock));
         // An expired lease must end before the new input is handled.
         self.quorum.advance(self.cx.now);
         let due = self.cx.timers.next();
         let late = |due| self.detection.local_health.lateness(due, self.cx.now.boot, self.cx.config.interval);
         let Some(length) = due.and_then(late) else { return };
         self.detection.handle_local_pause(&mut self.cx, length);
+        self.mass_failure.handle_local_pause(length);
         self.quorum.handle_local_pause(length);
         if length >= self.cx.config.pause_reported {
             self.cx.events.push(Event::ProcessPaused { length });
@@ -336,8 +340,10 @@ impl Node {
             // The voters have not recorded the leave in time.
             self.start_leave();
         }
-        self.detection.tick(&mut self.cx);
-        self.review_reachability();
+        self.prober.tick(self.detection.peers().len());
+        self.detection.tick(&self.cx);
+        self.name_probes.tick(&mut self.cx);
+        self.tick_reachability();
         if self.detection.has_old_voucher_links() && !self.quorum.relies_on_vouchers() {
             self.assign_rates();
         }
@@ -366,7 +372,7 @@ impl Node {
 
     fn send_heartbeats(&mut self) {
         let urgent =
-            self.membership.updates.is_urgent(self.detection.peers.len()) || self.broadcasts.has_queued();
+            self.membership.updates.is_urgent(self.detection.peers().len()) || self.broadcasts.has_queued();
         self.detection.send_heartbeats(&mut self.cx, urgent);
     }
 
@@ -376,10 +382,16 @@ impl Node {
             Item::More(More::Time(time)) => Some(time),
             _ => None,
         });
-        let (members, peer) = (&self.membership.members, self.detection.peers.at(at));
-        let key = peer.key;
+        let (members, key) = (&self.membership.members, self.detection.peers()[at].key);
         let name = || members.record(key).map(|record| record.identity.id.clone());
-        self.clocks.on_heartbeat(&mut self.cx, peer, beat, asked, time, name);
+        self.clocks.on_heartbeat(
+            &mut self.cx,
+            &mut self.detection.notes_mut(at).clock,
+            beat,
+            asked,
+            time,
+            name,
+        );
     }
 
     fn update_clocks(&mut self) {
@@ -440,9 +452,22 @@ impl Node {
 
     /// The quorum, and the local observations that it needs.
     fn quorum_and_observations(&mut self) -> (&mut Quorum, LocalObservations<'_>) {
-        let has_majority = self.membership.members.unreachable().len() > 0 && self.has_majority();
-        let Self { cx, membership, detection, quorum, .. } = self;
-        (quorum, LocalObservations { cx, membership, detection, judges_unreachable: has_majority })
+        let has_majority = self.membership.members.unreachable().len() > 0 && self.knowledge().has_majority();
+        let Self { cx, membership, detection, mass_failure, quorum, .. } = self;
+        (
+            quorum,
+            LocalObservations { cx, membership, detection, mass_failure, judges_unreachable: has_majority },
+        )
+    }
+
+    fn knowledge(&self) -> Knowledge<'_> {
+        Knowledge {
+            own: self.cx.key,
+            membership: &self.membership,
+            detection: &self.detection,
+            view: self.quorum.view().map(|view| &**view),
+            in_touch: self.verdicts.in_touch,
+        }
     }
 
     fn become_ready(&mut self) {
@@ -461,15 +486,14 @@ impl Node {
 
     /// Starts announcing a graceful leave to the neighbours.
     fn start_leave(&mut self) {
-        let neighbours =
-            self.detection.peers.iter().filter(|peer| peer.neighbour).map(|peer| peer.instance).collect();
+        let neighbours = self.detection.peers().neighbours().map(|peer| peer.instance).collect();
         self.lifecycle.start_leave(&self.cx, self.membership.own(), neighbours);
         self.membership.changed(&mut self.cx);
         self.announce_leave();
     }
 
     fn announce_leave(&mut self) {
-        let peers = self.detection.peers.iter().map(|peer| (peer.instance, peer.addr));
+        let peers = self.detection.peers().iter().map(|peer| (peer.instance, peer.addr));
         self.lifecycle.announce_leave(&mut self.cx, peers);
     }
 }

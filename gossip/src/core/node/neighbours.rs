@@ -1,29 +1,12 @@
-//! Choosing the neighbours, and publishing and weighing opinions.
+//! Choosing the neighbours, and publishing opinions of them.
 
 use super::Node;
 use crate::core::detection::OpinionChange;
 use crate::core::events::event::Event;
-use crate::core::types::identity::{Identity, Key};
+use crate::core::types::identity::Identity;
 use crate::core::types::opinion::Opinion;
 
 impl Node {
-    /// Whether an observer's opinions may be current: neither this node nor two others doubt the observer.
-    pub(super) fn is_credible(&self, observer: Key) -> bool {
-        let slot = self.membership.members.of(observer);
-        slot.is_some_and(|slot| slot.doubted_by < 2) && !self.detection.doubts(observer)
-    }
-
-    /// Whether at least half of a member's credible observers trust it. For a full mesh, where every node knows all opinions.
-    pub(super) fn is_trusted(&self, member: Key) -> bool {
-        let observers = self.membership.observers_of(member).into_iter().filter(|&key| self.is_credible(key));
-        let doubts = |&observer: &Key| match observer == self.cx.key {
-            true => self.detection.doubts(member),
-            false => self.membership.members.doubt(observer, member).is_some(),
-        };
-        let (doubting, trusting): (Vec<Key>, Vec<Key>) = observers.partition(doubts);
-        !trusting.is_empty() && trusting.len() >= doubting.len()
-    }
-
     /// Recomputes the neighbours after the members or voters have changed.
     pub(super) fn update_neighbours(&mut self) {
         let wanted =
@@ -31,7 +14,7 @@ impl Node {
         self.detection.observe(&wanted, self.cx.now.boot);
         self.report_opinions();
         for &key in &wanted {
-            if self.detection.peers.by_key(key).is_none()
+            if self.detection.peers().get(key).is_none()
                 && let Some(record) = self.membership.members.record(key)
             {
                 self.detection.add_peer(&self.cx, record, true);
@@ -90,10 +73,15 @@ impl Node {
     pub(super) fn publish_opinions(&mut self) {
         self.report_opinions();
         let known = self.membership.own_opinions();
-        if let Some(opinions) = self.detection.opinions(&self.cx, known.as_deref())
-            && self.membership.publish(&mut self.cx, &opinions)
-        {
-            self.detection.broadcast_suspicion(&mut self.cx, &opinions);
+        if let Some(opinions) = self.detection.opinions(&self.cx, known.as_deref()) {
+            self.spread_opinions(&opinions);
+        }
+    }
+
+    /// The same, if the last input has changed one.
+    pub(super) fn publish_changed_opinions(&mut self) {
+        if self.detection.has_changes() {
+            self.publish_opinions();
         }
     }
 }

@@ -10,7 +10,7 @@ impl Node {
         let Some(before) = before.filter(|before| before.leases != view.leases) else { return };
         let Some(decision) = self.quorum.newest_decision() else { return };
         let level = view.cluster_version().max(decision.cluster_version());
-        let guests = self.detection.peers.iter().filter(|peer| !peer.neighbour && peer.reads >= level);
+        let guests = self.detection.peers().iter().filter(|peer| !peer.neighbour && peer.reads >= level);
         let concerned = guests.filter(|peer| {
             let record = self.membership.members.record(peer.key);
             record.is_some_and(|record| self.quorum.concerns(&record.identity.id, before, view))

@@ -35,8 +35,8 @@ impl Node {
 
     /// The highest suspicion level of any neighbour.
     pub(crate) fn phi_max(&self, now: Duration) -> f64 {
-        let neighbours = self.detection.peers.iter().filter(|peer| peer.neighbour);
-        neighbours.map(|peer| peer.detector.phi(now)).fold(0.0, f64::max)
+        let neighbours = self.detection.peers().neighbours();
+        neighbours.map(|peer| peer.silence.detector.phi(now)).fold(0.0, f64::max)
     }
 
     /// This node's own record.
@@ -61,32 +61,33 @@ impl Node {
         let key = id.key();
         let slot = self.membership.members.listed(key).filter(|slot| slot.record.identity.id == *id)?;
         let members = &self.membership.members;
-        let accused = slot.suspected_by > 0 || members.reports.of(key).is_some() || members.of(key).is_none();
+        let accused =
+            slot.suspected_by > 0 || members.reports().of(key).is_some() || members.of(key).is_none();
         let accusers = if accused { self.credible_suspicions() } else { BTreeMap::new() };
         Some(self.member_of(key, slot, &accusers))
     }
 
     fn member_of(&self, key: Key, slot: &Slot, accusers: &BTreeMap<Key, usize>) -> Member {
-        let peer = self.detection.neighbour(key).filter(|peer| peer.heard.is_some() || !peer.presumed);
+        let peer = self.detection.neighbour(key).filter(|peer| peer.is_heard() || !peer.presumed);
         let opinion = match peer {
             _ if self.membership.members.unreachable().mark(key).is_some() => Some(Opinion::Suspect),
             // If no gossip reaches this node, the absence of suspicions means nothing.
             None if key != self.cx.key && self.detection.is_cut_off() => Some(Opinion::Unsure),
-            None if self.retries.unconfirmed.contains(&key) => Some(Opinion::Unsure),
-            peer => peer.map(|p| p.stated_opinion()),
+            None if self.reachability.is_unsure_of(key) => Some(Opinion::Unsure),
+            peer => peer.map(|p| p.judgement.stated()),
         };
         Member {
             record: slot.record.clone(),
             opinion,
             accusers: accusers.get(&key).copied().unwrap_or_default(),
             verdict: self.verdict(&slot.record.identity.id),
-            link: peer.filter(|p| p.heard.is_some()).map(|p| Link { rtt: p.rtt, ack_lag: p.ack_lag }),
+            link: peer.filter(|p| p.is_heard()).map(|p| Link { rtt: p.acks.rtt(), ack_lag: p.acks.lag() }),
         }
     }
 
     /// The number of credible observers that suspect each member.
     fn credible_suspicions(&self) -> BTreeMap<Key, usize> {
-        self.membership.members.suspicion_counts(|observer| self.is_credible(observer))
+        self.membership.members.suspicion_counts(|observer| self.knowledge().is_credible(observer))
     }
 
     /// Every observer's opinion of a node, sorted by observer. Empty if it is not a member. The cost grows with the cluster.
@@ -143,10 +144,10 @@ impl Node {
         let observer_id = slot.record.identity.id.clone();
         if observer == self.cx.key {
             let (opinion, phi) = match self.detection.neighbour(target) {
-                Some(peer) if peer.reason.is_some() => {
-                    (Opinion::Suspect, peer.detector.phi(now).max(peer.level.phi()))
+                Some(peer) if let Some((_, stated)) = peer.judgement.reason() => {
+                    (Opinion::Suspect, peer.silence.detector.phi(now).max(stated))
                 }
-                Some(peer) => (peer.opinion, peer.detector.phi(now)),
+                Some(peer) => (peer.opinion(), peer.silence.detector.phi(now)),
                 // An unreachable member has no detector.
                 None if self.membership.members.unreachable().mark(target).is_none() => return None,
                 None => (Opinion::Suspect, self.cx.config.threshold),
@@ -161,13 +162,13 @@ impl Node {
         })
     }
 
-    /// Whether the driver may leave [heartbeats](crate::wire::looks_like_heartbeat) unread from `now` (on the `boot` clock) until the
+    /// Whether the driver may leave [heartbeats](crate::core::looks_like_heartbeat) unread from `now` (on the `boot` clock) until the
     /// next [timeout](Self::poll_timeout). The driver must still learn their arrival times, and wake up for any other datagram.
     ///
     /// True if this node's vouchers are far from expiry and no reply is due: only heartbeats have passed for five intervals or 0.5 s.
     /// Also true during a mass failure, when CPU time is scarce, unless this node relies on vouchers.
     pub fn heartbeats_can_wait(&self, now: Duration) -> bool {
-        self.is_idle(now) || (self.membership.mass_failure.is_active() && !self.quorum.relies_on_vouchers())
+        self.is_idle(now) || (self.is_in_mass_failure() && !self.quorum.relies_on_vouchers())
     }
 
     /// Whether only heartbeats have passed for a while, and this node's vouchers are far from expiry.
@@ -185,12 +186,12 @@ impl Node {
         let interval = self.cx.config.interval;
         let looks = interval.as_secs_f64() / read_delay_max(interval).as_secs_f64();
         let downloads = self.state.replicator.as_ref().is_some_and(|state| state.is_downloading());
-        !downloads && self.is_idle(now) && self.detection.peers.len() as f64 >= 1.5 * looks
+        !downloads && self.is_idle(now) && self.detection.peers().len() as f64 >= 1.5 * looks
     }
 
     /// A number that changes whenever the records or opinions known here change.
     pub fn revision(&self) -> u64 {
-        self.cx.revision
+        self.cx.revision()
     }
 
     /// This node's counters.

@@ -6,8 +6,8 @@ use std::time::Duration;
 use super::Node;
 use crate::core::context::timers::Timer;
 use crate::core::events::event::{Event, Refusal};
-use crate::core::quorum::{Durable, Envelope, Message, Names, Output, QuorumStatus, Recipient, Voters};
-use crate::core::types::identity::{Identity, InstanceId, Key, NodeId, StorageId};
+use crate::core::quorum::{Durable, Envelope, Message, Names, Output, Recipient, Voters};
+use crate::core::types::identity::{NodeId, StorageId};
 use crate::core::types::time::Now;
 use crate::wire::{Frame, Head, Heartbeat, Item, Minor, More, Tag};
 
@@ -58,7 +58,7 @@ impl Node {
             return;
         }
         // A node that does not support the cluster version does not vote, and is sent nothing that it would take for corruption.
-        let level = self.quorum.view().map_or(Minor::FIRST, |view| view.cluster_version());
+        let level = self.decided_version();
         let unsupported = match &envelope.message {
             Message::Enlisted { .. } => frame.reads < level,
             Message::Fetch { .. } | Message::Register { .. } => !frame.reads.can_be_sent(level),
@@ -66,7 +66,7 @@ impl Node {
         };
         // Every node that has lost its neighbours fetches views from the voters, which have evictions to decide at the same time.
         let fetches = matches!(envelope.message, Message::Fetch { .. }) && !voter;
-        if unsupported || (fetches && !self.detection.may_serve(frame.from)) {
+        if unsupported || (fetches && !self.detection.admit_catch_up(frame.from)) {
             return;
         }
         let sender = match (&envelope.message, known) {
@@ -105,7 +105,7 @@ impl Node {
                 Output::Adopted { view, before, decided_here } => {
                     self.on_adopted(&view, before.as_deref(), decided_here);
                 }
-                Output::Call { member, question: nonce } => self.ping_member(member, nonce),
+                Output::Call { member, question } => self.probe_for_poll(member, question),
                 Output::BelowFloor { floor: highest } => {
                     let (by, reason) = (self.record().addr, Refusal::BelowFloor { highest });
                     self.note_refusal(reason);
@@ -156,7 +156,7 @@ impl Node {
         let of = |voters: &Voters| voters.get(&storage).map(NodeId::key);
         let key = of(&electorate.voters).or_else(|| electorate.next.as_ref().and_then(of))?;
         let record = self.membership.members.record(key).filter(|record| record.identity.storage == storage);
-        let peer = self.detection.peers.iter().find(|peer| peer.key == key && peer.heard.is_some());
+        let peer = self.detection.peers().iter().find(|peer| peer.key == key && peer.is_heard());
         let reads = record.map_or(Minor::FIRST, |record| Minor::announced(record.identity.boot));
         if !reads.can_be_sent(level) {
             return None;
@@ -168,37 +168,22 @@ impl Node {
         self.membership.voter_addrs.of(storage).map(|addr| (addr, Tag::default()))
     }
 
-    fn ping_member(&mut self, key: Key, nonce: u32) {
-        if let Some(record) = self.membership.members.record(key) {
-            let ping = Head::Ping { nonce: Tag(nonce), origin: self.cx.key };
-            self.cx.counters.probes += 1;
-            self.cx.send(record.addr, record.identity.instance_id().tag(), &ping, &[]);
-        } else {
-            self.quorum.handle_address_unknown(nonce);
-        }
+    pub(super) fn send_quorum_to_peer(&mut self, at: usize, message: Message) {
+        let (addr, tag) = self.detection.peers()[at].route();
+        self.send_quorum(Recipient::Sender(addr, tag), message);
     }
 
-    /// Passes the reply to one of this node's own pings to the quorum.
-    pub(super) fn on_own_pong(&mut self, instance: InstanceId, nonce: u32) {
-        let members = &self.membership.members;
-        if let Some(record) = members.by_instance(instance).and_then(|key| members.record(key)) {
-            let Identity { id, incarnation, .. } = &record.identity;
-            self.quorum.handle_probe_reply(self.cx.now, nonce, id, *incarnation);
-            self.drain_quorum();
-        }
+    /// The cluster version of the stored view.
+    pub(super) fn decided_version(&self) -> Minor {
+        self.quorum.view().map_or(Minor::FIRST, |view| view.cluster_version())
     }
 
-    /// Records the epoch and quorum status that a heartbeat reports.
-    pub(super) fn on_peer_status(&mut self, at: usize, from: SocketAddr, beat: &Heartbeat) {
-        let peer = self.detection.peers.at(at);
-        peer.isolated = match beat.standing {
-            QuorumStatus::Isolated => peer.isolated.or(Some(self.cx.now.boot)),
-            _ => None,
-        };
-        peer.epoch = beat.epoch;
-        let to = Recipient::Sender(from, peer.instance.tag());
-        if !self.views_flow() {
-            self.quorum.handle_epoch(to, beat.epoch);
+    /// Records the epoch that a heartbeat reports, and catches up if that is ahead.
+    pub(super) fn on_peer_epoch(&mut self, at: usize, from: SocketAddr, beat: &Heartbeat) {
+        self.detection.notes_mut(at).views.note_stored(beat.epoch);
+        if !self.awaits_views() {
+            self.quorum
+                .handle_epoch(Recipient::Sender(from, self.detection.peers()[at].instance.tag()), beat.epoch);
         }
     }
 

@@ -4,13 +4,12 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use super::Node;
-use crate::core::context::Context;
 use crate::core::context::outbox::Transmit;
-use crate::core::detection::{Detection, is_same_addr};
+use crate::core::context::{Context, is_same_addr};
+use crate::core::detection::Detection;
 use crate::core::membership::Membership;
 use crate::core::state::{Batch, CatchUp, Cluster, Members, Replicator, Snapshot, Stats, WriteError, cookie};
 use crate::core::types::identity::{Identity, InstanceId, Key};
-use crate::core::types::opinion::Opinion;
 use crate::core::types::time::Now;
 use crate::wire::{DATAGRAM_MAX, Encoder, Frame, Head, Item, Minor, More, StateMessage};
 
@@ -61,16 +60,16 @@ impl Members for Surroundings<'_> {
 
 impl Cluster for Surroundings<'_> {
     fn neighbours(&self) -> impl Iterator<Item = (InstanceId, Option<Duration>)> {
-        let peers = self.detection.peers.iter().filter(|peer| peer.reads >= SINCE && peer.heard.is_some());
-        peers.map(|peer| (peer.instance, peer.rtt))
+        let peers = self.detection.peers().iter().filter(|peer| peer.reads >= SINCE && peer.is_heard());
+        peers.map(|peer| (peer.instance, peer.acks.rtt()))
     }
 
     fn cookie(&self, neighbour: InstanceId) -> Option<u64> {
-        Some(cookie(self.secret, neighbour, self.detection.address(neighbour)?.0))
+        Some(cookie(self.secret, neighbour, self.detection.route(neighbour)?.0))
     }
 
     fn revision(&self) -> u64 {
-        self.cx.revision
+        self.cx.revision()
     }
 }
 
@@ -149,7 +148,7 @@ impl Node {
     }
 
     pub(super) fn tick_state(&mut self) {
-        self.state.catch_up.retain(|instance| self.detection.peers.position(instance).is_some());
+        self.state.catch_up.retain(|instance| self.detection.peers().position(instance).is_some());
         let (State { replicator: Some(replicator), .. }, cluster) = self.state_and_cluster() else { return };
         replicator.tick(cluster.cx.now.boot, &cluster);
         let relay = self.state_relay();
@@ -198,11 +197,11 @@ impl Node {
         }
         let (State { replicator, catch_up, .. }, cluster) = self.state_and_cluster();
         let Surroundings { cx, membership, detection, .. } = cluster;
-        let peers = || detection.peers.iter().filter(|peer| peer.reads >= SINCE);
+        let peers = || detection.peers().iter().filter(|peer| peer.reads >= SINCE);
         let awaited = || {
             peers().filter(|peer| {
-                let is_new = cx.now.boot < peer.added_at + UNHEARD_INTERVALS * cx.config.interval;
-                (peer.neighbour && is_new) || (peer.opinion == Opinion::Trust && peer.acked.is_some())
+                let is_new = cx.now.boot < peer.silence.added_at() + UNHEARD_INTERVALS * cx.config.interval;
+                (peer.neighbour && is_new) || (peer.is_trusted() && peer.acks.newest().is_some())
             })
         };
         if awaited().next().is_some() || peers().next().is_none() {
@@ -214,7 +213,7 @@ impl Node {
 
     /// Accepts a message only from the address of a neighbour, and only for this incarnation. All replies go to that address.
     pub(super) fn on_state_message(&mut self, from: SocketAddr, frame: &Frame, message: &StateMessage) {
-        let peer = self.detection.peers.by_instance(frame.from);
+        let peer = self.detection.peers().by_instance(frame.from);
         if peer.is_some_and(|peer| is_same_addr(peer.addr, from)) && frame.to == self.cx.instance.tag() {
             let (state, cluster) = self.state_and_cluster();
             state.activate(&cluster).on_message(cluster.cx.now.boot, frame.from, &message.0, &cluster);
@@ -240,7 +239,7 @@ impl Node {
         let Surroundings { cx, detection, .. } = cluster;
         loop {
             let (instance, message) = replicator.poll(cx.now.boot, &cluster)?;
-            if let Some((to, tag)) = detection.address(instance) {
+            if let Some((to, tag)) = detection.route(instance) {
                 let mut encoder =
                     Encoder::new(&cx.config, buf, cx.instance, tag, &Head::Delta).to_reader(SINCE);
                 let fits = encoder.push(&Item::More(More::State(StateMessage(Box::new(message)))));

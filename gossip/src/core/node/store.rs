@@ -111,7 +111,7 @@ impl Node {
         self.advance(now);
         self.check_running()?;
         self.quorum.store().ok_or(CommandError::NoStore)?;
-        if self.has_majority() {
+        if self.knowledge().has_majority() {
             return Err(CommandError::VotersAlive);
         }
         if !self.is_willing() {
@@ -145,7 +145,7 @@ impl Node {
     /// Runs once per interval.
     pub(super) fn tick_store(&mut self) {
         if self.quorum.store().is_some() {
-            if self.has_majority() || !self.is_willing() {
+            if self.knowledge().has_majority() || !self.is_willing() {
                 self.quorum.store_mut().into_iter().for_each(StoreEngine::cancel_order);
             }
             self.update_voter_mark();

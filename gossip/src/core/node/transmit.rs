@@ -40,25 +40,25 @@ impl Node {
         buf: &mut [u8; DATAGRAM_MAX],
     ) -> Option<Transmit> {
         let now = self.cx.now.boot;
-        let at = self.detection.peers.position(instance)?;
+        let at = self.detection.peers().position(instance)?;
         let interval = HeartbeatInterval::clamped(self.cx.config.interval);
         let mesh = self.membership.is_full_mesh();
-        let pace = self.detection.peers.at(at).rate.announced();
+        let pace = self.detection.peers()[at].rate.announced();
         let surveys = self.detection.schedule.surveys(instance, pace.map_or(0, Pace::skips));
-        let reads = self.detection.peers.at(at).reads;
+        let reads = self.detection.peers()[at].reads;
         let survey = surveys.then(|| Survey {
             digest: Tag(self.membership.members.table_for(reads).digest()),
             wall: self.clocks.wall_to_send(self.cx.now),
             contact: if mesh { None } else { self.verdicts.contacts.report(interval.get(), now) },
         });
         let voucher = self.write_voucher(at);
-        let peer = self.detection.peers.at(at);
-        let ack_lag = peer.acked.map(|acked| seq.saturating_sub(acked));
+        let peer = &self.detection.peers()[at];
+        let ack_lag = peer.acks.newest().map(|acked| seq.saturating_sub(acked));
         let heartbeat = Heartbeat {
             seq: Count::clamped(seq),
             sent: Micros::of(now),
             interval,
-            ack: peer.ack(self.cx.now.into()),
+            ack: peer.silence.ack(self.cx.now.into()),
             ack_lag: ack_lag.and_then(|lag| u16::try_from(lag).ok()).unwrap_or(u16::MAX),
             standing: self.quorum.quorum_status(),
             epoch: self.quorum.view().map(|view| view.epoch),
@@ -69,7 +69,7 @@ impl Node {
         let head = Head::Heartbeat(heartbeat);
         let mut encoder =
             Encoder::new(&self.cx.config, buf, self.cx.instance, instance.tag(), &head).to_reader(peer.reads);
-        let (to, listens) = (peer.addr, peer.listens());
+        let (to, listens) = (peer.addr, peer.is_trusted());
         if let Some(pace) = pace {
             encoder.push(&Item::More(More::Pace(pace)));
         }
@@ -82,7 +82,7 @@ impl Node {
             }
         }
         if listens {
-            self.membership.piggyback(&mut encoder, self.cx.config.retransmit, self.detection.peers.len());
+            self.membership.piggyback(&mut encoder, self.cx.config.retransmit, self.detection.peers().len());
         }
         if surveys
             && !mesh
@@ -94,7 +94,7 @@ impl Node {
         if listens {
             let time = (now, self.cx.config.interval);
             self.broadcasts.fill(&mut encoder, time, || {
-                self.detection.peers.iter().filter(|peer| peer.listens()).count()
+                self.detection.peers().iter().filter(|peer| peer.is_trusted()).count()
             });
         }
         Some(Transmit { to, len: encoder.finish() })

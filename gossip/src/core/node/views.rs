@@ -61,9 +61,8 @@ impl Node {
     fn note_restored(&mut self, view: &View, before: Option<&View>) {
         let suspended = before.into_iter().flat_map(|before| before.suspended.iter());
         for (id, suspension) in suspended {
-            let Some(peer) = self.detection.peers.by_key(id.key()) else { continue };
             if view.is_good(id, suspension.incarnation) {
-                peer.note_restored(self.cx.now.boot, self.cx.deaf_after);
+                self.detection.note_restored(&self.cx, id.key());
             }
         }
     }
@@ -84,8 +83,8 @@ impl Node {
         } else {
             self.seeds.remember_dead(record.addr, key);
         }
-        if let Some(peer) = self.detection.peers.remove(key) {
-            self.membership.voter_addrs.note(view, *storage, peer.addr);
+        if let Some(addr) = self.detection.remove_peer(key) {
+            self.membership.voter_addrs.note(view, *storage, addr);
         }
     }
 
@@ -133,11 +132,10 @@ impl Node {
 
     /// The current and next voters or, before bootstrap, the initial voters.
     pub(super) fn voter_keys(&self) -> Vec<Key> {
-        let Some(view) = self.quorum.view() else {
-            return self.cx.config.voters.iter().map(NodeId::key).collect();
-        };
-        let next = view.electorate.next.iter().flat_map(|next| next.iter());
-        view.electorate.voters.iter().chain(next).map(|(_, name)| name.key()).collect()
+        match self.quorum.view() {
+            Some(_) => self.knowledge().voter_keys(),
+            None => self.cx.config.voters.iter().map(NodeId::key).collect(),
+        }
     }
 
     /// The members that this node must observe in a cluster of any size. Voters observe each other, as do the initial voters before

@@ -10,8 +10,8 @@ impl Node {
     /// The voucher for the receiver of a heartbeat, if this node is a voter and has heard the receiver.
     pub(super) fn write_voucher(&mut self, at: usize) -> Option<Voucher> {
         let genesis = self.quorum.view()?.genesis;
-        let peer = Some(self.detection.peers.at(at)).filter(|peer| peer.rate.wants_vouchers())?;
-        let (instance, receipt, epoch) = (peer.instance, peer.heard_at?, peer.epoch);
+        let peer = Some(&self.detection.peers()[at]).filter(|peer| peer.rate.wants_vouchers())?;
+        let (instance, receipt, epoch) = (peer.instance, peer.silence.read_at()?, peer.notes.views.stored());
         let members = &self.membership.members;
         let record = members.record(peer.key).filter(|record| record.identity.instance_id() == instance)?;
         if !self.quorum.has_seen_floor(&record.identity, epoch) {
@@ -24,8 +24,8 @@ impl Node {
     /// Counts a voucher that came with the acknowledgement of a heartbeat sent at `sent`.
     pub(super) fn on_voucher(&mut self, at: usize, voucher: &Voucher, sent: Moment) {
         let Some(genesis) = self.quorum.view().map(|view| view.genesis) else { return };
-        let peer = self.detection.peers.at(at);
-        if !peer.rate.vouchers && !self.quorum.relies_on_vouchers() {
+        let peer = &self.detection.peers()[at];
+        if !peer.rate.carries_vouchers() && !self.quorum.relies_on_vouchers() {
             return;
         }
         let (key, instance) = (peer.key, peer.instance);

@@ -120,7 +120,7 @@ impl Snapshot {
     }
 }
 
-/// [Placement](super#placement). A member of [weight](crate::Metadata::weight) 0 gets no keys. The time of each call is linear in the
+/// [Placement](crate::pool#placement). A member of [weight](crate::Metadata::weight) 0 gets no keys. The time of each call is linear in the
 /// number of members.
 impl Snapshot {
     /// The member that owns a key. `None` if no member has a weight above 0. This does not allocate.

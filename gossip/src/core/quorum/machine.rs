@@ -30,7 +30,7 @@ use crate::core::types::identity::{Identity, StorageId};
 use crate::core::types::time::Now;
 use crate::core::view::{ClusterId, Delta, Epoch, View};
 
-/// During a mass failure, messages trigger at most this many evaluations of the rules in one interval.
+/// With a backlog, messages trigger at most this many evaluations of the rules in one interval.
 /// It is a round figure: fewer would delay each step of a verdict, and more would spend the voter's CPU on scanning its rounds.
 const EVALUATIONS_MAX: u32 = 32;
 
@@ -133,9 +133,9 @@ impl<R: Register> Quorum<R> {
         // This comes first, so that no message completes a list that it has itself shown to be void (I1).
         self.bootstrap.note_other_cluster(&self.cx, envelope);
         self.dispatch(observations, sender, envelope);
-        // A mass failure brings hundreds of suspicion rounds to evaluate, and thousands of messages about them.
+        // A backlog means hundreds of suspicion rounds to evaluate, and thousands of messages about them.
         let soon = self.evaluated + self.cx.settings.interval / EVALUATIONS_MAX;
-        if self.eviction.is_mass_failure() && now.boot < soon {
+        if self.eviction.has_backlog() && now.boot < soon {
             self.evaluation_due = Some(soon);
         } else {
             self.evaluate(observations);
@@ -394,9 +394,9 @@ impl<R: Register> Quorum<R> {
         if let Some(grant) = self.requests.next_failover(cx, observations, view).filter(applies) {
             return Some(grant);
         }
-        // In a mass failure, suspensions go before evictions, because they take members out of service (M3). The view has room for only so
+        // With a backlog, suspensions go before evictions, because they take members out of service (M3). The view has room for only so
         // many, so they cannot starve the evictions.
-        if self.eviction.is_mass_failure()
+        if self.eviction.has_backlog()
             && let Some(verdict) = self.eviction.next_suspension(cx, evidence, view).filter(applies)
         {
             return Some(verdict);

@@ -121,8 +121,8 @@ impl VersionUpgrade {
         if level == Minor::FIRST {
             return;
         }
-        self.reported.retain(|instance| detection.peers.position(*instance).is_some());
-        for peer in detection.peers.iter().filter(|peer| peer.announced < level) {
+        self.reported.retain(|instance| detection.peers().position(*instance).is_some());
+        for peer in detection.peers().iter().filter(|peer| peer.announced < level) {
             if !self.reported.contains(&peer.instance)
                 && let Some(record) = membership.members.record(peer.key)
             {

@@ -49,7 +49,7 @@ impl VoterMonitor {
         view: &View,
         from: &HealthSources<'_>,
     ) -> Option<Arc<VoterHealth>> {
-        let (now, inputs) = (cx.now.boot, (cx.revision, view.epoch, from.in_touch));
+        let (now, inputs) = (cx.now.boot, (cx.revision(), view.epoch, from.in_touch));
         if self.pending.is_none() && self.checked.is_some_and(|(known, due)| known == inputs && now < due) {
             return None;
         }

@@ -15,7 +15,7 @@ use crate::hash;
 
 /// The maximum number of suspensions in a view.
 ///
-/// With fewer, a mass failure needs more decisions. All of them can be evicted at once, so they must stay below half of [`GONE_MAX`] (M3).
+/// With fewer, a backlog of suspects needs more decisions. All of them can be evicted at once, so they must stay below half of [`GONE_MAX`] (M3).
 pub const SUSPENDED_MAX: usize = 64;
 /// The maximum number of tombstones in a view. Beyond it, an old one is dropped and the low-water mark ([`View::floor`]) rises.
 ///
@@ -306,7 +306,7 @@ impl View {
     fn drop_old_tombstone(&mut self) {
         let mut by_age: Vec<_> =
             self.gone.iter().map(|(id, gone)| (gone.epoch, gone.incarnation, id)).collect();
-        // Partition instead of sorting: only the half matters, and in a mass failure this runs for every eviction.
+        // Partition instead of sorting: only the half matters, and once the table is full this runs for every eviction.
         let last = by_age.len().div_ceil(2).saturating_sub(1);
         if by_age.is_empty() {
             return;

@@ -1,14 +1,12 @@
-//! The opinions and failure reports in the member table, and the counts that follow from them.
+//! The opinions in the member table, and the counts that follow from them.
 //!
 //! A set of opinions is *void* if it doubts no reachable member. Anti-entropy ignores such sets, so the removal of a member also settles
 //! all opinions about it, wherever they have or have not arrived.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::Duration;
 
 use super::Members;
-use crate::core::membership::failure_reports::Entry;
 use crate::core::types::identity::Key;
 use crate::core::types::opinion::{Doubt, Opinion, Opinions};
 
@@ -44,7 +42,7 @@ impl Members {
         before: Option<&Arc<Opinions>>,
         after: Option<&Arc<Opinions>>,
     ) {
-        // Skip unchanged doubts: in a mass failure, each set mostly repeats the previous one.
+        // Skip unchanged doubts: when many members fail, each set mostly repeats the previous one.
         let is_in = |set: Option<&Arc<Opinions>>, doubt: &Doubt| {
             set.and_then(|set| set.of(doubt.target)).is_some_and(|same| same.counts_like(doubt))
         };
@@ -114,7 +112,7 @@ impl Members {
         reported.or_else(|| self.published(observer, member))
     }
 
-    fn published(&self, observer: Key, member: Key) -> Option<&Doubt> {
+    pub(super) fn published(&self, observer: Key, member: Key) -> Option<&Doubt> {
         let set = self.slots.get(observer.0)?.opinions.as_ref()?;
         let doubt = set.of(member).filter(|_| !self.is_refuted(set, member))?;
         let incarnation = self.listed(member)?.record.identity.incarnation;
@@ -131,13 +129,18 @@ impl Members {
 
     /// All doubts about a member's current incarnation. Linear in the number of members that publish doubts.
     pub(crate) fn doubts_about(&self, member: Key) -> impl Iterator<Item = (Key, &Doubt)> {
-        let reported = self.reports.of(member).into_iter().flat_map(|entry| &entry.suspicions);
+        let reported = self.reports.of(member).into_iter().flat_map(|entry| entry.suspicions());
         let others =
             reported.map(|(observer, _)| observer).filter(|observer| !self.doubters.contains(observer));
         self.doubters
             .iter()
             .chain(others)
             .filter_map(move |&observer| Some((observer, self.doubt(observer, member)?)))
+    }
+
+    /// How many observers publish that they suspect a reachable member.
+    pub(crate) fn accusers(&self, member: Key) -> u16 {
+        self.of(member).map_or(0, |slot| slot.suspected_by)
     }
 
     /// The members whose current incarnation some observer doubts, in key order.
@@ -158,10 +161,10 @@ impl Members {
         for (_, doubt) in reported.filter(|(observer, _)| counted(*observer)) {
             *counts.entry(doubt.target).or_default() += 1;
         }
-        // An agreed entry rejects further reports, so it stands even if one of its observers fails too.
-        for (key, entry) in self.reports.iter().filter(|(_, entry)| entry.is_agreed()) {
+        // An entry with two reports rejects further reports, so it stands even if one of its observers fails too.
+        for (key, entry) in self.reports.iter().filter(|(_, entry)| entry.is_reported_twice()) {
             let count = counts.entry(key).or_default();
-            *count = entry.suspicions.len().max(*count);
+            *count = entry.suspicions().len().max(*count);
         }
         counts
     }
@@ -180,50 +183,6 @@ impl Members {
             }
         }
         tally
-    }
-}
-
-/// Failure reports.
-impl Members {
-    /// The reachable members with reports that are not refuted.
-    pub(crate) fn reported(&self) -> impl Iterator<Item = (Key, &Entry)> {
-        self.reports.iter().filter(|(key, entry)| !entry.is_refuted() && self.of(*key).is_some())
-    }
-
-    /// Whether a member has no reports, although two observers have published a suspicion of it.
-    pub(crate) fn is_suspected_without_reports(&self, member: Key) -> bool {
-        self.of(member).is_some_and(|slot| slot.suspected_by >= 2)
-            && self.reports.of(member).is_none()
-            && self.doubts_about(member).filter(|(_, doubt)| doubt.is_suspicion()).nth(1).is_some()
-    }
-
-    /// The reported suspicions in an entry that their observers have not published here as well.
-    fn only_reported<'a>(&'a self, entry: &'a Entry) -> impl Iterator<Item = (Key, &'a Doubt)> {
-        let is_published =
-            |observer, target| self.published(observer, target).is_some_and(Doubt::is_suspicion);
-        let suspicions = entry.suspicions.iter().map(|(observer, doubt)| (*observer, doubt));
-        suspicions.filter(move |(observer, doubt)| !is_published(*observer, doubt.target))
-    }
-
-    /// Refutes the reports about a member, and what other observers than `own` have published about it so far. Returns the reported
-    /// suspicions, or `None` if they were refuted already.
-    pub(crate) fn refute(&mut self, member: Key, own: Key, now: Duration) -> Option<Vec<(Key, Doubt)>> {
-        if self.reports.of(member).is_some_and(Entry::is_refuted) {
-            return None;
-        }
-        let others = self.doubters.iter().filter(|observer| **observer != own);
-        let sets = others.filter_map(|observer| self.of(*observer)?.opinions.as_ref());
-        let outdated =
-            sets.filter(|set| set.of(member).is_some()).map(|set| (set.observer, set.version)).collect();
-        self.reports.refute(member, outdated, now)
-    }
-
-    fn is_refuted(&self, set: &Opinions, member: Key) -> bool {
-        self.reports.is_outdated(member, (set.observer, set.version))
-    }
-
-    pub(crate) fn mark_dirty(&mut self, key: Key) {
-        self.dirty.note(key, self.max);
     }
 }
 

@@ -41,8 +41,7 @@ fn roster(own: u64) -> Roster {
 }
 
 fn peers(node: &Node) -> Vec<Key> {
-    let mut keys: Vec<Key> =
-        node.detection.peers.iter().filter(|peer| peer.neighbour).map(|peer| peer.key).collect();
+    let mut keys: Vec<Key> = node.detection.peers().neighbours().map(|peer| peer.key).collect();
     keys.sort_unstable();
     keys
 }

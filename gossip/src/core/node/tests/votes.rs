@@ -43,7 +43,7 @@ fn only_voters_are_remembered_after_their_removal() {
     let mut node = voter(founders(2));
     for number in 2..100 {
         introduce(&mut node, number);
-        assert!(node.detection.peers.by_key(identity(number).id.key()).is_some());
+        assert!(node.detection.peers().get(identity(number).id.key()).is_some());
         node.remove_ended(identity(number).id.key(), false);
     }
     let known = |number: u8| node.membership.voter_addrs.of(identity(number).storage);

@@ -22,7 +22,7 @@ const LOG_MAX: usize = 64;
 /// Fewer would take more round trips, and more would let one small datagram cause a large burst.
 const BATCH_MAX: usize = 8;
 /// How far ahead of the newest view a decision may be in order to be kept.
-/// It covers two bursts of views in a mass failure (M4), and bounds the memory that decisions which cannot be checked yet take.
+/// It covers two bursts of views (M4), and bounds the memory that decisions which cannot be checked yet take.
 const EARLY_MAX: u64 = 32;
 /// For how many ballot timeouts a node looks for deltas before it accepts a snapshot or refusal that ends its
 /// incarnation. It is a round figure: time to try many peers, while an incarnation that has really ended rejoins only that much later.

@@ -25,7 +25,7 @@ impl Eviction {
     pub(crate) fn certify(&mut self, cx: &mut Context, evidence: Evidence<'_>) {
         let Some(view) = cx.voting().cloned() else { return };
         for (subject, round) in &mut self.rounds {
-            // This runs after each message, and a mass failure has hundreds of rounds, so skip needless look-ups.
+            // This runs after each message, and a backlog has hundreds of rounds, so skip needless look-ups.
             if round.certifiable.is_some() && subject.suspended_exactly(&view).is_none() {
                 round.certifiable = None;
             }

@@ -116,16 +116,16 @@ impl Eviction {
                 self.conclude_observed(cx, &subject, own);
                 continue;
             }
-            let mass_failure = self.is_mass_failure();
+            let has_backlog = self.has_backlog();
             let Some(poll) = self.polls.get_mut(&subject) else { continue };
             let polled = poll.tries >= TRIES || poll.observers.is_empty();
             // An eviction needs probes of its own: a suspended node may have come back between those of the sweep.
             let suspended = cx.voting().is_some_and(|view| subject.suspended_since(view).is_some());
-            // In a mass failure, the unanswered probes of the sweep replace those that would end the poll (M2).
+            // With a backlog, the unanswered probes of the sweep replace those that would end the poll (M2).
             let all_asked = polled || poll.replies.len() >= poll.observers.len();
             let probed = poll.probes >= TRIES
                 || (all_asked
-                    && mass_failure
+                    && has_backlog
                     && !suspended
                     && evidence.observations.absent_since(&subject).is_some());
             let mut outcome = if polled { poll.unanimous() } else { None };

@@ -16,9 +16,9 @@ pub(super) const ROUNDS_MAX: usize = 4 * SUSPENDED_MAX;
 /// The number of intervals between two queries in a round that is old or takes turns with others.
 /// It is a round figure. Fewer would let one broken link cause steady traffic, and more would delay a verdict that becomes possible late.
 pub(super) const SLOW_QUERY_INTERVALS: u32 = 10;
-/// More rounds than this indicate a mass failure.
+/// With more rounds than this, the voter has a backlog, and decides about many subjects at a time.
 /// Proposals are then batched (M3). A lower value would delay the verdicts on a few crashes, and a higher one would let voters compete.
-const MASS_FAILURE_ROUNDS: usize = 16;
+const BACKLOG_ROUNDS: usize = 16;
 /// A delta waits a ballot timeout divided by this for more subjects (M3). That is time for answers that are already on their way,
 /// and short compared with the ballot that it saves.
 const BATCH_WAIT_DIVISOR: u32 = 4;
@@ -32,11 +32,11 @@ pub(crate) struct Eviction {
     pub(super) last_poll: u32,
     /// Since when an eviction has been ready to propose.
     pub(super) eviction_ready: Option<Duration>,
-    /// Since when a suspension has been ready to propose, during a mass failure.
+    /// Since when a suspension has been ready to propose, if there is a backlog.
     pub(super) suspension_ready: Option<Duration>,
     /// When a view last changed the suspensions.
     pub(super) last_verdict: Option<Duration>,
-    /// When a proposal that waits for more subjects, or for this voter's turn, is due during a mass failure.
+    /// When a proposal that waits for more subjects, or for this voter's turn, is due, if there is a backlog.
     proposal_due: Option<Duration>,
     /// Whether there are more subjects than rounds. Subjects then take turns, and `cursor` is the last to get a round.
     pub(super) overloaded: bool,
@@ -84,13 +84,13 @@ impl Eviction {
     }
 
     /// Whether many nodes seem to have failed together.
-    pub(crate) fn is_mass_failure(&self) -> bool {
-        self.rounds.len() > MASS_FAILURE_ROUNDS
+    pub(crate) fn has_backlog(&self) -> bool {
+        self.rounds.len() > BACKLOG_ROUNDS
     }
 
     /// The subjects of the next delta, if it is due. `ready` have been ready `since` then, and the view has `room` for so many.
     ///
-    /// Voters propose in rank order. During a mass failure, a delta that has room for more subjects waits a little for them.
+    /// Voters propose in rank order. With a backlog, a delta that has room for more subjects waits a little for them.
     pub(super) fn next_batch(
         &mut self,
         cx: &Context,
@@ -105,14 +105,14 @@ impl Eviction {
         let is_full = subjects.len() < ready.len()
             || subjects.len() >= Subjects::max_at(view.cluster_version()).min(room);
         let mut due = since + cx.rank_delay(rank);
-        if self.is_mass_failure() && !is_full {
+        if self.has_backlog() && !is_full {
             due += cx.settings.ballot_timeout / BATCH_WAIT_DIVISOR;
         }
         if cx.now.boot >= due {
             return Some(subjects);
         }
-        // Outside a mass failure the wait is for earlier voters only, and the next tick is soon enough.
-        if self.is_mass_failure() {
+        // Without a backlog the wait is for earlier voters only, and the next tick is soon enough.
+        if self.has_backlog() {
             self.proposal_due = Some(self.proposal_due.unwrap_or(due).min(due));
         }
         None

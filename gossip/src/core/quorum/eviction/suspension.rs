@@ -227,7 +227,7 @@ impl Eviction {
         }
         // A few suspects are proposed at once: voters query in rank order, so the first voter knows first. In a mass
         // failure all know at about the same time and must not compete, and each delta should be as full as possible.
-        let turn = if self.is_mass_failure() {
+        let turn = if self.has_backlog() {
             (*self.suspension_ready.get_or_insert(now), rank)
         } else {
             self.suspension_ready = None;

@@ -16,7 +16,6 @@ use crate::core::events::event::{Event, Verdict};
 use crate::core::membership::Membership;
 use crate::core::membership::dirty_set::DirtySet;
 use crate::core::types::identity::{Incarnation, Key, NodeId};
-use crate::core::types::opinion::Opinion;
 use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::view::{Cause, Epoch, Tombstone, View};
 
@@ -108,7 +107,7 @@ impl Verdicts {
         let voters = &view.electorate.voters;
         // Every voter in touch trusts a member that no observer doubts.
         let undoubted = is_majority(in_touch.count(), voters.len());
-        let inputs = Inputs { revision: cx.revision, epoch: view.epoch, shared };
+        let inputs = Inputs { revision: cx.revision(), epoch: view.epoch, shared };
         let Some(round) = self.estimates.begin(inputs, undoubted) else { return };
         let opinions = VoterOpinions::new(cx, (membership, detection), voters.len(), in_touch.keys(voters));
         let individually = self.members_to_estimate((membership, detection), view, round);
@@ -142,7 +141,7 @@ impl Verdicts {
             let answered = if *storage == cx.identity.storage {
                 Some(now)
             } else {
-                let peer = detection.peers.get(name.key()).filter(|peer| peer.storage == *storage);
+                let peer = detection.peers().get(name.key()).filter(|peer| peer.storage == *storage);
                 peer.and_then(|peer| detection.answered(peer, cx.config.interval))
             };
             if let Some(alive_at) = answered {
@@ -150,8 +149,10 @@ impl Verdicts {
             }
         }
         // Reports travel at the other nodes' heartbeat intervals.
-        let slowest =
-            detection.trusted().map(|peer| peer.detector.interval()).fold(cx.config.interval, Duration::max);
+        let slowest = detection
+            .trusted()
+            .map(|peer| peer.silence.detector.interval())
+            .fold(cx.config.interval, Duration::max);
         let window = cx.deaf_after.min(IN_TOUCH_INTERVALS * slowest);
         self.contacts.since(now.saturating_sub(window))
     }
@@ -181,7 +182,7 @@ impl Verdicts {
 }
 
 fn doubted_by(detection: &Detection) -> impl Iterator<Item = Key> {
-    detection.peers.iter().filter(|peer| peer.opinion != Opinion::Trust).map(|peer| peer.key)
+    detection.peers().iter().filter(|peer| !peer.is_trusted()).map(|peer| peer.key)
 }
 
 fn final_verdict(gone: &Tombstone) -> Verdict {

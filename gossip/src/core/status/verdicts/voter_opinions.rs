@@ -7,7 +7,7 @@ use crate::core::membership::slot::Slot;
 use crate::core::types::identity::Key;
 use crate::core::types::opinion::{Opinion, Opinions};
 
-/// Collected once for all members, because after a mass failure thousands are looked up in every interval.
+/// Collected once for all members, because thousands may have failed, and are looked up in every interval.
 pub(super) struct VoterOpinions<'a> {
     voters: usize,
     /// The voters in touch, each with its published opinions.
@@ -32,7 +32,7 @@ impl<'a> VoterOpinions<'a> {
         let heard: Vec<(Key, Option<&Opinions>)> =
             heard.into_iter().map(|voter| (voter, opinions(voter))).collect();
         let published = heard.iter().filter_map(|(_, set)| *set).flat_map(|set| set.doubts.iter());
-        let here = detection.peers.iter().filter(|peer| peer.opinion != Opinion::Trust).map(|peer| peer.key);
+        let here = detection.peers().iter().filter(|peer| !peer.is_trusted()).map(|peer| peer.key);
         let mut doubted: Vec<Key> = published.map(|doubt| doubt.target).chain(here).collect();
         doubted.sort_unstable();
         Self {
@@ -49,7 +49,7 @@ impl<'a> VoterOpinions<'a> {
     /// Whether a majority of all voters is in touch and trusts a member. A voter in touch counts as trusting itself.
     pub(super) fn trust(&self, member: Key, slot: &Slot) -> bool {
         if self.accusers.is_some_and(|enough| usize::from(slot.suspected_by) >= enough)
-            || self.membership.members.reports.is_agreed(member)
+            || self.membership.members.reports().is_reported_twice(member)
         {
             return false;
         }
@@ -59,7 +59,7 @@ impl<'a> VoterOpinions<'a> {
         let present = slot.record.identity.incarnation;
         let opinion = |voter: Key, opinions: Option<&Opinions>| {
             if voter == self.own {
-                return self.detection.neighbour(member).map_or(Opinion::Trust, |peer| peer.opinion);
+                return self.detection.neighbour(member).map_or(Opinion::Trust, |peer| peer.opinion());
             }
             let doubt = opinions.and_then(|set| set.of(member)).filter(|d| d.incarnation == present);
             doubt.map_or(Opinion::Trust, |doubt| doubt.opinion)

@@ -2,7 +2,7 @@
 //!
 //! ```text
 //!          a report              another observer's
-//! nothing ─────────► reported ───────────────────────► agreed
+//! nothing ─────────► reported ───────────────────────► reported twice
 //!    ▲                   │  some node hears the subject   │
 //!    └──── refuted ◄─────┴────────────────────────────────┘
 //! ```
@@ -20,9 +20,9 @@ use crate::core::types::opinion::{Doubt, SuspicionReason};
 const ENOUGH_OBSERVERS: usize = 2;
 
 #[derive(Debug, Clone, Default)]
-pub(crate) struct FailureReports {
+pub(crate) struct Reports {
     entries: BTreeMap<Key, Entry>,
-    /// By subject. These outlast its refuted entry, because their observers disseminate no withdrawal during a mass failure.
+    /// By subject. These outlast its refuted entry, because their observers disseminate no withdrawal while they send reports.
     outdated: BTreeMap<Key, Outdated>,
 }
 
@@ -37,17 +37,25 @@ struct Outdated {
 #[derive(Debug, Clone)]
 pub(crate) struct Entry {
     /// The observers with their suspicions. Empty if the entry is refuted.
-    pub(super) suspicions: Vec<(Key, Doubt)>,
+    suspicions: Vec<(Key, Doubt)>,
     /// When the entry last changed.
-    pub(crate) since: Duration,
+    since: Duration,
 }
 
 impl Entry {
+    pub(crate) fn suspicions(&self) -> &[(Key, Doubt)] {
+        &self.suspicions
+    }
+
+    pub(crate) fn since(&self) -> Duration {
+        self.since
+    }
+
     pub(crate) fn is_refuted(&self) -> bool {
         self.suspicions.is_empty()
     }
 
-    pub(crate) fn is_agreed(&self) -> bool {
+    pub(crate) fn is_reported_twice(&self) -> bool {
         self.suspicions.len() >= ENOUGH_OBSERVERS
     }
 
@@ -61,13 +69,13 @@ impl Entry {
     }
 }
 
-impl FailureReports {
+impl Reports {
     pub(crate) fn is_empty(&self) -> bool {
         self.entries.is_empty()
     }
 
     /// Whether there are neither entries nor outdated opinions.
-    pub(super) fn holds_nothing(&self) -> bool {
+    pub(crate) fn holds_nothing(&self) -> bool {
         self.is_empty() && self.outdated.is_empty()
     }
 
@@ -75,12 +83,21 @@ impl FailureReports {
         self.entries.get(&subject)
     }
 
-    pub(crate) fn is_agreed(&self, subject: Key) -> bool {
-        self.of(subject).is_some_and(Entry::is_agreed)
+    pub(crate) fn is_reported_twice(&self, subject: Key) -> bool {
+        self.of(subject).is_some_and(Entry::is_reported_twice)
+    }
+
+    /// How many observers have reported a subject: none, one or two.
+    pub(crate) fn count(&self, subject: Key) -> u8 {
+        self.of(subject).map_or(0, |entry| entry.suspicions.len() as u8)
+    }
+
+    pub(crate) fn is_refuted(&self, subject: Key) -> bool {
+        self.of(subject).is_some_and(Entry::is_refuted)
     }
 
     /// How many entries are refuted.
-    pub(super) fn refuted(&self) -> usize {
+    pub(crate) fn refuted(&self) -> usize {
         self.entries.values().filter(|entry| entry.is_refuted()).count()
     }
 
@@ -92,7 +109,7 @@ impl FailureReports {
     pub(super) fn add(&mut self, observer: Key, doubt: Doubt, now: Duration, blocked: Duration) -> bool {
         if self.of(doubt.target).is_some_and(|known| {
             (known.is_refuted() && now < known.since + blocked)
-                || known.is_agreed()
+                || known.is_reported_twice()
                 || known.doubt_of(observer).is_some()
         }) {
             return false;
@@ -100,6 +117,7 @@ impl FailureReports {
         let entry = self.entries.entry(doubt.target).or_insert(Entry { suspicions: Vec::new(), since: now });
         entry.suspicions.push((observer, doubt));
         entry.since = now;
+        debug_assert!(entry.suspicions.len() <= ENOUGH_OBSERVERS, "a subject has at most two reports");
         true
     }
 
@@ -110,7 +128,7 @@ impl FailureReports {
         outdated: Vec<(Key, Version)>,
         now: Duration,
     ) -> Option<Vec<(Key, Doubt)>> {
-        if self.of(subject).is_some_and(Entry::is_refuted) {
+        if self.is_refuted(subject) {
             return None;
         }
         if !outdated.is_empty() {
@@ -144,7 +162,7 @@ mod tests {
 
     #[test]
     fn a_subject_takes_two_suspicions_and_one_refutation_in_any_order() {
-        let (mut reports, now) = (FailureReports::default(), Duration::ZERO);
+        let (mut reports, now) = (Reports::default(), Duration::ZERO);
         let blocked = Duration::from_secs(1);
         let about = |target| Doubt {
             target: Key(target),
@@ -153,9 +171,9 @@ mod tests {
             level: Level::of(8.0),
         };
         let accepted = [1, 1, 2, 3].map(|observer| reports.add(Key(observer), about(9), now, blocked));
-        assert_eq!((accepted, reports.is_agreed(Key(9))), ([true, false, true, false], true));
+        assert_eq!((accepted, reports.is_reported_twice(Key(9))), ([true, false, true, false], true));
         assert_eq!(reports.refute(Key(9), Vec::new(), now).map(|suspicions| suspicions.len()), Some(2));
-        assert!(reports.refute(Key(9), Vec::new(), now).is_none() && !reports.is_agreed(Key(9)));
+        assert!(reports.refute(Key(9), Vec::new(), now).is_none() && !reports.is_reported_twice(Key(9)));
 
         // A refutation may overtake the reports.
         assert_eq!(reports.refute(Key(8), Vec::new(), now), Some(Vec::new()));

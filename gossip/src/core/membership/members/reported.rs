@@ -1,0 +1,87 @@
+//! The [reports](crate::core::membership::reports) in the member table, beside the published opinions.
+
+use std::time::Duration;
+
+use super::Members;
+use crate::core::membership::reports::{Entry, Reports};
+use crate::core::types::identity::Key;
+use crate::core::types::opinion::{Doubt, Opinions};
+
+impl Members {
+    pub(crate) fn reports(&self) -> &Reports {
+        &self.reports
+    }
+
+    /// The reachable members with reports that are not refuted.
+    pub(crate) fn reported(&self) -> impl Iterator<Item = (Key, &Entry)> {
+        self.reports.iter().filter(|(key, entry)| !entry.is_refuted() && self.of(*key).is_some())
+    }
+
+    /// Those whose latest report is at least `age` old.
+    pub(crate) fn reported_for(&self, age: Duration, now: Duration) -> impl Iterator<Item = (Key, &Entry)> {
+        self.reported().filter(move |(_, entry)| now >= entry.since() + age)
+    }
+
+    /// Whether a member has no reports, although two observers have published a suspicion of it.
+    pub(crate) fn is_suspected_without_reports(&self, member: Key) -> bool {
+        self.accusers(member) >= 2
+            && self.reports.of(member).is_none()
+            && self.doubts_about(member).filter(|(_, doubt)| doubt.is_suspicion()).nth(1).is_some()
+    }
+
+    /// The reported suspicions in an entry that their observers have not published here as well.
+    pub(super) fn only_reported<'a>(&'a self, entry: &'a Entry) -> impl Iterator<Item = (Key, &'a Doubt)> {
+        let is_published =
+            |observer, target| self.published(observer, target).is_some_and(Doubt::is_suspicion);
+        let suspicions = entry.suspicions().iter().map(|(observer, doubt)| (*observer, doubt));
+        suspicions.filter(move |(observer, doubt)| !is_published(*observer, doubt.target))
+    }
+
+    /// Adds a report about a member's current incarnation, and returns whether it was accepted.
+    pub(crate) fn add_report(
+        &mut self,
+        observer: Key,
+        doubt: Doubt,
+        now: Duration,
+        blocked: Duration,
+    ) -> bool {
+        if self.listed(doubt.target).is_none_or(|slot| slot.record.identity.incarnation != doubt.incarnation)
+        {
+            return false;
+        }
+        let is_accepted = self.reports.add(observer, doubt, now, blocked);
+        if is_accepted {
+            self.mark_dirty(doubt.target);
+        }
+        is_accepted
+    }
+
+    pub(crate) fn remove_reports(&mut self, member: Key) -> Option<Entry> {
+        self.reports.remove(member)
+    }
+
+    pub(crate) fn expire_refuted_opinions(&mut self, now: Duration, kept: Duration) -> Vec<Key> {
+        self.reports.expire_outdated(now, kept)
+    }
+
+    /// Refutes the reports about a member, and what other observers than `own` have published about it so far. Returns the reported
+    /// suspicions, or `None` if they were refuted already.
+    pub(crate) fn refute(&mut self, member: Key, own: Key, now: Duration) -> Option<Vec<(Key, Doubt)>> {
+        if self.listed(member).is_none() || self.reports.is_refuted(member) {
+            return None;
+        }
+        let others = self.doubters.iter().filter(|observer| **observer != own);
+        let sets = others.filter_map(|observer| self.of(*observer)?.opinions.as_ref());
+        let outdated =
+            sets.filter(|set| set.of(member).is_some()).map(|set| (set.observer, set.version)).collect();
+        self.reports.refute(member, outdated, now)
+    }
+
+    pub(super) fn is_refuted(&self, set: &Opinions, member: Key) -> bool {
+        self.reports.is_outdated(member, (set.observer, set.version))
+    }
+
+    pub(crate) fn mark_dirty(&mut self, key: Key) {
+        self.dirty.note(key, self.max);
+    }
+}

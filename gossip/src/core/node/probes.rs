@@ -1,0 +1,65 @@
+//! Routes the replies to probes, and ICMP "port unreachable", to the components that wait for them.
+
+use std::net::SocketAddr;
+use std::time::Duration;
+
+use super::Node;
+use crate::core::context::route_to;
+use crate::core::probing::{Prober, Purpose, Reply};
+use crate::core::types::identity::{Identity, Key};
+use crate::core::types::time::Now;
+use crate::wire::{Frame, Item};
+
+impl Node {
+    /// Handles an ICMP "port unreachable" for a datagram that this node `sent` (on the `boot` clock) to `to`.
+    ///
+    /// The node probes the member at that address, and [suspects it](crate::member::SuspicionReason::Refused) if the probes are refused too.
+    /// Calling this is optional: without it, the node detects the crash by silence. It never affects a lease.
+    ///
+    /// ICMP is not authenticated, so first check that the message quotes a datagram that this node has really sent. Pass in the
+    /// datagrams that have arrived before you call this. `sent` must not be earlier than the `now` of the call that caused the datagram.
+    pub fn handle_port_unreachable(&mut self, now: Now, to: SocketAddr, sent: Duration) {
+        self.advance(now);
+        if self.cx.config.icmp && !self.is_stopped() {
+            self.cx.counters.refusals += 1;
+            let sent = sent.min(self.cx.now.boot);
+            let is_believed = self.detection.on_refusal(&mut self.cx, &mut self.prober, to, sent);
+            self.prober.on_refusal(&mut self.cx, to, sent, is_believed);
+            self.publish_changed_opinions();
+        }
+    }
+
+    /// Handles one of the messages that make up a probe.
+    pub(super) fn on_probe_message(&mut self, from: SocketAddr, frame: &Frame, items: &[Item]) {
+        let tables = (&self.membership.members, self.detection.peers());
+        let Some(reply) = self.prober.on_message(&mut self.cx, tables, from, frame, items) else { return };
+        for purpose in reply.purposes() {
+            match purpose {
+                Purpose::Suspicion => self.detection.on_probe_reply(&mut self.cx, reply),
+                Purpose::Reachability => self.on_check_reply(reply),
+                Purpose::NameConflict => self.name_probes.on_probe_reply(reply.from, self.cx.now.boot),
+                Purpose::Sweep => self.note_heard(reply.from),
+                Purpose::ObserverPoll => self.on_poll_reply(reply),
+            }
+        }
+    }
+
+    /// Probes a member for the quorum's poll with this number.
+    pub(super) fn probe_for_poll(&mut self, key: Key, number: u32) {
+        match self.membership.members.record(key) {
+            Some(record) => Prober::probe(&mut self.cx, route_to(record), Prober::poll_nonce(number)),
+            None => self.quorum.handle_address_unknown(number),
+        }
+    }
+
+    fn on_poll_reply(&mut self, reply: Reply) {
+        let members = &self.membership.members;
+        if let Some(key) = members.by_instance(reply.from)
+            && let Some(record) = members.record(key)
+        {
+            let Identity { id, incarnation, .. } = &record.identity;
+            self.quorum.handle_probe_reply(self.cx.now, reply.nonce.0, id, *incarnation);
+            self.drain_quorum();
+        }
+    }
+}

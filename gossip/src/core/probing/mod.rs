@@ -1,0 +1,187 @@
+//! The prober: the one component that sends probes, relays them for other nodes, and says who gets each reply.
+//!
+//! A probe asks a member whether it runs. It goes to the member directly, or indirectly through a *relay*, which tells a crashed member from a bad link:
+//!
+//! ```text
+//! direct     prober ──Ping──► target ──Pong──► prober
+//! indirect   prober ──Probe──► relay ──Ping──► target ──Pong──► relay ──Alive──► prober
+//! ```
+//!
+//! The prober has no timer, and never decides that a member is down. Its callers choose when to probe and through which relays, and judge the replies:
+//!
+//! | caller | probes | nonce | uses relays | [`Purpose`] of the reply |
+//! | --- | --- | --- | --- | --- |
+//! | `detection::silence_probes` | a neighbour whose heartbeat is late | random | yes | `Suspicion` |
+//! | `detection::refusals` | a neighbour whose host has sent an ICMP error | random | yes | `Suspicion` |
+//! | `reachability` | a member that may have become unreachable, or may be back | random | yes | `Reachability` |
+//! | `detection::name_conflict_probe` | the known process of a name that another process claims | none | no | `NameConflict` |
+//! | `mass_failure` | members that may have failed together | none | no | `Sweep` |
+//! | `quorum` | a suspect whose observers do not answer a voter's poll | the poll's number | no | `ObserverPoll` |
+//!
+//! Indirect probes, and the direct ones for a suspicion, are limited by a [budget](budget). The other callers limit their direct probes themselves.
+
+mod budget;
+mod relay;
+
+use std::net::SocketAddr;
+use std::time::Duration;
+
+use self::budget::Budget;
+pub(crate) use self::relay::PeerTable;
+use self::relay::RelayedProbes;
+use crate::core::context::{Context, Route};
+use crate::core::membership::members::Members;
+use crate::core::types::identity::{InstanceId, Key};
+use crate::wire::{Frame, Head, Item, Minor, More, Tag};
+
+/// The nonce of a probe to which any reply will do, however old.
+pub(crate) const NO_NONCE: Tag = Tag(0);
+
+/// Set in every random nonce. Voters number their polls from one, so the two kinds never collide.
+const RANDOM_BIT: u32 = 1 << 31;
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Prober {
+    budget: Budget,
+    relayed: RelayedProbes,
+}
+
+/// A member's reply to one of this node's probes.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Reply {
+    pub(crate) from: InstanceId,
+    pub(crate) nonce: Tag,
+    /// The relay that forwarded it, unless it came from the member itself.
+    pub(crate) relay: Option<Route>,
+}
+
+/// What a reply is used for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Purpose {
+    Suspicion,
+    Reachability,
+    NameConflict,
+    Sweep,
+    ObserverPoll,
+}
+
+impl Reply {
+    /// Who gets this reply, in order. The prober keeps no list of open probes, so a receiver that used a nonce must compare it.
+    pub(crate) fn purposes(&self) -> &'static [Purpose] {
+        use Purpose::{NameConflict, ObserverPoll, Reachability, Suspicion, Sweep};
+        match self.relay {
+            // The sweep has seen this reply already, as it sees every datagram that a member sends itself.
+            None => &[NameConflict, Suspicion, Reachability, ObserverPoll],
+            // The sweep uses no relays, but any sign of life ends its probes.
+            Some(_) => &[Sweep, Suspicion, Reachability],
+        }
+    }
+}
+
+/// Sending. `peers` is the number of nodes to which this one sends heartbeats, on which the budget depends.
+impl Prober {
+    /// A nonce that tells the replies to one series of probes from replays and from older replies.
+    pub(crate) fn random_nonce(cx: &mut Context) -> Tag {
+        Tag(cx.rng.word() as u32 | RANDOM_BIT)
+    }
+
+    /// The nonce of the voter's poll with this number.
+    pub(crate) fn poll_nonce(number: u32) -> Tag {
+        Tag(number)
+    }
+
+    /// Sends a direct probe, and counts it.
+    pub(crate) fn probe(cx: &mut Context, (addr, tag): Route, nonce: Tag) {
+        cx.counters.probes += 1;
+        cx.send(addr, tag, &Head::Ping { nonce, origin: cx.key }, &[]);
+    }
+
+    /// Takes one direct probe from the budget. Returns false if none is left.
+    pub(crate) fn reserve_probe(&mut self, peers: usize) -> bool {
+        self.budget.spend_direct(peers)
+    }
+
+    /// Asks a relay to probe `target`. Returns false if the budget does not allow that.
+    pub(crate) fn probe_through(
+        &mut self,
+        cx: &mut Context,
+        (addr, tag): Route,
+        target: Key,
+        nonce: Tag,
+        peers: usize,
+    ) -> bool {
+        let is_allowed = self.budget.spend_indirect(peers);
+        if is_allowed {
+            cx.send(addr, tag, &Head::Probe { nonce, target }, &[]);
+        }
+        is_allowed
+    }
+
+    /// The same, and the relay is also to report an ICMP error, if the wire version that it `reads` has that request.
+    pub(crate) fn probe_port_through(
+        &mut self,
+        cx: &mut Context,
+        ((addr, tag), reads): (Route, Minor),
+        target: Key,
+        nonce: Tag,
+        peers: usize,
+    ) -> bool {
+        let is_allowed = self.budget.spend_indirect(peers);
+        if is_allowed {
+            let request = Item::More(More::ReportRefusal);
+            cx.write(addr, tag, reads, &Head::Probe { nonce, target }, |to| to.push(&request));
+        }
+        is_allowed
+    }
+
+    /// Refills the budget. Called once per interval.
+    pub(crate) fn tick(&mut self, peers: usize) {
+        self.budget.refill(peers);
+    }
+}
+
+/// Receiving.
+impl Prober {
+    /// Handles any of the four messages of a probe. Returns the reply if the message is one for this node.
+    pub(crate) fn on_message(
+        &mut self,
+        cx: &mut Context,
+        (members, peers): (&Members, &impl PeerTable),
+        from: SocketAddr,
+        frame: &Frame,
+        items: &[Item],
+    ) -> Option<Reply> {
+        let sender = (from, frame.from.tag());
+        match frame.head {
+            // This node is the target.
+            Head::Ping { nonce, origin } => {
+                cx.send(from, frame.from.tag(), &Head::Pong { nonce, origin }, &[]);
+            }
+            // This node is the prober.
+            Head::Pong { nonce, origin } if origin == cx.key => {
+                return Some(Reply { from: frame.from, nonce, relay: None });
+            }
+            Head::Alive { nonce, life } => return Some(Reply { from: life, nonce, relay: Some(sender) }),
+            // This node is the relay.
+            Head::Probe { nonce, target } => {
+                // Only members are served, so that strangers cannot direct this node's traffic.
+                let origin = members.by_instance(frame.from)?;
+                let is_allowed = self.budget.spend_relayed(peers.len());
+                let target = &members.listed(target)?.record;
+                if is_allowed {
+                    self.relayed.relay(cx, (origin, sender), target, nonce, items);
+                }
+            }
+            Head::Pong { nonce, origin } => {
+                self.relayed.forward_reply(cx, (members, peers), origin, frame.from, nonce)
+            }
+            _ => {}
+        }
+        None
+    }
+
+    /// Handles an ICMP "port unreachable" for a datagram that this node `sent` to `to`, in case that was a relayed probe.
+    pub(crate) fn on_refusal(&mut self, cx: &mut Context, to: SocketAddr, sent: Duration, is_believed: bool) {
+        self.relayed.on_refusal(cx, to, sent, is_believed);
+    }
+}

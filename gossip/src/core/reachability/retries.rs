@@ -1,0 +1,61 @@
+//! Trying unreachable and forgotten members again, so that a partition of any length heals.
+
+use super::checks::{Cause, Target};
+use super::{ReachabilityTracker, Surroundings};
+use crate::core::membership::unreachable::Mark;
+use crate::wire::{Head, Item};
+
+/// The gap between two retries is this part of the time since the last failure, so a retry makes an outage at most an eighth longer.
+const GAP_DIVISOR: u32 = 8;
+/// The longest gap while a member is unreachable. One probe in ten intervals is little next to the heartbeats, and even a long partition heals in about a second by default.
+const GAP_MAX_INTERVALS: u32 = 10;
+/// In a large cluster, about this many nodes retry each unreachable member, or report it to the voters. It is about the number of its observers, so a member that returns gets no more probes than it had heartbeats.
+const RETRYING_NODES: usize = 8;
+
+impl ReachabilityTracker {
+    /// Probes one member if that is due. The gap between two probes does not depend on how many members have failed.
+    pub(super) fn retry_unreachable(&mut self, env: &mut Surroundings<'_>) {
+        let (now, members) = (env.cx.now.boot, env.known.members());
+        let unreachable = members.unreachable();
+        let Some(newest) = unreachable.newest() else { return };
+        // Forgotten members are tried as rarely as seeds.
+        let gap_max = if unreachable.len() == 0 {
+            env.cx.config.seed_retry_max
+        } else {
+            GAP_MAX_INTERVALS * env.cx.config.interval
+        };
+        let gap = (now.saturating_sub(newest.since) / GAP_DIVISOR).min(gap_max);
+        if now < self.last_retry + gap {
+            return;
+        }
+        self.last_retry = now;
+
+        // Every node draws a lot, so that only some act.
+        let lot = env.cx.rng.below(members.len());
+        let count = unreachable.len() + unreachable.tombstones();
+        if lot < RETRYING_NODES * count {
+            // Recent failures are the likeliest to end, so each doubling of the rank gets the same share of the probes.
+            let doublings = env.cx.rng.below(count.next_power_of_two().trailing_zeros() as usize + 1);
+            let rank = env.cx.rng.below(count.min(1 << doublings));
+            if let Some(mark) = unreachable.by_rank(rank) {
+                self.retry(env, mark);
+            }
+        }
+        if lot < RETRYING_NODES * unreachable.len() && env.known.has_majority() {
+            Self::report_to_voter(env);
+        }
+    }
+
+    fn retry(&mut self, env: &mut Surroundings<'_>, mark: &Mark) {
+        self.checks.start(env, Target::of(mark, Cause::Retry));
+
+        // The member may have left while it was out of reach. Anti-entropy does not cover it, so a random neighbour is asked.
+        let detection = env.known.detection;
+        let chosen = env.cx.rng.below(detection.trusted().count().max(1));
+        if let Some(peer) = detection.trusted().nth(chosen)
+            && env.known.members().unreachable().mark(mark.key).is_some()
+        {
+            env.cx.send(peer.addr, peer.instance.tag(), &Head::Want, &[Item::Want(mark.key)]);
+        }
+    }
+}
