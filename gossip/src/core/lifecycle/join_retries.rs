@@ -11,7 +11,7 @@ use crate::core::events::event::Event;
 use crate::core::membership::Membership;
 use crate::core::types::identity::Key;
 
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Default)]
 pub(crate) struct Seeds {
     addrs: Vec<SocketAddr>,
     /// How many addresses at the end of `addrs` come from the record in a store.
@@ -23,13 +23,13 @@ pub(crate) struct Seeds {
     /// The number of the current round of join requests.
     round: u64,
     rounds: u32,
-    pub(crate) answered: bool,
+    answered: bool,
     /// Whether a node has refused this one since the last round, which shows that the cluster is reachable.
-    pub(crate) refused: bool,
+    refused: bool,
     /// Whether a member is missing, so that the driver should resolve the seeds' names again.
-    pub(crate) outdated: bool,
+    outdated: bool,
     /// Whether this node has caught up with another one, or is the first.
-    pub(crate) ready: bool,
+    ready: bool,
 }
 
 #[derive(Debug, Clone)]
@@ -58,20 +58,32 @@ impl Seeds {
     pub(crate) const AWAITED_RETRIES: u32 = 3;
 
     pub(crate) fn new(addrs: Vec<SocketAddr>) -> Self {
-        let mut seeds = Self {
-            addrs: Vec::new(),
-            stored: 0,
-            dead: VecDeque::new(),
-            expected: VecDeque::new(),
-            round: 0,
-            rounds: 0,
-            answered: false,
-            refused: false,
-            outdated: false,
-            ready: false,
-        };
+        let mut seeds = Self::default();
         seeds.replace(addrs);
         seeds
+    }
+
+    /// Notes that a node has welcomed this one. From now on, requests only serve to heal a partition.
+    pub(crate) fn note_welcome(&mut self) {
+        self.answered = true;
+    }
+
+    /// Notes a reply that did not admit this node, so that the seeds are not reported as silent.
+    pub(crate) fn note_refusal(&mut self) {
+        self.refused = true;
+    }
+
+    /// Whether the driver should resolve the seeds' names again. True once per round.
+    pub(crate) fn poll_refresh(&mut self) -> bool {
+        std::mem::take(&mut self.outdated)
+    }
+
+    pub(crate) fn is_ready(&self) -> bool {
+        self.ready
+    }
+
+    pub(crate) fn mark_ready(&mut self) {
+        self.ready = true;
     }
 
     /// Remembers an evicted node's address. If only partitioned, it rejoins there and may know no remaining member.
@@ -162,9 +174,8 @@ impl Seeds {
             self.contact_member(cx, membership, member);
         }
         let reachable = membership.members.len();
-        let unreachable = membership.members.unreachable();
-        let has_lost_any = unreachable.newest().is_some();
-        if (reachable > 1 && is_alone(detection)) || (reachable == 1 && unreachable.len() > 0) {
+        let has_lost_any = membership.members.unreachable().newest().is_some();
+        if (reachable > 1 && is_alone(detection)) || (reachable == 1 && membership.has_unreachable()) {
             // All other members have moved or are gone, or this node has moved. Any seed may know more.
             self.outdated = true;
             self.contact_all(cx, membership);
@@ -180,7 +191,7 @@ impl Seeds {
             // This node has joined, so the requests only serve to heal a partition.
             let seed = self.pick_seed(cx, membership, detection);
             let doubted = pick_doubted(cx, membership, detection);
-            self.outdated |= doubted.is_some() || unreachable.len() > 0;
+            self.outdated |= doubted.is_some() || membership.has_unreachable();
             let due = doubted.is_some() || is_chosen(cx, membership);
             if due && let Some(addr) = seed {
                 membership.request_join(cx, addr);
@@ -248,7 +259,7 @@ const DOUBTED_SAMPLES: usize = 8;
 
 /// Whether this node has heard from neighbours before, but trusts none of them now.
 fn is_alone(detection: &Detection) -> bool {
-    let mut neighbours = detection.peers().iter().filter(|peer| peer.neighbour && peer.is_heard()).peekable();
+    let mut neighbours = detection.peers().neighbours().filter(|peer| peer.is_heard()).peekable();
     neighbours.peek().is_some() && neighbours.all(|peer| !peer.is_trusted())
 }
 
@@ -263,10 +274,8 @@ fn schedule_round(cx: &mut Context, delay: Duration) {
 fn ask_own_addr(cx: &mut Context, membership: &Membership, detection: &Detection) -> bool {
     let unknown = membership.own().addr.ip().is_unspecified();
     if unknown && detection.peers().len() > 0 {
-        let index = cx.rng.below(detection.peers().len());
-        if let Some(peer) = detection.peers().iter().nth(index) {
-            membership.request_join(cx, peer.addr);
-        }
+        let at = cx.rng.below(detection.peers().len());
+        membership.request_join(cx, detection.peers()[at].addr);
     }
     unknown
 }
@@ -288,7 +297,7 @@ fn pick_doubted(
         // Keys are hashes, so the member after a random key is a roughly uniform sample.
         let start = Key(cx.rng.word());
         let Some((key, slot)) = membership.members.at_or_after(start) else { continue };
-        let doubted = detection.peers().iter().any(|peer| peer.key == key && !peer.is_trusted());
+        let doubted = detection.peers().get(key).is_some_and(|peer| !peer.is_trusted());
         if key != cx.key && (doubted || slot.suspected_by > 0) {
             return Some((slot.record.addr, key));
         }

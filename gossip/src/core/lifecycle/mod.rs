@@ -108,23 +108,23 @@ pub(crate) struct Lifecycle {
     /// Processes that claimed a name in use.
     conflicts: Reported<BootId>,
     /// Nodes of other clusters.
-    pub(crate) foreign_nodes: Reported<InstanceId>,
+    foreign_nodes: Reported<InstanceId>,
     /// Nodes that have refused this one because of its name.
-    pub(crate) refusers: Reported<InstanceId>,
+    refusers: Reported<InstanceId>,
     /// Seeds that belong to clusters with other names.
-    pub(crate) foreign_seeds: Reported<SocketAddr>,
+    foreign_seeds: Reported<SocketAddr>,
 }
 
 /// The most recently reported values, kept to suppress duplicate events.
 #[derive(Debug, Clone)]
-pub(crate) struct Reported<T>(VecDeque<T>);
+struct Reported<T>(VecDeque<T>);
 
 impl<T: PartialEq> Reported<T> {
     /// A round figure above the number of misconfigured peers that an operator deals with at a time. Beyond it, events repeat. It is small because the list is searched for each offending datagram.
     const ENTRIES_MAX: usize = 16;
 
     /// Records `what`, and returns whether it has yet to be reported.
-    pub(crate) fn is_new(&mut self, what: T) -> bool {
+    fn is_new(&mut self, what: T) -> bool {
         if self.0.contains(&what) {
             return false;
         }
@@ -234,7 +234,12 @@ impl Lifecycle {
     }
 
     /// Whether and why the node must rejoin. `None` once it is leaving or has stopped, when refusals are expected.
-    pub(crate) fn over(&self, own: &Identity, view: Option<&View>, status: QuorumStatus) -> Option<Rejoin> {
+    pub(crate) fn must_rejoin(
+        &self,
+        own: &Identity,
+        view: Option<&View>,
+        status: QuorumStatus,
+    ) -> Option<Rejoin> {
         if self.check_running().is_err() {
             return None;
         }
@@ -306,6 +311,21 @@ impl Lifecycle {
         if first_report {
             cx.events.push(Event::NameConflict { id: id.clone(), incarnation, known, other });
         }
+    }
+
+    /// Records a node of another cluster, and returns whether it has yet to be reported.
+    pub(crate) fn note_foreign_node(&mut self, instance: InstanceId) -> bool {
+        self.foreign_nodes.is_new(instance)
+    }
+
+    /// Records a seed of a cluster with another name or key, and returns whether it has yet to be reported.
+    pub(crate) fn note_foreign_seed(&mut self, addr: SocketAddr) -> bool {
+        self.foreign_seeds.is_new(addr)
+    }
+
+    /// Records a node that has refused this one because of its name, and returns whether that is its first refusal.
+    pub(crate) fn note_refuser(&mut self, instance: InstanceId) -> bool {
+        self.refusers.is_new(instance)
     }
 }
 

@@ -18,7 +18,7 @@ const OBSERVATIONS_MAX: usize = 16;
 #[derive(Debug, Clone)]
 pub(crate) struct OwnAddress {
     /// Whether the address is learnt from peers rather than configured.
-    pub(crate) learnt: bool,
+    learnt: bool,
     /// The neighbours' observations of another address than the one in this node's record, oldest first.
     observations: Vec<Observation>,
 }
@@ -34,6 +34,15 @@ impl OwnAddress {
     /// The node learns its address if `addr` is unspecified.
     pub(crate) fn new(addr: SocketAddr) -> Self {
         Self { learnt: addr.ip().is_unspecified(), observations: Vec::new() }
+    }
+
+    pub(crate) fn is_learnt(&self) -> bool {
+        self.learnt
+    }
+
+    /// Treats the address as learnt although it is specified, so that it follows the peers' observations.
+    pub(crate) fn follow_peers(&mut self) {
+        self.learnt = true;
     }
 
     /// Records the address at which a peer sees this node, and returns it as the new address if most of the `hearing`

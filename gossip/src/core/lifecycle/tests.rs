@@ -70,7 +70,7 @@ fn a_refusal_of_an_earlier_incarnation_is_ignored() {
     let refused = |ready, reason| {
         let mut lifecycle = Lifecycle::default();
         lifecycle.note_refusal(own, ready, reason);
-        lifecycle.over(&Identity { incarnation: own, ..identity(1) }, None, QuorumStatus::Unvoted)
+        lifecycle.must_rejoin(&Identity { incarnation: own, ..identity(1) }, None, QuorumStatus::Unvoted)
     };
     let at = |number| Refusal::Incarnation { highest: incarnation(number) };
     assert_eq!(refused(true, at(2)), None);

@@ -11,22 +11,25 @@ use crate::core::types::identity::{InstanceId, Key};
 use crate::input_error::BroadcastError;
 use crate::wire::{Encoder, Hint, Item, More};
 
-/// The minimum number of copies that a node sends of each message.
+/// The minimum number of copies that a node sends of each message. With fewer, a few lost heartbeats could keep a message from a member of a small cluster. More only take room in heartbeats.
 const COPIES_MIN: usize = 8;
-/// Beyond this many queued messages, the one sent most often is dropped.
+/// Beyond this many queued messages, the one sent most often is dropped. It is a round figure. With fewer, a burst from a few nodes would push out unsent messages. With more, they would expire before a heartbeat has room.
 const QUEUED_MAX: usize = 64;
+/// How long a message stays queued. With less, it could expire while updates fill the heartbeats. With more, a node that was cut off would receive stale messages.
 const TTL_INTERVALS: u32 = 20;
-/// How many messages a node may originate in [`RATE_WINDOW`].
-pub(crate) const RATE_MAX: usize = 8;
+/// How many windows of former members are tolerated, beyond one per member. It is a round figure that keeps a small cluster from pruning at every message.
+const STALE_WINDOWS_MAX: usize = 64;
+/// How many messages a node may originate in [`RATE_WINDOW`]. It is a round figure. Every member forwards each message, so with more, one node could fill all heartbeats.
+const RATE_MAX: usize = 8;
 const RATE_WINDOW: Duration = Duration::from_secs(1);
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Broadcasts {
     /// Oldest first.
     queued: VecDeque<Queued>,
-    seen: BTreeMap<Key, SeenWindow>,
+    received: BTreeMap<Key, Window>,
     /// How many messages this incarnation has originated.
-    pub(crate) count: u32,
+    next_number: u32,
     sent_at: VecDeque<Duration>,
 }
 
@@ -39,13 +42,23 @@ struct Queued {
 
 /// The messages received from one member: the highest number, and a bitmap of the 64 before it.
 #[derive(Debug, Clone, Copy)]
-struct SeenWindow {
+struct Window {
     instance: InstanceId,
     highest: u32,
     before: u64,
 }
 
 impl Broadcasts {
+    /// The number of the next message that this incarnation originates.
+    pub(crate) fn next_number(&self) -> u32 {
+        self.next_number
+    }
+
+    /// Continues the numbers of the process that has handed over this incarnation.
+    pub(crate) fn continue_from(&mut self, next_number: u32) {
+        self.next_number = next_number;
+    }
+
     pub(crate) fn originate(
         &mut self,
         now: Duration,
@@ -56,32 +69,30 @@ impl Broadcasts {
         while self.sent_at.front().is_some_and(|&then| now >= then + RATE_WINDOW) {
             self.sent_at.pop_front();
         }
-        let message = Hint::new(instance, self.count, topic, body)?;
+        let message = Hint::new(instance, self.next_number, topic, body)?;
         if self.sent_at.len() >= RATE_MAX {
             return Err(BroadcastError::Rate { max: RATE_MAX });
         }
         self.sent_at.push_back(now);
-        self.count = self.count.wrapping_add(1);
+        self.next_number = self.next_number.wrapping_add(1);
         self.disseminate(now, message);
         Ok(())
     }
 
     /// Handles a message that the member `from` originated. Returns whether it is new.
     pub(crate) fn on_message(&mut self, now: Duration, from: Key, message: &Hint, members: &Members) -> bool {
-        if self.seen.len() > 64 + 2 * members.len() {
+        if self.received.len() > STALE_WINDOWS_MAX + 2 * members.len() {
             // Forget former members. If one returns in the same incarnation, its old messages have expired by then.
-            self.seen.retain(|key, _| members.of(*key).is_some());
+            self.received.retain(|key, _| members.of(*key).is_some());
         }
         let (instance, number) = (message.instance_id(), message.number());
-        let known = self.seen.get(&from).filter(|seen| seen.instance == instance);
-        let seen = match known {
-            None => SeenWindow { instance, highest: number, before: 0 },
-            Some(seen) => match seen.with(number) {
-                Some(seen) => seen,
-                None => return false,
-            },
+        let window = match self.received.get(&from) {
+            Some(known) if known.instance == instance => known.with(number),
+            // Each incarnation numbers its messages anew.
+            _ => Some(Window { instance, highest: number, before: 0 }),
         };
-        self.seen.insert(from, seen);
+        let Some(window) = window else { return false };
+        self.received.insert(from, window);
         self.disseminate(now, message.clone());
         true
     }
@@ -118,19 +129,23 @@ impl Broadcasts {
         let copies = peers * COPIES_MIN.div_ceil(peers.max(1));
         for queued in &mut self.queued {
             // Continue after a message that does not fit: a smaller one may.
-            queued.transmits += usize::from(to.push(&queued.item));
+            let fits = to.push(&queued.item);
+            if fits {
+                queued.transmits += 1;
+            }
         }
         self.queued.retain(|queued| queued.transmits < copies);
     }
 }
 
-impl SeenWindow {
+impl Window {
     /// The window with `number` added. `None` if that is a duplicate, or too old to tell.
     fn with(self, number: u32) -> Option<Self> {
         let ahead = number.wrapping_sub(self.highest);
         if ahead == 0 {
             return None;
         }
+        // Numbers wrap around, so the nearer half of them counts as ahead.
         if ahead < 1 << 31 {
             // The previous highest number moves into the bitmap.
             let before = self.before.checked_shl(ahead).unwrap_or(0);
@@ -183,6 +198,6 @@ mod tests {
         for unknown in 0..1_000 {
             broadcasts.on_message(Duration::ZERO, Key(unknown), &message(0), &members);
         }
-        assert!(broadcasts.seen.len() <= 65, "{} senders are remembered", broadcasts.seen.len());
+        assert!(broadcasts.received.len() <= 65, "{} senders are remembered", broadcasts.received.len());
     }
 }

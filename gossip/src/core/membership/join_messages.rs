@@ -1,39 +1,41 @@
 //! Join requests and their replies.
 
 use std::net::SocketAddr;
+use std::time::Duration;
 
 use super::Membership;
-use crate::core::context::Context;
 use crate::core::context::outbox::Outgoing;
+use crate::core::context::{Context, Route};
 use crate::core::types::identity::{Identity, InstanceId, Key};
 use crate::core::types::record::{Record, Status};
+use crate::core::view::ClusterId;
 use crate::wire::{Caller, DATAGRAM_MAX, Encoder, Head, History, Item, Minor, More, Padding, Tag};
+
+/// The bytes that the padding's own tag and length take.
+const PADDING_OVERHEAD: usize = 4;
+/// The most other records in a welcome. It is a round figure near what fits in a datagram. With fewer, a new node would depend on its seed for longer. Anti-entropy brings the rest.
+const WELCOME_RECORDS_MAX: usize = 16;
 
 impl Membership {
     /// Sends a join request, padded to the size of the largest reply so that a forged source address amplifies nothing.
     pub(crate) fn request_join(&self, cx: &mut Context, to: SocketAddr) {
-        let record = Item::Record(self.own().clone());
         cx.write(to, Tag::default(), Minor::FIRST, &Head::Hello { reply: true }, |encoder| {
-            encoder.push(&record);
-            // The padding's own tag and length take four bytes.
-            encoder.push(&Item::Padding(Padding::of(encoder.room().saturating_sub(4))));
+            encoder.push(&self.own_item());
+            encoder.push(&Item::Padding(Padding::of(encoder.room().saturating_sub(PADDING_OVERHEAD))));
         });
     }
 
     /// Sends this node's record to an incarnation that asked for it, in the minor version that the receiver supports.
-    pub(crate) fn answer(&self, cx: &mut Context, to: SocketAddr, reader: (InstanceId, Minor)) {
-        self.answer_for(cx, to, reader, None);
-    }
-
-    /// Like [`answer`](Self::answer), and names the member that this node expects at that address.
-    pub(crate) fn answer_for(
+    ///
+    /// `addressee` is the member that this node expects at that address, if any.
+    pub(crate) fn answer(
         &self,
         cx: &mut Context,
         to: SocketAddr,
         (instance, reads): (InstanceId, Minor),
         addressee: Option<Key>,
     ) {
-        let items = [Item::Record(self.own().clone()), self.cluster_item(false), self.caller(cx, addressee)];
+        let items = [self.own_item(), self.cluster_item(false), self.caller(cx, addressee)];
         cx.write(to, instance.tag(), reads, &Head::Hello { reply: false }, |encoder| {
             items.iter().all(|item| encoder.push(item))
         });
@@ -42,6 +44,38 @@ impl Membership {
     /// Whether this node is new, and still waits for its own seeds to determine its cluster.
     pub(crate) fn awaits_seeds(&self, cx: &Context) -> bool {
         self.cluster_id.is_none() && cx.now.boot < self.seeds_awaited_until
+    }
+
+    /// Makes a new node wait for its own seeds until then.
+    pub(crate) fn await_seeds(&mut self, until: Duration) {
+        self.seeds_awaited_until = until;
+    }
+
+    pub(crate) fn stop_awaiting_seeds(&mut self) {
+        self.seeds_awaited_until = Duration::ZERO;
+    }
+
+    pub(crate) fn has_cluster_id(&self) -> bool {
+        self.cluster_id.is_some()
+    }
+
+    /// Takes the cluster id from a view, which overrides one that was adopted from another node.
+    pub(crate) fn set_cluster_id(&mut self, id: ClusterId) {
+        self.cluster_id = Some(id);
+    }
+
+    /// Adopts another node's cluster id if this node has none, and returns the id to compare theirs with.
+    pub(crate) fn adopt_cluster_id(&mut self, cx: &Context, theirs: ClusterId) -> ClusterId {
+        if cx.config.abandoned == Some(theirs) {
+            // A node never returns to the cluster that it has abandoned, even while it has no other.
+            return self.cluster_id.unwrap_or(ClusterId(0));
+        }
+        *self.cluster_id.get_or_insert(theirs)
+    }
+
+    /// This node's own record, as an item of a datagram.
+    pub(crate) fn own_item(&self) -> Item {
+        Item::Record(self.own().clone())
     }
 
     fn caller(&self, cx: &Context, addressee: Option<Key>) -> Item {
@@ -59,7 +93,7 @@ impl Membership {
         to: SocketAddr,
         (instance, reads): (InstanceId, Minor),
     ) {
-        let items = [Item::Record(self.own().clone()), self.cluster_item(false)];
+        let items = [self.own_item(), self.cluster_item(false)];
         cx.write(to, instance.tag(), reads, &Head::Welcome { observed: to }, |encoder| {
             items.iter().all(|item| encoder.push(item))
         });
@@ -79,15 +113,16 @@ impl Membership {
         let head = Head::Welcome { observed: to };
         let encoder = Encoder::new(&cx.config, &mut buf, cx.instance, instance.tag(), &head);
         let mut encoder = encoder.within(len_max).to_reader(reads);
-        if !encoder.push(&Item::Record(self.own().clone())) {
+        if !encoder.push(&self.own_item()) {
             return;
         }
         encoder.push(&self.cluster_item(unknown));
         if self.awaits_seeds(cx) {
             encoder.push(&self.caller(cx, None));
         }
+        // The sample starts at a random key, so that nodes that join together do not all turn to the same members.
         let mut next = Key(cx.rng.word());
-        for _ in 0..16 {
+        for _ in 0..WELCOME_RECORDS_MAX {
             let Some((key, slot)) = self.members.at_or_after(next) else { break };
             if key != self.own && !encoder.push(&Item::Record(slot.record.clone())) {
                 break;
@@ -107,8 +142,9 @@ impl Membership {
         instance: InstanceId,
         stale: &Identity,
     ) {
-        let known = self.members.record(stale.id.key());
-        if let Some(known) = known.filter(|known| known.identity.incarnation > stale.incarnation) {
+        if let Some(known) = self.members.record(stale.id.key())
+            && known.identity.incarnation > stale.incarnation
+        {
             cx.send(to, instance.tag(), &Head::Delta, &[Item::Record(known.clone())]);
         }
     }
@@ -116,18 +152,24 @@ impl Membership {
     /// Sends the last record of a node that left to a sender that still lists it. A leave notice is never answered this
     /// way, or two nodes that both know of the leave would reply to each other forever.
     pub(crate) fn answer_stale(&self, cx: &mut Context, to: SocketAddr, record: &Record) {
-        let tombstone = self.members.leave_record(record.identity.id.key());
-        if let Some(tombstone) = tombstone.filter(|_| record.status != Status::Left) {
+        if record.status != Status::Left
+            && let Some(tombstone) = self.members.leave_record(record.identity.id.key())
+        {
             cx.send(to, Tag::default(), &Head::Delta, &[Item::Record(tombstone.clone())]);
         }
     }
 
     /// Sends a peer the last records of those `wanted` members that have left.
-    pub(crate) fn send_leave_records(&self, cx: &mut Context, (to, tag): (SocketAddr, Tag), wanted: &[Item]) {
-        let keys =
-            wanted.iter().filter_map(|item| if let Item::Want(key) = item { Some(*key) } else { None });
-        let records = keys.filter_map(|key| self.members.leave_record(key).cloned().map(Item::Record));
-        cx.send_all(to, tag, &Head::Delta, &Vec::from_iter(records), 1);
+    pub(crate) fn send_leave_records(&self, cx: &mut Context, (to, tag): Route, wanted: &[Item]) {
+        let mut records = Vec::new();
+        for item in wanted {
+            if let Item::Want(key) = item
+                && let Some(record) = self.members.leave_record(*key)
+            {
+                records.push(Item::Record(record.clone()));
+            }
+        }
+        cx.send_all(to, tag, &Head::Delta, &records, 1);
     }
 }
 

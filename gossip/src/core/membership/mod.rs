@@ -42,6 +42,11 @@ use crate::core::types::record::Record;
 use crate::core::view::{ClusterId, Subject, View};
 use crate::wire::Encoder;
 
+/// The most previous incarnations that wait for a tombstone. It is a round figure. With fewer, a wave of restarts would leave some without a verdict from this node. With more, each run of the quorum would copy a longer list.
+const SUPERSEDED_MAX: usize = 64;
+/// From this many targets on, their observers are computed together. It is a round figure: for a few, a scan of the members for each is cheaper.
+const BULK_TARGETS_MIN: usize = 16;
+
 #[derive(Debug, Clone)]
 pub(crate) struct Membership {
     own: Key,
@@ -53,12 +58,12 @@ pub(crate) struct Membership {
     void: VoidOpinions,
     pub(crate) rollbacks: Rollbacks,
     /// Previous incarnations of restarted nodes, until a view has their tombstones.
-    pub(crate) superseded: Vec<Subject>,
+    superseded: Vec<Subject>,
     pub(crate) voter_addrs: VoterAddrs,
     /// This node's cluster id, which it may have adopted from the first member that it met.
-    pub(crate) cluster_id: Option<ClusterId>,
+    cluster_id: Option<ClusterId>,
     /// Until when a new node joins only the cluster of its seeds. Zero once it has met one of them.
-    pub(crate) seeds_awaited_until: Duration,
+    seeds_awaited_until: Duration,
 }
 
 impl Membership {
@@ -93,6 +98,7 @@ impl Membership {
     pub(crate) fn rewrite(&mut self, cx: &mut Context, change: impl FnOnce(&mut Record)) {
         let mut record = Record::clone(self.own());
         change(&mut record);
+        debug_assert_eq!(record.identity, cx.identity, "an incarnation keeps its identity");
         record.version = record.version.next();
         let stamp = record.stamp();
         self.members.learn(Arc::new(record), cx.now.boot);
@@ -121,7 +127,7 @@ impl Membership {
     }
 
     pub(crate) fn own_opinions(&self) -> Option<Arc<Opinions>> {
-        self.members.of(self.own).and_then(|slot| slot.opinions.clone())
+        self.members.of(self.own)?.opinions.clone()
     }
 
     /// Piggybacks updates on a heartbeat.
@@ -144,14 +150,16 @@ impl Membership {
 
     /// The members that this node observes, sorted: in a large cluster, its ring neighbours and the `needed` ones.
     pub(crate) fn neighbours(&self, needed: Vec<Key>) -> Vec<Key> {
-        let mut neighbours = if self.is_full_mesh() {
-            self.members.keys().filter(|&key| key != self.own).collect()
-        } else {
-            self.rings.neighbours()
-        };
+        let mut neighbours =
+            if self.is_full_mesh() { self.observers_of(self.own) } else { self.rings.neighbours() };
         neighbours.extend(needed);
         neighbours.sort_unstable();
         neighbours.dedup();
+        debug_assert!(!neighbours.contains(&self.own), "a node is not its own neighbour");
+        debug_assert!(
+            neighbours.iter().all(|&key| self.members.listed(key).is_some()),
+            "neighbours are listed members"
+        );
         neighbours
     }
 
@@ -170,10 +178,25 @@ impl Membership {
 
     /// The observers of several members, at less than the cost of asking for each.
     pub(crate) fn observers_of_each(&self, targets: &[Key]) -> Vec<Vec<Key>> {
-        match targets.len() < 16 || self.is_full_mesh() {
-            true => targets.iter().map(|target| self.observers_of(*target)).collect(),
-            false => self.rings.neighbours_of_each(targets, &self.members.keys()),
+        if targets.len() < BULK_TARGETS_MIN || self.is_full_mesh() {
+            targets.iter().map(|target| self.observers_of(*target)).collect()
+        } else {
+            self.rings.neighbours_of_each(targets, &self.members.keys())
         }
+    }
+
+    /// Whether any member is marked as unreachable.
+    pub(crate) fn has_unreachable(&self) -> bool {
+        self.members.unreachable().len() > 0
+    }
+
+    pub(crate) fn is_unreachable(&self, key: Key) -> bool {
+        self.members.unreachable().mark(key).is_some()
+    }
+
+    /// The identity in the record of a member, or in the last record of a node that left.
+    pub(crate) fn identity(&self, key: Key) -> Option<&Identity> {
+        Some(&self.members.record(key)?.identity)
     }
 
     /// Whether a member's record has this storage id.
@@ -193,6 +216,7 @@ impl Membership {
 
     /// Removes a member whose incarnation has ended, and returns its last record.
     pub(crate) fn remove_ended(&mut self, key: Key, view: Option<&View>) -> Option<Arc<Record>> {
+        debug_assert_ne!(key, self.own, "a node stays in its own member list");
         let record = self.members.remove(key)?;
         self.note_voter_storage(view, &record.identity);
         self.leave_rings(key);
@@ -200,13 +224,11 @@ impl Membership {
     }
 
     fn leave_rings(&mut self, key: Key) {
-        let own = self.own;
-        self.rings.remove(key, &self.members.keys().filter(move |&other| other != own));
+        self.rings.remove(key, &self.members.keys().filter(|&other| other != self.own));
     }
 
     /// Notes that a node has restarted, so that the voters can record the end of its previous incarnation.
     pub(crate) fn note_superseded(&mut self, view: Option<&View>, previous: &Identity) {
-        const SUPERSEDED_MAX: usize = 64;
         let Identity { id, incarnation, .. } = previous;
         let unrecorded = view.is_some_and(|view| !view.is_gone(id, *incarnation));
         // The latest previous incarnation covers all earlier ones.
@@ -214,6 +236,16 @@ impl Membership {
         if unrecorded && self.superseded.len() < SUPERSEDED_MAX {
             self.superseded.push(Subject { id: id.clone(), incarnation: *incarnation });
         }
+    }
+
+    /// The previous incarnations of restarted nodes that still need a verdict.
+    pub(crate) fn superseded(&self) -> &[Subject] {
+        &self.superseded
+    }
+
+    /// Forgets the previous incarnations that have a tombstone in `view`.
+    pub(crate) fn prune_superseded(&mut self, view: &View) {
+        self.superseded.retain(|previous| !view.is_gone(&previous.id, previous.incarnation));
     }
 }
 

@@ -8,20 +8,20 @@ use crate::core::events::voter_health::VoterCondition;
 use crate::core::membership::slot::Slot;
 use crate::core::quorum::{Names, View};
 use crate::core::status::voter_choice::{Candidate, choose};
-use crate::core::types::identity::{Key, NodeId, StorageId};
+use crate::core::types::identity::{NodeId, StorageId};
 use crate::core::types::metadata::Metadata;
 use crate::core::types::record::{Record, Status};
 use crate::core::view::Epoch;
 
-/// While no change is wanted, a voter looks at all members only once in this many intervals.
+/// While no change is wanted, a voter looks at all members only once in this many intervals. With fewer, an idle voter of a large cluster spends more CPU time. With more, a change starts later.
 const IDLE_INTERVALS: u64 = 5;
-/// For how many intervals a change must be wanted if it is not urgent, so that short-lived processes do not become voters.
+/// For how many intervals a change must be wanted if it is not urgent, so that short-lived processes do not become voters. It is a round figure. With more, a new cluster runs with too few voters for longer.
 const SETTLE_INTERVALS: u32 = 100;
-/// The same for a sole voter, whose crash stops all leases.
+/// The same for a sole voter, whose crash stops all leases. With less, nodes that start together would cause several changes in a row.
 const SOLE_SETTLE_INTERVALS: u32 = 10;
-/// Each healthy voter waits this many intervals longer than the one before it.
+/// Each healthy voter waits this many intervals longer than the one before it. With less, two voters would start competing changes. With more, a change waits long for a voter that does not act.
 const RANK_INTERVALS: u32 = 20;
-/// A candidate that has not replied after this many ballot timeouts is skipped for `SETTLE_INTERVALS`.
+/// A candidate that has not replied after this many ballot timeouts is skipped for `SETTLE_INTERVALS`. It is a round figure. With fewer, a slow candidate would be skipped. With more, a silent one blocks the change for longer.
 const REPLY_TIMEOUTS: u32 = 15;
 
 /// The values that a node itself gives to [`Metadata::VOTER`].
@@ -51,54 +51,63 @@ impl Node {
         if !self.chooses_voters() || !view.electorate.votes(&self.cx.identity.storage) {
             return;
         }
-        let (now, auto) = (self.cx.now.boot, &mut self.auto_voters);
+        let now = self.cx.now.boot;
+        let auto = &mut self.auto_voters;
         if auto.configuration != view.electorate.since {
-            (auto.configuration, auto.wanted, auto.asked) = (view.electorate.since, None, None);
+            auto.configuration = view.electorate.since;
+            auto.wanted = None;
+            auto.asked = None;
         }
         auto.skipped.retain(|(_, until)| now < *until);
         let is_idle = auto.wanted.is_none() && !self.membership.is_full_mesh();
+        // A change that is under way must end before the next one starts.
         if view.electorate.next.is_some()
             || (is_idle && !self.detection.schedule.seq().is_multiple_of(IDLE_INTERVALS))
         {
             return;
         }
         let rank = self.note_unhealthy();
+        // Without a majority or without the store, this voter could not get a change decided.
         let decides =
             self.knowledge().has_majority() && self.voter_mark(&self.cx.identity.id) != Some(NO_STORE);
-        let wanted = decides.then(|| self.wanted_voters(view)).flatten();
+        let wanted = if decides { self.wanted_voters(view) } else { None };
         let auto = &mut self.auto_voters;
-        if wanted.is_none() {
+        let Some((names, settle)) = wanted else {
             // No other candidates are left to try, and the skipped ones may only have been slow.
             auto.skipped.clear();
-        }
-        let earlier = auto.wanted.take();
-        auto.wanted = wanted
-            .as_ref()
-            .map(|&(_, settle)| earlier.filter(|&(_, before)| before == settle).unwrap_or((now, settle)));
-        let turn = rank * RANK_INTERVALS * self.cx.config.interval;
-        let due = auto.wanted.is_some_and(|(since, settle)| now >= since + settle + turn);
-        self.ask_candidates(view, wanted.filter(|_| due).map(|(names, _)| names));
+            auto.wanted = None;
+            return self.ask_candidates(view, None);
+        };
+        // The wait starts again when the urgency changes.
+        let since = match auto.wanted {
+            Some((since, earlier)) if earlier == settle => since,
+            _ => now,
+        };
+        auto.wanted = Some((since, settle));
+        let is_due = now >= since + settle + rank * RANK_INTERVALS * self.cx.config.interval;
+        self.ask_candidates(view, is_due.then_some(names));
     }
 
     pub(super) fn chooses_voters(&self) -> bool {
-        self.cx.config.auto_voters || self.quorum.store().is_some()
+        self.cx.config.auto_voters || self.has_store()
     }
 
     /// Whether there are enough other members for voters without this one, which is leaving.
     pub(super) fn can_be_replaced(&self) -> bool {
         let Some(view) = self.quorum.view() else { return false };
-        let counts = |record: &&Record| {
-            record.identity.id != self.cx.identity.id
-                && record.status == Status::Running
-                && may_vote(record, view)
-        };
-        let others = match self.quorum.store() {
+        let own = &self.cx.identity.id;
+        let others = if self.has_store() {
             // This voter can retire instead, so it waits only for healthy members.
-            Some(_) => {
-                self.candidates(view).iter().filter(|other| *other.name != self.cx.identity.id).count()
-            }
+            self.candidates(view).iter().filter(|other| other.name != own).count()
+        } else {
             // A vote that is not handed over stays lost, so a silent member gets time to recover.
-            None => self.membership.members.iter().map(|(_, slot)| &*slot.record).filter(counts).count(),
+            self.membership
+                .members
+                .iter()
+                .filter(|(_, Slot { record, .. })| {
+                    record.identity.id != *own && record.status == Status::Running && may_vote(record, view)
+                })
+                .count()
         };
         others >= self.fewest_voters(view, true)
     }
@@ -115,24 +124,33 @@ impl Node {
 
     /// Updates the list of unhealthy voters. Returns the number of healthy voters before this one.
     fn note_unhealthy(&mut self) -> u32 {
-        let voters = self.voter_health().map(|votes| votes.voters).unwrap_or_default();
-        let (healthy, unhealthy): (Vec<_>, Vec<_>) =
-            voters.into_iter().partition(|(_, condition)| *condition == VoterCondition::Well);
         let earlier = std::mem::take(&mut self.auto_voters.unhealthy);
-        let since = |name: &NodeId| earlier.iter().find(|(known, _)| known == name).map(|(_, since)| *since);
-        let entry = |(name, _): (NodeId, _)| (name.clone(), since(&name).unwrap_or(self.cx.now.boot));
-        self.auto_voters.unhealthy = unhealthy.into_iter().map(entry).collect();
-        healthy.iter().take_while(|(name, _)| *name != self.cx.identity.id).count() as u32
+        let Some(health) = self.voter_health() else { return 0 };
+        let mut rank = None;
+        let mut healthy = 0;
+        for (name, condition) in health.voters {
+            if condition != VoterCondition::Well {
+                let since = time_of(&earlier, &name).unwrap_or(self.cx.now.boot);
+                self.auto_voters.unhealthy.push((name, since));
+                continue;
+            }
+            if name == self.cx.identity.id {
+                rank.get_or_insert(healthy);
+            }
+            healthy += 1;
+        }
+        // A voter that is unhealthy itself comes last.
+        rank.unwrap_or(healthy)
     }
 
     /// The voters to change to, if they differ from the current ones, and for how long they must have been wanted.
     fn wanted_voters(&self, view: &View) -> Option<(Names, Duration)> {
-        let (config, has_store) = (&self.cx.config, self.quorum.store().is_some());
+        let config = &self.cx.config;
         let is_leaving =
             view.electorate.voters.iter().any(|(_, name)| self.voter_mark(name) == Some(LEAVING));
         // A voter with a disk may come back with it, but a leaving voter cannot wait for that. Otherwise a voter is replaced after its
         // eviction and the next grant, which a joint configuration would delay.
-        let delay = if has_store || is_leaving {
+        let delay = if self.has_store() || is_leaving {
             view.vouch_for.get() + 2 * config.ballot_timeout
         } else {
             config.replace_voter_after
@@ -147,57 +165,66 @@ impl Node {
         if chosen.len() == current && chosen.iter().all(|voter| voter.votes) {
             return None;
         }
-        let settle = match () {
-            () if is_leaving => 0,
-            () if !unhealthy.is_empty() && chosen.len() >= current => 0,
-            () if current == 1 => SOLE_SETTLE_INTERVALS,
-            () => SETTLE_INTERVALS,
+        // A lost vote is replaced at once. Any other change waits until the members have settled.
+        let replaces_unhealthy = !unhealthy.is_empty() && chosen.len() >= current;
+        let settle = if is_leaving || replaces_unhealthy {
+            0
+        } else if current == 1 {
+            SOLE_SETTLE_INTERVALS
+        } else {
+            SETTLE_INTERVALS
         };
-        let mut names = Names::default();
-        let fit = chosen.iter().all(|voter| names.insert(voter.name.clone(), ()));
-        fit.then_some((names, settle * config.interval))
+        let names = names_of(chosen.iter().map(|voter| voter.name))?;
+        Some((names, settle * config.interval))
     }
 
     /// The members that could vote.
     fn candidates(&self, view: &View) -> Vec<Candidate<'_>> {
-        let is_fit = |(key, slot): &(Key, &Slot)| {
-            let (record, identity) = (&slot.record, &slot.record.identity);
-            let listed = |list: &[(NodeId, Duration)]| list.iter().any(|(name, _)| *name == identity.id);
-            let healthy = match view.electorate.votes(&identity.storage) {
-                true => !listed(&self.auto_voters.unhealthy),
-                false => {
-                    record.status == Status::Running
-                        && view.is_good(&identity.id, identity.incarnation)
-                        && slot.suspected_by < 2
-                        && !self.detection.doubts(*key)
-                        && !listed(&self.auto_voters.skipped)
-                }
+        let mut candidates = Vec::new();
+        for (key, Slot { record, suspected_by, .. }) in self.membership.members.iter() {
+            let name = &record.identity.id;
+            let votes = view.electorate.votes(&record.identity.storage);
+            // A voter keeps its place until the voters' health says otherwise, but a newcomer must be beyond doubt.
+            let is_healthy = if votes {
+                time_of(&self.auto_voters.unhealthy, name).is_none()
+            } else {
+                record.status == Status::Running
+                    && view.is_good(name, record.identity.incarnation)
+                    && *suspected_by < 2
+                    && !self.detection.doubts(key)
+                    && time_of(&self.auto_voters.skipped, name).is_none()
             };
-            healthy && may_vote(record, view)
-        };
-        let members = self.membership.members.iter().filter(is_fit).map(|(_, slot)| &slot.record);
-        let candidates = members.map(|record| Candidate {
-            name: &record.identity.id,
-            zone: record.metadata.zone(),
-            host: record.metadata.host(),
-            votes: view.electorate.votes(&record.identity.storage),
-        });
-        candidates.collect()
+            if is_healthy && may_vote(record, view) {
+                candidates.push(Candidate {
+                    name,
+                    zone: record.metadata.zone(),
+                    host: record.metadata.host(),
+                    votes,
+                });
+            }
+        }
+        candidates
     }
 
     /// Asks the candidates for their storage ids until all have replied, or skips those that do not.
     fn ask_candidates(&mut self, view: &View, names: Option<Names>) {
-        let (now, config, auto) = (self.cx.now.boot, &self.cx.config, &mut self.auto_voters);
-        let earlier = auto.asked.take();
-        if earlier.is_none() && names.is_none() {
-            return;
-        }
-        auto.asked = names.map(|names| earlier.filter(|(asked, _)| *asked == names).unwrap_or((names, now)));
+        let now = self.cx.now.boot;
+        let config = &self.cx.config;
+        let auto = &mut self.auto_voters;
+        auto.asked = match (auto.asked.take(), names) {
+            (None, None) => return,
+            (Some(_), None) => None,
+            (Some((asked, since)), Some(names)) if asked == names => Some((asked, since)),
+            (_, Some(names)) => Some((names, now)),
+        };
         let timeout = REPLY_TIMEOUTS * config.ballot_timeout;
         if let Some((names, _)) = auto.asked.take_if(|(_, since)| now >= *since + timeout) {
-            let votes = |name: &NodeId| view.electorate.voters.iter().any(|(_, voter)| voter == name);
-            let silent = names.keys().filter(|name| !votes(name) && !self.quorum.is_enlisted(name));
-            auto.skipped.extend(silent.map(|name| (name.clone(), now + SETTLE_INTERVALS * config.interval)));
+            for name in names.keys() {
+                let votes = view.electorate.voters.iter().any(|(_, voter)| voter == name);
+                if !votes && !self.quorum.is_enlisted(name) {
+                    auto.skipped.push((name.clone(), now + SETTLE_INTERVALS * config.interval));
+                }
+            }
         }
         self.quorum.enlist(auto.asked.as_ref().map(|(names, _)| names));
         self.drain_quorum();
@@ -207,6 +234,23 @@ impl Node {
     pub(super) fn voter_mark(&self, name: &NodeId) -> Option<&str> {
         self.membership.members.of(name.key())?.record.metadata.value(Metadata::VOTER)
     }
+}
+
+/// The names as a set. `None` if there are more than there can be voters.
+pub(super) fn names_of<'a>(list: impl IntoIterator<Item = &'a NodeId>) -> Option<Names> {
+    let mut names = Names::default();
+    for name in list {
+        let fits = names.insert(name.clone(), ());
+        if !fits {
+            return None;
+        }
+    }
+    Some(names)
+}
+
+fn time_of(list: &[(NodeId, Duration)], name: &NodeId) -> Option<Duration> {
+    let (_, time) = list.iter().find(|(listed, _)| listed == name)?;
+    Some(*time)
 }
 
 /// Whether the member is able and willing to vote.

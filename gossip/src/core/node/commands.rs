@@ -5,15 +5,18 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::Node;
+use super::auto_voters::names_of;
 use crate::core::context::timers::Timer;
 use crate::core::membership::roster::Roster;
-use crate::core::quorum::Names;
 use crate::core::status::cluster_version;
 use crate::core::types::identity::NodeId;
 use crate::core::types::record::{Pause, Record, Status};
 use crate::core::types::time::Now;
 use crate::input_error::{BroadcastError, CommandError, SetError};
-use crate::wire::{Head, Item, Minor};
+use crate::wire::{Head, Minor};
+
+/// The grace period spans at least this many lease lengths. Vouchers must end within it (K2), so with fewer, even a short outage of the store would end the leases.
+const LEASES_PER_GRACE_MIN: u32 = 10;
 
 /// Commands.
 impl Node {
@@ -23,9 +26,12 @@ impl Node {
     ///
     /// [`SetError`] if the entry exceeds a limit, or the node is leaving or has stopped. The metadata is then unchanged.
     pub fn set_metadata(&mut self, now: Now, key: &str, value: &str) -> Result<bool, SetError> {
-        self.advance(now);
-        self.check_running()?;
-        let mut metadata = self.membership.own().metadata.clone();
+        self.begin_command(now)?;
+        self.write_metadata(key, value)
+    }
+
+    pub(super) fn write_metadata(&mut self, key: &str, value: &str) -> Result<bool, SetError> {
+        let mut metadata = self.record().metadata.clone();
         let changed = metadata.set(key, value)?;
         if changed {
             self.membership.rewrite(&mut self.cx, |record| record.metadata = metadata);
@@ -39,14 +45,17 @@ impl Node {
     ///
     /// [`CommandError`] if the node is leaving or has stopped.
     pub fn remove_metadata(&mut self, now: Now, key: &str) -> Result<bool, CommandError> {
-        self.advance(now);
-        self.check_running()?;
-        let mut metadata = self.membership.own().metadata.clone();
+        self.begin_command(now)?;
+        Ok(self.erase_metadata(key))
+    }
+
+    pub(super) fn erase_metadata(&mut self, key: &str) -> bool {
+        let mut metadata = self.record().metadata.clone();
         let changed = metadata.remove(key);
         if changed {
             self.membership.rewrite(&mut self.cx, |record| record.metadata = metadata);
         }
-        Ok(changed)
+        changed
     }
 
     /// Broadcasts a small message to all members, best effort. They receive it as [`Event::Told`](crate::Event::Told).
@@ -55,8 +64,7 @@ impl Node {
     ///
     /// [`BroadcastError`] if the message exceeds a limit, or the node is leaving or has stopped. Nothing is sent then.
     pub fn broadcast(&mut self, now: Now, topic: &str, body: &[u8]) -> Result<(), BroadcastError> {
-        self.advance(now);
-        self.check_running()?;
+        self.begin_command(now)?;
         self.broadcasts.originate(self.cx.now.boot, self.cx.instance, topic, body)
     }
 
@@ -66,8 +74,7 @@ impl Node {
     ///
     /// [`CommandError`] if the node is leaving or has stopped.
     pub fn set_addr(&mut self, now: Now, addr: SocketAddr) -> Result<(), CommandError> {
-        self.advance(now);
-        self.check_running()?;
+        self.begin_command(now)?;
         if self.record().addr != addr {
             self.membership.rewrite(&mut self.cx, |record| record.addr = addr);
         }
@@ -82,17 +89,17 @@ impl Node {
 
     /// Whether the driver should resolve the seeds' names again, because a node is missing. True once per round of join requests.
     pub fn poll_seed_refresh(&mut self) -> bool {
-        std::mem::take(&mut self.seeds.outdated)
+        self.seeds.poll_refresh()
     }
 
     /// Tells a new node that this process's previous incarnation learnt its address from other nodes, so it must follow changes.
     pub fn set_address_learnt(&mut self) {
-        self.own_address.learnt = true;
+        self.own_address.follow_peers();
     }
 
     /// Whether this node has learnt its address from other nodes.
     pub fn is_address_learnt(&self) -> bool {
-        self.own_address.learnt
+        self.own_address.is_learnt()
     }
 
     /// Adds members from a list that an earlier incarnation saved, or that comes with the deployment.
@@ -100,33 +107,38 @@ impl Node {
     /// The members' own newer records replace these, and none counts as heard. Nodes with a tombstone in the stored view are skipped.
     pub fn introduce(&mut self, now: Now, records: impl IntoIterator<Item = Arc<Record>>) {
         self.advance(now);
-        let view = self.quorum.view().map(|view| &**view);
         for record in records {
-            let over = record.status == Status::Left || self.membership.gone_up_to(view, &record).is_some();
+            let has_ended =
+                record.status == Status::Left || self.membership.gone_up_to(self.view(), &record).is_some();
+            if has_ended || record.identity.id == self.cx.identity.id {
+                continue;
+            }
             let key = record.identity.id.key();
-            if record.identity.id != self.cx.identity.id
-                && !over
-                && self.membership.introduce(&self.cx, record)
-            {
+            let is_new = self.membership.introduce(&self.cx, record);
+            if is_new {
                 self.verdicts.reset_estimate(key);
             }
         }
-        self.update_neighbours();
-        self.detection.end_presumption(None);
-        self.cx.note_change();
+        self.on_introduced();
     }
 
     /// Like [`introduce`](Self::introduce), for a shared roster. A node that knows no other keeps only pointers until an entry changes.
     pub fn introduce_all(&mut self, now: Now, roster: &Roster) {
         self.advance(now);
         // The stored view may have tombstones for some of the members.
-        if self.quorum.view().is_some() || !self.membership.take_over(&self.cx, roster) {
+        let is_shared = self.view().is_none() && self.membership.take_over(&self.cx, roster);
+        if !is_shared {
             return self.introduce(now, roster.records());
         }
         for key in self.membership.members.keys().filter(|&key| key != self.cx.key) {
             self.verdicts.reset_estimate(key);
         }
+        self.on_introduced();
+    }
+
+    fn on_introduced(&mut self) {
         self.update_neighbours();
+        // A saved list is no evidence that its members still run.
         self.detection.end_presumption(None);
         self.cx.note_change();
     }
@@ -138,13 +150,12 @@ impl Node {
     ///
     /// [`CommandError`] if the node is leaving or has stopped.
     pub fn announce_pause(&mut self, now: Now, max: Duration) -> Result<(), CommandError> {
-        self.advance(now);
-        self.check_running()?;
+        self.begin_command(now)?;
         let max = Pause::clamped(max);
         self.membership.rewrite(&mut self.cx, |record| record.status = Status::Pausing { max });
         self.cx.timers.set(Timer::Resume, self.cx.now.boot + max.get());
         // The process may already be stopped when the next heartbeat is due.
-        let record = [Item::Record(self.membership.own().clone())];
+        let record = [self.membership.own_item()];
         for peer in self.detection.peers().iter() {
             self.cx.send(peer.addr, peer.instance.tag(), &Head::Delta, &record);
         }
@@ -157,8 +168,7 @@ impl Node {
     ///
     /// [`CommandError`] if the node is leaving or has stopped.
     pub fn resume(&mut self, now: Now) -> Result<(), CommandError> {
-        self.advance(now);
-        self.check_running()?;
+        self.begin_command(now)?;
         self.end_pause();
         Ok(())
     }
@@ -174,12 +184,12 @@ impl Node {
     ///
     /// [`CommandError`] if the node is already leaving or has stopped.
     pub fn leave(&mut self, now: Now) -> Result<(), CommandError> {
-        self.advance(now);
-        self.check_running()?;
-        let records_leave = self.quorum.view().is_some() && !self.is_voter();
+        self.begin_command(now)?;
+        let records_leave = self.view().is_some() && !self.is_voter();
         self.quorum.leave(records_leave);
         self.drain_quorum();
-        if self.begin_voter_leave() {
+        let hands_over_vote = self.begin_voter_leave();
+        if hands_over_vote {
             return Ok(());
         }
         if self.quorum.is_idle() {
@@ -190,7 +200,9 @@ impl Node {
         Ok(())
     }
 
-    pub(super) fn check_running(&self) -> Result<(), CommandError> {
+    /// Advances the clocks, and fails unless the node accepts commands.
+    pub(super) fn begin_command(&mut self, now: Now) -> Result<(), CommandError> {
+        self.advance(now);
         self.lifecycle.check_running()
     }
 }
@@ -204,9 +216,9 @@ impl Node {
     ///
     /// [`CommandError`] if the node has stopped.
     pub fn acquire(&mut self, now: Now, lease: &NodeId) -> Result<bool, CommandError> {
-        self.advance(now);
-        self.check_running()?;
+        self.begin_command(now)?;
         let new = self.quorum.acquire(lease);
+        // A holder needs vouchers, so the voters become its neighbours.
         self.update_neighbours();
         self.drain_quorum();
         Ok(new)
@@ -218,8 +230,7 @@ impl Node {
     ///
     /// [`CommandError`] if the node has stopped.
     pub fn release(&mut self, now: Now, lease: &NodeId) -> Result<bool, CommandError> {
-        self.advance(now);
-        self.check_running()?;
+        self.begin_command(now)?;
         let held = self.quorum.release(lease);
         self.drain_quorum();
         Ok(held)
@@ -231,14 +242,8 @@ impl Node {
     ///
     /// [`CommandError`] if the node has stopped, or [`CommandError::Voters`] if the list is empty or too long.
     pub fn change_voters(&mut self, now: Now, names: &[NodeId]) -> Result<(), CommandError> {
-        self.advance(now);
-        self.check_running()?;
-        let mut voters = Names::default();
-        for name in names {
-            if !voters.insert(name.clone(), ()) {
-                return Err(CommandError::Voters);
-            }
-        }
+        self.begin_command(now)?;
+        let voters = names_of(names).ok_or(CommandError::Voters)?;
         if voters.is_empty() {
             return Err(CommandError::Voters);
         }
@@ -253,14 +258,13 @@ impl Node {
     ///
     /// [`SetError`] if this node's own configuration does not allow that length, or if the node has stopped.
     pub fn change_lease_length(&mut self, now: Now, length: Duration) -> Result<(), SetError> {
-        self.advance(now);
-        self.check_running()?;
-        if self.quorum.store().is_some() {
+        self.begin_command(now)?;
+        if self.has_store() {
             crate::range::duration(
                 "lease, which is at most a tenth of store_grace,",
                 length,
                 Duration::ZERO,
-                self.cx.config.store_grace / 10,
+                self.cx.config.store_grace / LEASES_PER_GRACE_MIN,
             )?;
         }
         self.quorum.set_lease_length(length)?;
@@ -277,13 +281,12 @@ impl Node {
     /// [`CommandError::Behind`] if a voter is absent or supports no higher version (see [`cluster_version`](Self::cluster_version)). [`CommandError`] if
     /// the node has stopped.
     pub fn raise_cluster_version(&mut self, now: Now) -> Result<(), CommandError> {
-        self.advance(now);
-        self.check_running()?;
-        let Some(view) = self.quorum.view().cloned() else { return Err(CommandError::Behind) };
+        self.begin_command(now)?;
+        let view = self.view().ok_or(CommandError::Behind)?;
         if view.cluster_version() >= Minor::LEVEL {
             return Ok(());
         }
-        let version = cluster_version::supported_by_voters(&view, &self.membership);
+        let version = cluster_version::supported_by_voters(view, &self.membership);
         self.quorum.raise_cluster_version(version.ok_or(CommandError::Behind)?);
         self.drain_quorum();
         Ok(())

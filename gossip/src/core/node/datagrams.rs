@@ -4,6 +4,7 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 
 use super::Node;
+use crate::core::detection::peer::Peer;
 use crate::core::events::event::{Event, Refusal};
 use crate::core::lifecycle::End;
 use crate::core::membership::anti_entropy;
@@ -14,7 +15,7 @@ use crate::wire::{Frame, Head, Item, Minor, More, Tag};
 
 impl Node {
     pub(super) fn on_frame(&mut self, from: SocketAddr, frame: &Frame, items: &[Item], len: usize) {
-        if !self.is_addressed_here(frame) {
+        if !self.is_acceptable(frame) {
             self.cx.counters.senseless += 1;
             return;
         }
@@ -22,9 +23,10 @@ impl Node {
             return self.on_state_message(from, frame, message);
         }
         if !matches!(frame.head, Head::Heartbeat(_)) {
+            // More is likely to follow, so the driver must keep reading promptly.
             self.last_exchange = self.cx.now.boot;
         }
-        if self.membership.members.unreachable().len() > 0
+        if self.membership.has_unreachable()
             && let Some(key) = self.membership.members.by_instance(frame.from)
         {
             // The datagram may be a replay, so the sender must answer a probe before it counts as reachable.
@@ -39,7 +41,7 @@ impl Node {
             Head::Refused(reason) => self.on_refused(from, frame, *reason),
             Head::Who => self.on_who(from, frame),
             Head::Probe { .. } | Head::Ping { .. } | Head::Pong { .. } | Head::Alive { .. } => {
-                self.on_probe_message(from, frame, items)
+                self.on_probe_message(from, frame, items);
             }
             Head::Summary { .. } | Head::Versions { .. } | Head::Want => self.on_anti_entropy(frame, items),
             Head::Delta => self.on_delta(from, frame, items),
@@ -50,23 +52,34 @@ impl Node {
         self.publish_changed_opinions();
     }
 
-    /// Whether a datagram is for this incarnation. One for an earlier incarnation or another node may be a replay.
-    fn is_addressed_here(&self, frame: &Frame) -> bool {
+    /// Whether a datagram may be for this incarnation. One for an earlier incarnation or another node may be a replay.
+    fn is_acceptable(&self, frame: &Frame) -> bool {
         match frame.head {
             // These senders may not know this incarnation yet, and are told. A ping changes no state, and a leave is final.
             Head::Heartbeat(_) | Head::Hello { .. } | Head::Ping { .. } | Head::Leave => true,
-            _ => frame.to == Tag::default() || frame.to == self.cx.instance.tag(),
+            _ => frame.to == Tag::default() || self.is_addressee(frame),
         }
+    }
+
+    /// Whether a datagram names this incarnation as its receiver, so that it is no replay from before this node's start.
+    pub(super) fn is_addressee(&self, frame: &Frame) -> bool {
+        frame.to == self.cx.instance.tag()
+    }
+
+    /// Sends a message without items to the sender of `frame`.
+    pub(super) fn reply(&mut self, from: SocketAddr, frame: &Frame, head: &Head) {
+        self.cx.send(from, frame.from.tag(), head, &[]);
     }
 
     fn on_anti_entropy(&mut self, frame: &Frame, items: &[Item]) {
         // Anti-entropy runs only between peers.
         let Some(to) = self.detection.route(frame.from) else { return };
-        let (cx, members) = (&mut self.cx, self.membership.members.table_for(frame.reads));
+        let cx = &mut self.cx;
+        let members = self.membership.members.table_for(frame.reads);
         match &frame.head {
             Head::Summary { bucket, sums } => anti_entropy::on_summary(cx, members, to, *bucket, sums),
             Head::Versions { first, last } => {
-                anti_entropy::on_versions(cx, members, to, (*first, *last), items)
+                anti_entropy::on_versions(cx, members, to, (*first, *last), items);
             }
             _ => {
                 anti_entropy::on_want(cx, members, to, items);
@@ -74,9 +87,7 @@ impl Node {
             }
         }
     }
-}
 
-impl Node {
     /// Merges what anti-entropy found missing. Other nodes have it already, so only the sender's own new opinions are disseminated.
     fn on_delta(&mut self, from: SocketAddr, frame: &Frame, items: &[Item]) {
         // The sender of an exit notice is no member.
@@ -84,32 +95,29 @@ impl Node {
             return self.on_exit(notice);
         }
         if let [Item::More(More::Reachability(_)), Item::Record(_), ..] = items {
-            if self.membership.members.by_instance(frame.from).is_some() {
+            if !self.is_stranger(frame.from) {
                 self.on_unreachable_members(items);
             }
             return;
         }
-        let Some(key) = self.detection.peers().by_instance(frame.from).map(|peer| peer.key) else { return };
+        let Some(&Peer { key, .. }) = self.detection.peers().by_instance(frame.from) else { return };
         for item in items {
-            if let Item::More(More::Reachability(report)) = item {
-                self.on_reachability(frame.from, *report, false);
-            }
-            if let Item::More(More::ProbeRefused(nonce)) = item {
-                self.detection.on_probe_refused(&mut self.cx, frame.from, *nonce);
-            }
-            if let Item::More(More::FailureReports(reports)) = item {
-                self.on_reports((key, frame.from), reports);
-            }
-            let own = matches!(item, Item::Opinions(opinions) if opinions.observer == key);
-            // Other nodes that list the member as unreachable have missed its leave too.
-            let missed = matches!(item, Item::Record(record) if record.status == Status::Left);
-            self.on_items(
-                from,
-                std::slice::from_ref(item),
-                own || (missed && self.membership.members.unreachable().len() > 0),
-            );
-            if let Item::Opinions(opinions) = item {
-                self.detection.note_sent_by(key, opinions);
+            match item {
+                Item::More(More::Reachability(report)) => self.on_reachability(frame.from, *report, false),
+                Item::More(More::ProbeRefused(nonce)) => {
+                    self.detection.on_probe_refused(&mut self.cx, frame.from, *nonce);
+                }
+                Item::More(More::FailureReports(reports)) => self.on_reports((key, frame.from), reports),
+                Item::Record(record) => {
+                    // Other nodes that list the member as unreachable have missed its leave too.
+                    let is_missed = record.status == Status::Left && self.membership.has_unreachable();
+                    self.on_record(from, record, is_missed);
+                }
+                Item::Opinions(opinions) => {
+                    self.merge_opinions(opinions, opinions.observer == key);
+                    self.detection.note_sent_by(key, opinions);
+                }
+                _ => {}
             }
         }
         if frame.reads >= Minor::REACHABILITY {
@@ -122,18 +130,18 @@ impl Node {
     pub(super) fn on_items(&mut self, from: SocketAddr, items: &[Item], disseminate: bool) {
         for item in items {
             match item {
-                Item::Record(record) => {
-                    let learnt = self.learn_record(record, disseminate);
-                    if matches!(learnt, Merged::Older | Merged::Ended { .. }) {
-                        self.membership.answer_stale(&mut self.cx, from, record);
-                    }
-                }
-                Item::Opinions(opinions) if opinions.observer == self.cx.key => {
-                    self.on_own_opinions(opinions);
-                }
-                Item::Opinions(opinions) => self.on_opinions(opinions, disseminate),
-                Item::Stamp(_) | Item::Want(_) | Item::Padding(_) | Item::More(_) => {}
+                Item::Record(record) => self.on_record(from, record, disseminate),
+                Item::Opinions(opinions) => self.merge_opinions(opinions, disseminate),
+                _ => {}
             }
+        }
+    }
+
+    /// Merges a record, and tells the sender if the node that it describes has left since.
+    fn on_record(&mut self, from: SocketAddr, record: &Arc<Record>, disseminate: bool) {
+        let merged = self.learn_record(record, disseminate);
+        if matches!(merged, Merged::Older | Merged::Ended { .. }) {
+            self.membership.answer_stale(&mut self.cx, from, record);
         }
     }
 
@@ -142,7 +150,7 @@ impl Node {
         if key == self.cx.key {
             return self.learn_own_record(record);
         }
-        let view = self.quorum.view().map(|view| &**view);
+        let view = self.quorum.view().map(Arc::as_ref);
         if let Some(highest) = self.membership.gone_up_to(view, record) {
             return Merged::Ended { highest };
         }
@@ -154,12 +162,13 @@ impl Node {
             self.cx.send(record.addr, record.identity.instance_id().tag(), &refused, &[]);
             return Merged::Ended { highest };
         }
-        let learnt = self.membership.learn(&mut self.cx, view, record);
-        match &learnt {
+        let merged = self.membership.learn(&mut self.cx, view, record);
+        match &merged {
             Merged::New | Merged::NewIncarnation(_) => {
-                if matches!(learnt, Merged::New) {
+                if matches!(merged, Merged::New) {
                     self.verdicts.reset_estimate(key);
                 }
+                // What was measured of the previous incarnation says nothing about this one.
                 self.detection.remove_peer(key);
                 self.reachability.clear(&mut self.cx, key);
                 self.seeds.forget_dead(record.addr);
@@ -173,18 +182,20 @@ impl Node {
             }
             Merged::Conflict { known } => {
                 self.lifecycle.report_conflict(&mut self.cx, &record.identity, *known);
-                return learnt;
+                return merged;
             }
-            _ => return learnt,
+            _ => return merged,
         }
         self.membership.disseminate(&mut self.cx, record, disseminate);
-        learnt
+        merged
     }
 
     /// Handles a record with this node's name: an echo, a name conflict or a later incarnation.
     fn learn_own_record(&mut self, record: &Record) -> Merged {
-        let (own, other) = (&self.cx.identity, &record.identity);
+        let own = &self.cx.identity;
+        let other = &record.identity;
         if own.id != other.id {
+            // The two names differ, but have the same hash.
             self.cx.counters.conflicts += 1;
             return Merged::Collision;
         }
@@ -210,8 +221,12 @@ impl Node {
         Merged::Known
     }
 
-    /// Handles a copy of this node's own opinions. As with records, the owner must have the newest version.
-    fn on_own_opinions(&mut self, opinions: &Opinions) {
+    /// Merges the opinions of any observer, which may be this node.
+    fn merge_opinions(&mut self, opinions: &Arc<Opinions>, disseminate: bool) {
+        if opinions.observer != self.cx.key {
+            return self.on_opinions(opinions, disseminate);
+        }
+        // As with records, the owner must have the newest version.
         let own = self.membership.own_opinions().map(|own| own.version);
         if opinions.incarnation == self.cx.identity.incarnation && own < Some(opinions.version) {
             self.detection.exceed(opinions.version);

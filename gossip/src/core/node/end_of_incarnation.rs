@@ -1,5 +1,7 @@
 //! Stepping down when a refusal or a view ends this incarnation. The quorum itself handles expired vouchers.
 
+use std::net::SocketAddr;
+
 use super::Node;
 use crate::core::events::event::{Event, Refusal};
 use crate::core::lifecycle::RejoinReason;
@@ -9,7 +11,7 @@ use crate::core::quorum::View;
 impl Node {
     /// Steps down if the refusal ends this incarnation, and stops using the storage if that was rolled back.
     pub(super) fn step_down(&mut self, reason: Refusal) {
-        if reason.highest().is_none_or(|highest| highest < self.cx.identity.incarnation) {
+        if reason.highest() < Some(self.cx.identity.incarnation) {
             return;
         }
         if matches!(reason, Refusal::Rewound { .. }) {
@@ -21,16 +23,19 @@ impl Node {
         }
     }
 
-    pub(super) fn note_refusal(&mut self, reason: Refusal) {
-        self.lifecycle.note_refusal(self.cx.identity.incarnation, self.seeds.ready, reason);
+    /// Records a refusal, so that the driver learns of it even if events are lost, and reports it.
+    pub(super) fn report_refusal(&mut self, by: SocketAddr, reason: Refusal) {
+        self.lifecycle.note_refusal(self.cx.identity.incarnation, self.is_ready(), reason);
+        self.cx.events.push(Event::Refused { by, reason });
     }
 
     /// Steps down if a lease holder in `view` outranks this incarnation (I2). That happens if, at its start, neither the other nodes
     /// nor its own storage remembered the highest incarnation of its name.
     pub(super) fn check_lease_owners(&mut self, view: &View) {
         let Some(owner) = view.outranks(&self.cx.identity) else { return };
-        let (by, highest) = (self.record().addr, owner.incarnation);
-        if self.lifecycle.refused_up_to().is_some_and(|known| known >= highest) {
+        let highest = owner.incarnation;
+        // Later views list the same holder, and must not repeat the event.
+        if self.lifecycle.refused_up_to() >= Some(highest) {
             return;
         }
         let (reason, why) = match storage_rollback::rolled_back_from(owner, &self.cx.identity) {
@@ -39,6 +44,6 @@ impl Node {
         };
         self.step_down(reason);
         self.lifecycle.record_refusal(highest, why);
-        self.cx.events.push(Event::Refused { by, reason });
+        self.cx.events.push(Event::Refused { by: self.record().addr, reason });
     }
 }

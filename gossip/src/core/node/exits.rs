@@ -11,14 +11,20 @@ impl Node {
     /// The addresses to which to send an [`ExitNotice`] about this node: those of its peers and of the voters. Nodes of
     /// releases that know no notices are left out.
     pub fn exit_recipients(&self) -> impl Iterator<Item = SocketAddr> {
-        let peers = self.detection.peers().iter().map(|peer| (peer.addr, peer.reads));
-        let config = self.quorum.view().map(|view| &view.electorate);
-        let voters = config.into_iter().flat_map(|config| config.voters.iter()).map(|(_, name)| name.key());
-        let others = voters
-            .filter(|&key| key != self.cx.key && self.detection.peers().iter().all(|peer| peer.key != key))
-            .filter_map(|key| self.membership.members.record(key))
-            .map(|record| (record.addr, Minor::announced(record.identity.boot)));
-        peers.chain(others).filter(|(_, reads)| *reads >= Minor::REACHABILITY).map(|(addr, _)| addr)
+        let peers = self.detection.peers();
+        let voters = self.view().into_iter().flat_map(|view| view.electorate.voters.iter());
+        // A voter that is a peer is listed once, at the address at which it was heard.
+        let other_voters = voters.filter_map(|(_, name)| {
+            let key = name.key();
+            let record = self.membership.members.record(key)?;
+            let is_other = key != self.cx.key && peers.get(key).is_none();
+            (is_other && Minor::announced(record.identity.boot) >= Minor::REACHABILITY).then_some(record.addr)
+        });
+        peers
+            .iter()
+            .filter(|peer| peer.reads >= Minor::REACHABILITY)
+            .map(|peer| peer.addr)
+            .chain(other_voters)
     }
 
     /// Handles a notice that did not come in a datagram, such as that about this node's previous process. If that was a voter with a
@@ -35,9 +41,8 @@ impl Node {
     pub(super) fn on_exit(&mut self, notice: &ExitNotice) {
         self.detection.on_exit(&mut self.cx, notice.process.instance_id());
         self.publish_opinions();
-        let now = self.cx.now;
         let (quorum, observations) = self.quorum_and_observations();
-        quorum.handle_exit(now, &observations, notice);
+        quorum.handle_exit(observations.cx.now, &observations, notice);
         self.drain_quorum();
     }
 }

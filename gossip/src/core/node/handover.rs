@@ -56,7 +56,7 @@ impl Node {
             record_version: self.record().version,
             opinions_version: self.membership.own_opinions().map(|opinions| opinions.version),
             heartbeat_seq: self.detection.schedule.seq(),
-            broadcast_seq: self.broadcasts.count,
+            broadcast_seq: self.broadcasts.next_number(),
             state: self.state.replicator.as_ref().map(|state| state.counters()),
         })
     }
@@ -72,13 +72,16 @@ impl Node {
         {
             return None;
         }
+        // A node without storage has no other source for its view.
         if !handover.has_storage() {
             setup.durable.view = Some(handover.quorum.view.clone());
         }
         let mut node = Self::new(now, setup);
         node.detection.schedule.continue_after(handover.heartbeat_seq);
-        node.broadcasts.count = handover.broadcast_seq;
-        handover.state.into_iter().for_each(|counters| node.continue_state_after(counters));
+        node.broadcasts.continue_from(handover.broadcast_seq);
+        if let Some(counters) = handover.state {
+            node.continue_state_after(counters);
+        }
         // Both get the next version, which replaces what the previous process has published.
         node.membership.rewrite(&mut node.cx, |record| record.version = handover.record_version);
         if let Some(version) = handover.opinions_version {

@@ -2,15 +2,15 @@
 
 use std::net::SocketAddr;
 use std::sync::Arc;
-use std::time::Duration;
 
 use super::Node;
 use crate::core::detection::name_conflict_probe::Liveness;
+use crate::core::detection::peer::Peer;
 use crate::core::events::event::{Event, Refusal};
 use crate::core::membership::join_messages::{caller, cluster_id_item};
 use crate::core::membership::members::Merged;
 use crate::core::quorum::Recipient;
-use crate::core::types::identity::{Identity, InstanceId};
+use crate::core::types::identity::{Identity, InstanceId, Key};
 use crate::core::types::record::{Record, Status};
 use crate::core::view::{ClusterId, Epoch};
 use crate::wire::{self, Caller, DATAGRAM_MAX, Frame, Head, History, Item, Minor, Reject, Tag};
@@ -28,47 +28,52 @@ impl Node {
         len: usize,
     ) {
         let Some(record) = self.sender_record(frame, items) else { return };
-        let (sender, cluster) = ((frame.from, frame.reads), cluster_id_item(items));
+        let cluster = cluster_id_item(items);
         // A sender that can state its cluster id must do so to this incarnation. Otherwise the request may be a dead node's replay.
-        let unknown = frame.reads >= Minor::MORE && (cluster.is_none() || frame.to != self.cx.instance.tag());
-        if !unknown && !self.is_for_this_node(from, record, items) {
+        let is_fresh = frame.reads < Minor::MORE || (cluster.is_some() && self.is_addressee(frame));
+        if is_fresh && !self.is_for_this_node(from, record, items) {
             return;
         }
         let liveness = self.name_liveness(from, record);
         if liveness == Liveness::Unknown {
             // The sender retries, and learns from this reply that its seed is running.
-            self.cx.send(from, frame.from.tag(), &Head::Who, &[]);
-            return;
+            return self.reply(from, frame, &Head::Who);
         }
-        let mut refusal = self.refusal_for(record, liveness, !unknown);
-        if refusal.is_none() && !unknown {
-            if self.is_foreign(from, frame, record, cluster) {
+        let mut refusal = self.refusal_for(record, liveness, is_fresh);
+        if refusal.is_none() && is_fresh {
+            let is_foreign = self.refuse_if_foreign(from, frame, record, cluster);
+            if is_foreign {
                 return;
             }
             refusal = self.admit(record);
         }
         if let Some(refusal) = refusal {
-            self.cx.send(from, frame.from.tag(), &Head::Refused(refusal), &[]);
+            self.reply(from, frame, &Head::Refused(refusal));
             // An older release sends its request once. Newer ones reply to the first refusal.
-            let asks = if frame.reads >= Minor::MORE { !unknown } else { reply };
+            let asks = if frame.reads >= Minor::MORE { is_fresh } else { reply };
             if asks && refusal == Refusal::NameConflict {
                 self.membership.send_successor(&mut self.cx, from, frame.from, &record.identity);
             }
             return;
         }
+        // A record with this node's own name may have superseded it.
         if self.is_stopped() {
             return;
         }
-        if !unknown {
+        if is_fresh {
             self.update_lost_addr(from, frame.from);
             self.add_guest(record);
             if self.seeds.has(from) {
-                self.membership.seeds_awaited_until = Duration::ZERO;
+                self.membership.stop_awaiting_seeds();
             }
         }
-        let known = self.membership.members.by_instance(frame.from).is_some();
-        if (reply || unknown) && (known || self.detection.schedule.may_welcome()) {
-            self.membership.welcome(&mut self.cx, from, sender, len, unknown);
+        if is_fresh && !reply {
+            return;
+        }
+        // Anyone can send a request, so welcomes to unknown senders are rate-limited.
+        let may_welcome = !self.is_stranger(frame.from) || self.detection.schedule.may_welcome();
+        if may_welcome {
+            self.membership.welcome(&mut self.cx, from, (frame.from, frame.reads), len, !is_fresh);
         }
     }
 
@@ -77,6 +82,7 @@ impl Node {
         if self.seeds.has(from) || !self.is_stranger(sender.identity.instance_id()) {
             return true;
         }
+        // Earlier releases do not say whether they have joined, but a cluster id implies it.
         let has_cluster_id = cluster_id_item(items).is_some_and(|item| item.genesis.is_some());
         let Caller { joined, addressee } =
             caller(items).unwrap_or(Caller { joined: has_cluster_id, addressee: None });
@@ -87,14 +93,19 @@ impl Node {
     fn name_liveness(&mut self, from: SocketAddr, claim: &Record) -> Liveness {
         let Some(known) = self.membership.conflicting_record(claim) else { return Liveness::Ended };
         let (key, instance) = (known.identity.id.key(), known.identity.instance_id());
+        if key == self.cx.key {
+            return Liveness::Alive;
+        }
         let peer = self.detection.neighbour(key).filter(|peer| peer.is_heard());
         let addr = peer.map_or(known.addr, |peer| peer.addr);
-        let trusted = match () {
-            () if key == self.cx.key => return Liveness::Alive,
+        // `None` means that this node has no evidence either way.
+        let trusted = if known.addr == from || self.membership.members.of(key).is_none() {
             // A running process keeps its address bound, so a sender at that address has replaced it.
-            () if known.addr == from || self.membership.members.of(key).is_none() => Some(false),
-            () if self.membership.is_full_mesh() => Some(self.knowledge().is_trusted(key)),
-            () => peer.map(|_| !self.detection.doubts(key)),
+            Some(false)
+        } else if self.membership.is_full_mesh() {
+            Some(self.knowledge().is_trusted(key))
+        } else {
+            peer.map(Peer::is_trusted)
         };
         if trusted == Some(false) {
             return Liveness::Ended;
@@ -106,41 +117,39 @@ impl Node {
         }
     }
 
-    /// Whether the sender has another cluster id, which both sides report. Otherwise a node that knows two clusters would merge them.
-    fn is_foreign(
+    /// Refuses a sender with another cluster id, which both sides report, and returns whether it did. Otherwise a node that knows two clusters would merge them.
+    fn refuse_if_foreign(
         &mut self,
         from: SocketAddr,
         frame: &Frame,
         sender: &Record,
         cluster: Option<History>,
     ) -> bool {
-        let Some(theirs) = cluster.and_then(|item| item.genesis) else { return false };
-        let genesis = if self.cx.config.abandoned == Some(theirs) {
-            self.membership.cluster_id.unwrap_or(ClusterId(0))
-        } else {
-            *self.membership.cluster_id.get_or_insert(theirs)
-        };
-        if genesis != theirs {
-            self.cx.send(from, frame.from.tag(), &Head::Refused(Refusal::OtherCluster { genesis }), &[]);
-            self.report_foreign(from, frame.from, theirs);
-            self.warn_foreign_voter(Recipient::Sender(from, frame.from.tag()), &sender.identity.id);
-        } else {
+        let Some(History { genesis: Some(theirs), .. }) = cluster else { return false };
+        let ours = self.membership.adopt_cluster_id(&self.cx, theirs);
+        if ours == theirs {
+            // A cluster id proves that view 0 exists, so this node must not bootstrap another.
             self.quorum.note_cluster_epoch(Some(Epoch::GENESIS));
+            return false;
         }
-        genesis != theirs
+        self.reply(from, frame, &Head::Refused(Refusal::OtherCluster { genesis: ours }));
+        self.report_foreign(from, frame.from, theirs);
+        self.warn_foreign_voter(Recipient::Sender(from, frame.from.tag()), &sender.identity.id);
+        true
     }
 
     /// Reports a node of another cluster, once per incarnation.
-    fn report_foreign(&mut self, by: SocketAddr, instance: InstanceId, genesis: ClusterId) {
-        if self.lifecycle.foreign_nodes.is_new(instance) {
-            self.cx.events.push(Event::Refused { by, reason: Refusal::OtherCluster { genesis } });
+    fn report_foreign(&mut self, by: SocketAddr, instance: InstanceId, cluster_id: ClusterId) {
+        let is_new = self.lifecycle.note_foreign_node(instance);
+        if is_new {
+            self.cx.events.push(Event::Refused { by, reason: Refusal::OtherCluster { genesis: cluster_id } });
         }
     }
 
     /// Answers a datagram with another cluster name with the shortest message, rate-limited. Neither side can decode the other, but a
     /// joining node learns why its seed says nothing else. The answer itself is never answered.
     pub(super) fn on_foreign(&mut self, from: SocketAddr, bytes: &[u8], reason: Reject) {
-        let foreign_seeds = match reason {
+        let event = match reason {
             Reject::Cluster => Event::SeedOfOtherCluster { addr: from },
             #[cfg(feature = "seal")]
             Reject::Flags if let Some(entry) = crate::crypto::Sealer::entry_of(bytes) => {
@@ -148,11 +157,14 @@ impl Node {
             }
             _ => return,
         };
-        if self.seeds.has(from) && self.lifecycle.foreign_seeds.is_new(from) {
-            self.cx.events.push(foreign_seeds);
+        let is_new_seed = self.seeds.has(from) && self.lifecycle.note_foreign_seed(from);
+        if is_new_seed {
+            self.cx.events.push(event);
         }
-        let answered = reason == Reject::Cluster && bytes.len() > ANSWERED_MIN;
-        if answered && self.detection.schedule.may_request_identity(wire::frame::sender(bytes)) {
+        let may_answer = reason == Reject::Cluster
+            && bytes.len() > ANSWERED_MIN
+            && self.detection.schedule.may_request_identity(wire::frame::sender(bytes));
+        if may_answer {
             self.cx.send(from, Tag::default(), &Head::Who, &[]);
         }
     }
@@ -160,7 +172,7 @@ impl Node {
     /// The reason to refuse a join request, as far as it is known without merging the record. Only a `fresh` request is remembered or
     /// reported: the refused node repeats any other to this incarnation.
     fn refusal_for(&mut self, record: &Record, liveness: Liveness, fresh: bool) -> Option<Refusal> {
-        let view = self.quorum.view().map(|view| &**view);
+        let view = self.quorum.view().map(Arc::as_ref);
         if let Some(highest) = self.membership.rolled_back_from(view, &record.identity, fresh) {
             return Some(Refusal::Rewound { highest });
         }
@@ -179,13 +191,16 @@ impl Node {
         if let Some(highest) = self.membership.below_floor(view, record) {
             return Some(Refusal::BelowFloor { highest });
         }
-        let gone =
-            self.membership.gone_up_to(view, record).filter(|_| record.identity.id != self.cx.identity.id);
-        gone.map(|highest| Refusal::Incarnation { highest })
+        // A record with this node's own name is judged when it is merged.
+        if record.identity.id == self.cx.identity.id {
+            return None;
+        }
+        Some(Refusal::Incarnation { highest: self.membership.gone_up_to(view, record)? })
     }
 
     /// Merges the record of a joining node, or returns the reason to refuse it.
     fn admit(&mut self, record: &Arc<Record>) -> Option<Refusal> {
+        // A forgotten member is not restored by hearsay, but it is by its own request.
         self.membership.members.lift_tombstone(record.identity.id.key());
         match self.learn_record(record, true) {
             Merged::Ended { highest } => Some(Refusal::Incarnation { highest }),
@@ -197,15 +212,14 @@ impl Node {
 
     /// The sender's own record, which must be the first item of a join request or welcome.
     fn sender_record<'a>(&mut self, frame: &Frame, items: &'a [Item]) -> Option<&'a Arc<Record>> {
-        let record = match items.first() {
-            Some(Item::Record(record)) => Some(record),
-            _ => None,
-        };
-        let own = record.filter(|r| r.identity.instance_id() == frame.from && r.status != Status::Left);
-        if own.is_none() {
-            self.cx.counters.senseless += 1;
+        if let Some(Item::Record(record)) = items.first()
+            && record.identity.instance_id() == frame.from
+            && record.status != Status::Left
+        {
+            return Some(record);
         }
-        own
+        self.cx.counters.senseless += 1;
+        None
     }
 
     /// Adds a node as a guest, so that its heartbeats are answered. Ignores an ended incarnation, whose welcome may arrive late.
@@ -214,6 +228,7 @@ impl Node {
         let is_current =
             self.membership.members.listed(key).is_some_and(|slot| slot.record.identity == record.identity);
         if is_current && self.detection.peers().get(key).is_none() {
+            debug_assert_ne!(key, self.cx.key, "a node is never its own peer");
             self.detection.add_peer(&self.cx, record, false);
         }
     }
@@ -226,28 +241,31 @@ impl Node {
         items: &[Item],
     ) {
         let Some(record) = self.sender_record(frame, items) else { return };
-        let (key, cluster) = (record.identity.id.key(), cluster_id_item(items));
+        let key = record.identity.id.key();
+        let cluster = cluster_id_item(items);
         let is_stranger = self.is_stranger(frame.from);
-        let expected = self.seeds.expected_at(from);
-        if (is_stranger && expected.is_some_and(|expected| expected != key))
-            || self.is_foreign(from, frame, record, cluster)
-        {
+        // The request went to a lost member's address, which a node of another cluster may use now.
+        if is_stranger && self.seeds.expected_at(from).is_some_and(|expected| expected != key) {
+            return;
+        }
+        let is_foreign = self.refuse_if_foreign(from, frame, record, cluster);
+        if is_foreign {
             return;
         }
         self.handle_observed_addr(from, frame, observed);
         self.update_lost_addr(from, frame.from);
-        if let Some(History { genesis, unknown: true }) = cluster {
-            self.membership.answer(&mut self.cx, from, (frame.from, frame.reads));
+        if let Some(History { genesis: cluster_id, unknown: true }) = cluster {
+            self.identify_to(from, frame, None);
             let undecided = caller(items).is_some_and(|caller| !caller.joined) && is_stranger;
-            if (genesis.is_none() && self.membership.cluster_id.is_some())
+            if (cluster_id.is_none() && self.membership.has_cluster_id())
                 || (undecided && !self.membership.awaits_seeds(&self.cx))
             {
                 // The sender may join another cluster meanwhile. If it joins this one, its heartbeats cause an identity request.
                 return;
             }
         }
-        self.seeds.answered = true;
-        self.membership.seeds_awaited_until = Duration::ZERO;
+        self.seeds.note_welcome();
+        self.membership.stop_awaiting_seeds();
         self.membership.members.lift_tombstone(key);
         self.on_items(from, items, false);
         if !self.is_stopped() {
@@ -257,11 +275,12 @@ impl Node {
 
     /// Adopts a changed observed address, and tells the sender at once, because no other node may know it yet.
     fn handle_observed_addr(&mut self, from: SocketAddr, frame: &Frame, observed: SocketAddr) {
-        let (own, trusted) = (self.record().addr, self.detection.trusted().count());
+        let own = self.record().addr;
+        let trusted = self.detection.trusted().count();
         let time = (self.cx.now.boot, self.cx.config.interval);
         if let Some(addr) = self.own_address.on_observed((frame.from, observed), own, trusted, time) {
             self.membership.rewrite(&mut self.cx, |record| record.addr = addr);
-            self.membership.answer(&mut self.cx, from, (frame.from, frame.reads));
+            self.identify_to(from, frame, None);
         }
     }
 
@@ -272,45 +291,50 @@ impl Node {
         }
         let Some(at) = self.detection.peers().position(instance) else { return };
         let peer = &self.detection.peers()[at];
-        let (lost, key) = (peer.is_heard() && !peer.is_trusted(), peer.key);
-        if lost
-            && self.detection.move_peer(at, from)
-            && let Some(record) = self.membership.members.record(key)
-        {
-            self.cx.events.push(Event::AddrChanged { id: record.identity.id.clone(), addr: from });
+        if !peer.is_heard() || peer.is_trusted() {
+            return;
+        }
+        let key = peer.key;
+        let has_moved = self.detection.move_peer(at, from);
+        if has_moved {
+            self.report_move(key, from);
+        }
+    }
+
+    /// Reports that a peer is now heard at another address.
+    pub(super) fn report_move(&mut self, key: Key, addr: SocketAddr) {
+        if let Some(identity) = self.membership.identity(key) {
+            self.cx.events.push(Event::AddrChanged { id: identity.id.clone(), addr });
         }
     }
 
     /// Tells a peer its observed address if its record differs.
     pub(super) fn send_observed_addr(&mut self, at: usize) {
-        let peer = &self.detection.peers()[at];
-        let (addr, reader, key) = (peer.addr, (peer.instance, peer.reads), peer.key);
-        let known = self.membership.members.of(key).map(|slot| slot.record.addr.ip());
-        let differs = known.is_some_and(|ip| ip != addr.ip());
+        let Peer { key, addr, instance, reads, .. } = self.detection.peers()[at];
+        let differs = self.membership.members.of(key).is_some_and(|slot| slot.record.addr.ip() != addr.ip());
         let is_due = self.detection.notes_mut(at).surveys.note_addr(differs);
         if is_due {
-            self.membership.send_observed_addr(&mut self.cx, addr, reader);
+            self.membership.send_observed_addr(&mut self.cx, addr, (instance, reads));
         }
     }
 
     pub(super) fn on_refused(&mut self, by: SocketAddr, frame: &Frame, reason: Refusal) {
-        if frame.to != self.cx.instance.tag() {
+        if !self.is_addressee(frame) {
             return;
         }
-        self.seeds.refused = true;
+        self.seeds.note_refusal();
         if let Refusal::BelowFloor { highest } = reason
             && self.quorum.ignores_floor_refusal(highest)
         {
             self.cx.counters.senseless += 1;
             if self.quorum.outlives_floor(highest) {
                 // The refuser does not know this node and may refuse all that do. Without this reply, the partition might never heal.
-                let reader = (frame.from, frame.reads);
-                self.membership.welcome(&mut self.cx, by, reader, DATAGRAM_MAX, false);
+                self.membership.welcome(&mut self.cx, by, (frame.from, frame.reads), DATAGRAM_MAX, false);
             }
             return;
         }
-        if let Refusal::OtherCluster { genesis } = reason {
-            return self.report_foreign(by, frame.from, genesis);
+        if let Refusal::OtherCluster { genesis: cluster_id } = reason {
+            return self.report_foreign(by, frame.from, cluster_id);
         }
         if reason == Refusal::NameConflict
             && self.seeds.expected_at(by).is_some()
@@ -319,16 +343,18 @@ impl Node {
             // A lost member's address may have gone to another cluster, in which this node's name is used too.
             return;
         }
-        let once = reason == Refusal::NameConflict && frame.reads >= Minor::MORE;
-        if once && self.lifecycle.refusers.is_new(frame.from) {
+        let is_first_conflict = reason == Refusal::NameConflict
+            && frame.reads >= Minor::MORE
+            && self.lifecycle.note_refuser(frame.from);
+        if is_first_conflict {
             // The request may have been a replay. Repeat it to the refuser's incarnation, which then reports the conflict.
-            self.membership.answer(&mut self.cx, by, (frame.from, frame.reads));
+            self.identify_to(by, frame, None);
         }
         self.handle_refusal(by, reason);
     }
 
     /// Whether no member has this instance id. A known name is not enough, because installations of one manifest share their names.
-    fn is_stranger(&self, instance: InstanceId) -> bool {
+    pub(super) fn is_stranger(&self, instance: InstanceId) -> bool {
         self.membership.members.by_instance(instance).is_none()
     }
 
@@ -343,34 +369,41 @@ impl Node {
             }
             return;
         }
-        self.note_refusal(reason);
-        self.cx.events.push(Event::Refused { by, reason });
+        self.report_refusal(by, reason);
     }
 
     /// Answers a node that received a heartbeat from this one and does not know it.
     pub(super) fn on_who(&mut self, from: SocketAddr, frame: &Frame) {
-        if frame.to != self.cx.instance.tag() {
+        if !self.is_addressee(frame) {
             return;
         }
-        self.seeds.refused |= self.seeds.has(from);
-        let at_addr = || self.detection.peers().iter().filter(|peer| peer.addr == from);
-        if let Some(peer) = at_addr().find(|peer| peer.instance == frame.from).or_else(|| at_addr().next()) {
-            let addressee = Some(peer.key).filter(|_| !self.seeds.has(from));
-            self.membership.answer_for(&mut self.cx, from, (frame.from, frame.reads), addressee);
+        let is_seed = self.seeds.has(from);
+        if is_seed {
+            self.seeds.note_refusal();
+        }
+        // The answer names the peer expected at that address, preferably the sender itself, so that a node of another cluster ignores it.
+        let at_addr = self.detection.peers().iter().filter(|peer| peer.addr == from);
+        if let Some(peer) = at_addr.min_by_key(|peer| peer.instance != frame.from) {
+            let addressee = if is_seed { None } else { Some(peer.key) };
+            self.identify_to(from, frame, addressee);
         }
     }
 
+    /// Sends this node's record to the sender of `frame`.
+    pub(super) fn identify_to(&mut self, from: SocketAddr, frame: &Frame, addressee: Option<Key>) {
+        self.membership.answer(&mut self.cx, from, (frame.from, frame.reads), addressee);
+    }
+
     pub(super) fn on_leave(&mut self, from: SocketAddr, frame: &Frame, items: &[Item]) {
-        let record = match items {
-            [Item::Record(record)] if record.status == Status::Left => Some(record),
-            _ => None,
-        };
-        let Some(record) = record.filter(|record| record.identity.instance_id() == frame.from) else {
+        // Only a node itself can announce its leave.
+        if let [Item::Record(record)] = items
+            && record.status == Status::Left
+            && record.identity.instance_id() == frame.from
+        {
+            self.learn_record(record, true);
+            self.reply(from, frame, &Head::LeaveAck { version: record.version });
+        } else {
             self.cx.counters.senseless += 1;
-            return;
-        };
-        self.learn_record(record, true);
-        let version = record.version;
-        self.cx.send(from, frame.from.tag(), &Head::LeaveAck { version }, &[]);
+        }
     }
 }

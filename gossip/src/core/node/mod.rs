@@ -25,10 +25,12 @@ mod voter_leave;
 mod vouchers;
 
 use std::net::SocketAddr;
+use std::sync::Arc;
 use std::time::Duration;
 
 use self::auto_voters::AutoVoters;
 use self::observations::LocalObservations;
+use self::state::Replication;
 use self::store::StoreState;
 use self::voter_leave::VoterLeave;
 use super::context::Context;
@@ -92,52 +94,7 @@ pub struct Setup {
 ///
 /// A clone gives the same outputs for the same inputs, so a simulator can branch. At most one clone may ever talk to other nodes.
 ///
-/// ```
-/// use std::time::Duration;
-/// use gossip::core::{Node, Setup};
-/// use gossip::core::Now;
-/// use gossip::member::{BootId, StorageId};
-/// use gossip::{Config, Event, Identity, Incarnation, Metadata, NodeId};
-///
-/// let node = |name: &str, addr: &str, seeds: &[&str], now| -> Result<Node, Box<dyn std::error::Error>> {
-///     Ok(Node::new(now, Setup {
-///         config: Config::builder("demo").build()?,
-///         identity: Identity {
-///             id: NodeId::new(name)?,
-///             storage: StorageId::default(),
-///             incarnation: Incarnation::FIRST,
-///             boot: BootId([name.len() as u8; 16]), // use system randomness in real code
-///         },
-///         addr: addr.parse()?,
-///         seeds: seeds.iter().map(|s| s.parse()).collect::<Result<_, _>>()?,
-///         metadata: Metadata::default(),
-///         durable: Default::default(),
-///         rng_seed: 7,
-///     }))
-/// };
-/// let now = Now::from(Duration::ZERO);
-/// let mut a = node("a", "10.0.0.1:7000", &[], now)?;
-/// let mut b = node("bb", "10.0.0.2:7000", &["10.0.0.1:7000"], now)?;
-///
-/// // A network of two, without delay.
-/// let mut buf = [0; gossip::core::DATAGRAM_MAX];
-/// while a.members().count() < 2 {
-///     let due = a.poll_timeout().into_iter().chain(b.poll_timeout()).min().ok_or("stopped")?;
-///     let now = Now::from(due);
-///     a.handle_timeout(now);
-///     b.handle_timeout(now);
-///     while let Some(sent) = b.poll_transmit(&mut buf) {
-///         a.handle_datagram(now, "10.0.0.2:7000".parse()?, &buf[..sent.len]);
-///     }
-///     while let Some(sent) = a.poll_transmit(&mut buf) {
-///         b.handle_datagram(now, "10.0.0.1:7000".parse()?, &buf[..sent.len]);
-///     }
-/// }
-/// assert!(matches!(a.poll_event(), Some(Event::Started { .. })));
-/// assert!(matches!(a.poll_event(), Some(Event::Ready)));
-/// assert!(matches!(a.poll_event(), Some(Event::Joined { .. })));
-/// # Ok::<(), Box<dyn std::error::Error>>(())
-/// ```
+/// The [module](crate::core) shows a minimal driver.
 #[derive(Debug, Clone)]
 pub struct Node {
     cx: Context,
@@ -159,7 +116,7 @@ pub struct Node {
     upgrade: VersionUpgrade,
     own_address: OwnAddress,
     clocks: Clocks,
-    state: state::State,
+    state: Replication,
     /// When a datagram other than a heartbeat was last sent or received.
     last_exchange: Duration,
     scratch: Vec<Item>,
@@ -185,6 +142,7 @@ impl Node {
             settings: config.quorum_settings(),
             found: durable,
             register: Paxos::new(config.ballot_timeout),
+            // The quorum draws from a sequence of its own.
             rng_seed: rng_seed ^ 1,
         };
         let record = Record {
@@ -214,7 +172,7 @@ impl Node {
             upgrade: VersionUpgrade::default(),
             own_address: OwnAddress::new(addr),
             clocks: Clocks::default(),
-            state: state::State::default(),
+            state: Replication::default(),
             last_exchange: now.boot,
             scratch: Vec::new(),
             cx,
@@ -222,7 +180,7 @@ impl Node {
         node.cx.events.push(Event::Started { incarnation: node.cx.identity.incarnation });
         node.cx.events.extend(abandoned.map(|view| Event::HistoryAbandoned { view }));
         if let Some(view) = node.quorum.view().cloned() {
-            node.membership.cluster_id = Some(view.genesis);
+            node.membership.set_cluster_id(view.genesis);
             node.check_lease_owners(&view);
             node.cx.events.push(Event::View { view: view.clone() });
             node.check_lease_length(&view);
@@ -236,12 +194,11 @@ impl Node {
         let phase = self.cx.config.interval.mul_f64(self.cx.rng.unit());
         self.cx.timers.set(Timer::Tick, now + phase);
         self.cx.timers.set(Timer::Join, now);
-        if self.seeds.is_empty() && self.quorum.store().is_none() {
+        if self.seeds.is_empty() && !self.has_store() {
             self.become_ready();
         } else {
             self.quorum.set_awaiting_seeds(true);
-            self.membership.seeds_awaited_until =
-                now + Seeds::AWAITED_RETRIES * self.cx.config.seed_retry_max;
+            self.membership.await_seeds(now + Seeds::AWAITED_RETRIES * self.cx.config.seed_retry_max);
         }
     }
 
@@ -260,6 +217,7 @@ impl Node {
         self.cx.arrived = arrived.min(self.cx.now.boot).max(self.detection.local_health.accounted());
         self.cx.counters.received += 1;
         self.cx.counters.received_bytes += bytes.len() as u64;
+        // The buffer is reused, so that a heartbeat causes no allocation.
         let mut items = std::mem::take(&mut self.scratch);
         match wire::decode(&self.cx.config, bytes, &mut items) {
             Err(reason) => {
@@ -268,6 +226,7 @@ impl Node {
                     self.on_foreign(from, bytes, reason);
                 }
             }
+            // This node's own datagram comes back if a seed is one of its addresses.
             Ok(frame) if self.is_stopped() || frame.from == self.cx.instance => {}
             Ok(frame) => self.on_frame(from, &frame, &items, bytes.len()),
         }
@@ -279,7 +238,9 @@ impl Node {
     pub fn handle_timeout(&mut self, now: Now) {
         self.advance(now);
         let now = self.cx.now.boot;
-        self.state.replicator.iter_mut().for_each(|replicator| replicator.handle_timeout(now));
+        if let Some(replicator) = &mut self.state.replicator {
+            replicator.handle_timeout(now);
+        }
         while let Some(timer) = self.cx.timers.expire(now) {
             match timer {
                 Timer::Tick => self.on_tick(),
@@ -310,9 +271,13 @@ impl Node {
         self.clocks.read(&mut self.cx, self.detection.all_notes_mut().map(|notes| &mut notes.clock));
         // An expired lease must end before the new input is handled.
         self.quorum.advance(self.cx.now);
-        let due = self.cx.timers.next();
-        let late = |due| self.detection.local_health.lateness(due, self.cx.now.boot, self.cx.config.interval);
-        let Some(length) = due.and_then(late) else { return };
+        // A timer that is long overdue shows that this process has not run.
+        let Some(due) = self.cx.timers.next() else { return };
+        let Some(length) =
+            self.detection.local_health.lateness(due, self.cx.now.boot, self.cx.config.interval)
+        else {
+            return;
+        };
         self.detection.handle_local_pause(&mut self.cx, length);
         self.mass_failure.handle_local_pause(length);
         self.quorum.handle_local_pause(length);
@@ -330,6 +295,7 @@ impl Node {
         }
         let next = self.detection.schedule.next(self.cx.now.into(), self.cx.config.interval);
         self.cx.timers.set(Timer::Tick, next);
+        // The leave notice takes the place of heartbeats and of all other periodic work.
         if self.lifecycle.is_announcing_leave() {
             self.cx.timers.unset(Timer::Heartbeats);
             self.announce_leave();
@@ -352,6 +318,7 @@ impl Node {
         self.tick_state();
         self.membership.members.forget_left(self.cx.now.boot, self.cx.config.left_kept);
         self.tick_mass_failure();
+        // Views arrive through the neighbours, so a node that has lost them asks the voters.
         if !self.membership.is_full_mesh() && !self.is_voter() && self.detection.lacks_neighbours() {
             self.quorum.poll_voters(self.detection.schedule.seq().wrapping_add(self.cx.instance.0));
         }
@@ -382,8 +349,9 @@ impl Node {
             Item::More(More::Time(time)) => Some(time),
             _ => None,
         });
-        let (members, key) = (&self.membership.members, self.detection.peers()[at].key);
-        let name = || members.record(key).map(|record| record.identity.id.clone());
+        let key = self.detection.peers()[at].key;
+        // The name is copied only for an event.
+        let name = || Some(self.membership.identity(key)?.id.clone());
         self.clocks.on_heartbeat(
             &mut self.cx,
             &mut self.detection.notes_mut(at).clock,
@@ -396,16 +364,16 @@ impl Node {
 
     fn update_clocks(&mut self) {
         let surveys = self.detection.schedule.surveys(self.cx.instance, 0);
-        let view = self.quorum.view().map(|view| &**view);
+        let view = self.quorum.view().map(Arc::as_ref);
         self.clocks.on_tick(&mut self.cx, &self.detection, view, surveys);
     }
 
     /// Reports outdated neighbours, and proposes the next cluster version when it is due.
     fn update_cluster_version(&mut self, view: &View) {
         self.upgrade.report_outdated(&mut self.cx, view, &self.membership, &self.detection);
-        let standing = self.quorum.quorum_status();
         if self.is_voter()
-            && let Some(version) = self.upgrade.due(&self.cx, view, &self.membership, standing)
+            && let Some(version) =
+                self.upgrade.due(&self.cx, view, &self.membership, self.quorum.quorum_status())
         {
             self.quorum.raise_cluster_version(version);
             self.drain_quorum();
@@ -436,13 +404,8 @@ impl Node {
     /// When to call [`handle_timeout`](Self::handle_timeout) next, on the `boot` clock. `None` once the node has stopped.
     pub fn poll_timeout(&self) -> Option<Duration> {
         let next = self.cx.timers.next()?;
-        Some(
-            self.state
-                .replicator
-                .as_ref()
-                .and_then(|state| state.poll_timeout())
-                .map_or(next, |at| at.min(next)),
-        )
+        let Some(replicator) = &self.state.replicator else { return Some(next) };
+        Some(replicator.poll_timeout().unwrap_or(next).min(next))
     }
 
     /// The next event, if there is one.
@@ -452,12 +415,14 @@ impl Node {
 
     /// The quorum, and the local observations that it needs.
     fn quorum_and_observations(&mut self) -> (&mut Quorum, LocalObservations<'_>) {
-        let has_majority = self.membership.members.unreachable().len() > 0 && self.knowledge().has_majority();
+        let judges_unreachable = self.membership.has_unreachable() && self.knowledge().has_majority();
         let Self { cx, membership, detection, mass_failure, quorum, .. } = self;
-        (
-            quorum,
-            LocalObservations { cx, membership, detection, mass_failure, judges_unreachable: has_majority },
-        )
+        (quorum, LocalObservations { cx, membership, detection, mass_failure, judges_unreachable })
+    }
+
+    /// The stored view. It borrows the whole node, so code that changes a component meanwhile asks the quorum instead.
+    fn view(&self) -> Option<&View> {
+        self.quorum.view().map(Arc::as_ref)
     }
 
     fn knowledge(&self) -> Knowledge<'_> {
@@ -465,14 +430,14 @@ impl Node {
             own: self.cx.key,
             membership: &self.membership,
             detection: &self.detection,
-            view: self.quorum.view().map(|view| &**view),
+            view: self.view(),
             in_touch: self.verdicts.in_touch,
         }
     }
 
     fn become_ready(&mut self) {
-        if !self.seeds.ready {
-            self.seeds.ready = true;
+        if !self.is_ready() {
+            self.seeds.mark_ready();
             self.quorum.set_awaiting_seeds(false);
             self.cx.events.push(Event::Ready);
         }

@@ -3,14 +3,15 @@
 use super::Node;
 use crate::core::detection::OpinionChange;
 use crate::core::events::event::Event;
-use crate::core::types::identity::Identity;
+
 use crate::core::types::opinion::Opinion;
 
 impl Node {
     /// Recomputes the neighbours after the members or voters have changed.
     pub(super) fn update_neighbours(&mut self) {
-        let wanted =
-            self.membership.neighbours(self.needed().into_iter().chain(self.state_relay()).collect());
+        let mut needed = self.needed();
+        needed.extend(self.state_relay());
+        let wanted = self.membership.neighbours(needed);
         self.detection.observe(&wanted, self.cx.now.boot);
         self.report_opinions();
         for &key in &wanted {
@@ -20,10 +21,12 @@ impl Node {
                 self.detection.add_peer(&self.cx, record, true);
             }
         }
+        // Opinions of nodes that are no longer observed would otherwise stay published.
         let members = &self.membership.members;
         self.detection.withdraw_stale_opinions(|key, instance| {
             members.by_instance(instance).map(|_| members.of(key).is_some())
         });
+        // In a large cluster, a node that is no voter gets vouchers only while it wants a lease.
         let renews = self.membership.is_full_mesh() || self.is_voter();
         self.quorum.set_renewing(renews);
         self.assign_rates();
@@ -44,28 +47,27 @@ impl Node {
 
     pub(super) fn report_opinions(&mut self) {
         while let Some(change) = self.detection.poll() {
-            self.cx.counters.suspicions +=
-                u64::from(matches!(change, OpinionChange::Opinion { opinion: Opinion::Suspect, .. }));
-            let name = |key| self.membership.members.record(key).map(|record| &record.identity);
-            let event = match change {
-                OpinionChange::Opinion { key, incarnation, opinion, phi } => {
-                    name(key).map(|target| Event::Opinion {
-                        observer: self.cx.identity.id.clone(),
-                        target: target.id.clone(),
-                        incarnation,
-                        opinion,
-                        phi,
-                    })
+            if matches!(change, OpinionChange::Opinion { opinion: Opinion::Suspect, .. }) {
+                self.cx.counters.suspicions += 1;
+            }
+            let (OpinionChange::Opinion { key, .. }
+            | OpinionChange::Reason { key, .. }
+            | OpinionChange::Unobserved { key }) = change;
+            // The member may have been removed since the change was queued.
+            let Some(identity) = self.membership.identity(key) else { continue };
+            let observer = self.cx.identity.id.clone();
+            let target = identity.id.clone();
+            self.cx.events.push(match change {
+                OpinionChange::Opinion { incarnation, opinion, phi, .. } => {
+                    Event::Opinion { observer, target, incarnation, opinion, phi }
                 }
-                OpinionChange::Reason { key, incarnation, reason } => name(key).map(|target| {
-                    let (observer, target) = (self.cx.identity.id.clone(), target.id.clone());
+                OpinionChange::Reason { incarnation, reason, .. } => {
                     Event::SuspicionReason { observer, target, incarnation, reason }
-                }),
-                OpinionChange::Unobserved { key } => name(key).map(|Identity { id, incarnation, .. }| {
-                    Event::Unobserved { id: id.clone(), incarnation: *incarnation }
-                }),
-            };
-            event.into_iter().for_each(|event| self.cx.events.push(event));
+                }
+                OpinionChange::Unobserved { .. } => {
+                    Event::Unobserved { id: target, incarnation: identity.incarnation }
+                }
+            });
         }
     }
 

@@ -22,7 +22,7 @@ pub(crate) struct LocalObservations<'a> {
     pub(crate) judges_unreachable: bool,
 }
 
-/// The most unreachable members that are suspects at a time. The others follow once these have verdicts.
+/// The most unreachable members that are suspects at a time. The others follow once these have verdicts. It is a round figure. With fewer, a large failure would take more rounds to decide. With more, the voters would be polled about all of them at once.
 const UNREACHABLE_SUSPECTS_MAX: usize = 128;
 
 impl LocalObservations<'_> {
@@ -37,8 +37,25 @@ impl LocalObservations<'_> {
 
     /// The neighbour with this name, if it can be judged: it has been heard, or has announced a pause.
     fn observed(&self, id: &NodeId) -> Option<&Peer> {
-        let known = |peer: &&Peer| peer.is_heard() || peer.silence.is_pausing(self.cx.now.boot);
-        self.detection.neighbour(id.key()).filter(known)
+        self.detection
+            .neighbour(id.key())
+            .filter(|peer| peer.is_heard() || peer.silence.is_pausing(self.cx.now.boot))
+    }
+
+    /// Whether the voters should be polled about a neighbour.
+    fn is_suspect(&self, peer: &Peer) -> bool {
+        let now = self.cx.now.boot;
+        // A silent neighbour that relays reach is not suspected, but the voters are polled once it is silent too long for a holder.
+        let silence_max = if peer.is_heard() { self.cx.deaf_after } else { self.cx.config.silence_max };
+        peer.opinion() == Opinion::Suspect
+            || now >= peer.silence.since(now) + silence_max
+            || peer.isolation.is_long(now, self.cx.deaf_after)
+            || self.detection.is_deaf(self.cx, peer)
+    }
+
+    fn subject(&self, key: Key) -> Option<Subject> {
+        let identity = self.membership.identity(key)?;
+        Some(Subject { id: identity.id.clone(), incarnation: identity.incarnation })
     }
 
     /// The neighbour with this voter's name, if it can be judged and has the voter's storage id.
@@ -50,62 +67,55 @@ impl LocalObservations<'_> {
 impl Observations for LocalObservations<'_> {
     fn sight(&self, subject: &Subject) -> Option<Observation> {
         let Some(peer) = self.observed(&subject.id) else { return self.swept(subject) };
+        // Observations of an earlier incarnation say nothing about this one.
         if peer.incarnation < subject.incarnation {
             return None;
         }
+        let now = self.cx.now.boot;
         Some(Observation {
-            opinion: peer.judgement.for_voters(peer.silence.is_pausing(self.cx.now.boot)),
-            heard: peer.silence.since(self.cx.now.boot),
+            opinion: peer.judgement.for_voters(peer.silence.is_pausing(now)),
+            heard: peer.silence.since(now),
             outlived: peer.incarnation > subject.incarnation,
             deaf: self.detection.is_deaf(self.cx, peer),
-            isolated: peer.isolation.is_long(self.cx.now.boot, self.cx.deaf_after),
+            isolated: peer.isolation.is_long(now, self.cx.deaf_after),
         })
     }
 
     fn suspects(&self) -> Vec<Subject> {
-        let subject = |key: Key| {
-            let identity = &self.membership.members.record(key)?.identity;
-            Some(Subject { id: identity.id.clone(), incarnation: identity.incarnation })
-        };
-        // A silent neighbour that relays reach is not suspected, but the voters are polled once it is silent too long for a holder.
-        let silent = |p: &Peer| {
-            let longest = if p.is_heard() { self.cx.deaf_after } else { self.cx.config.silence_max };
-            self.cx.now.boot >= p.silence.since(self.cx.now.boot) + longest
-        };
-        let doubted = |p: &&Peer| {
-            let isolated = || p.isolation.is_long(self.cx.now.boot, self.cx.deaf_after);
-            p.neighbour
-                && (p.opinion() == Opinion::Suspect
-                    || silent(p)
-                    || isolated()
-                    || self.detection.is_deaf(self.cx, p))
-        };
-        let own = self.detection.peers().iter().filter(doubted).map(|p| p.key);
+        let members = &self.membership.members;
+        let mut suspects = Vec::new();
+        for peer in self.detection.peers().neighbours() {
+            if self.is_suspect(peer) {
+                suspects.extend(self.subject(peer.key));
+            }
+        }
         // If a node crashed with all its observers, its new ones never hear it. That is no evidence, but a reason to poll.
-        let others = self.membership.members.doubted((self.cx.config.rings / 2).max(2));
-        let observed = |key: &Key| self.detection.peers().iter().any(|p| p.neighbour && p.key == *key);
-        let others = others.into_iter().filter(|key| !observed(key) && *key != self.cx.identity.id.key());
-        let others = others.chain(self.mass_failure.silent_members());
-        let unreachable = self.membership.members.unreachable().oldest_first().map(|mark| mark.key);
-        let others = others.chain(unreachable.take(if self.judges_unreachable {
-            UNREACHABLE_SUSPECTS_MAX
-        } else {
-            0
-        }));
-        let mut suspects: Vec<Subject> = own.chain(others).filter_map(subject).collect();
-        suspects.extend_from_slice(&self.membership.superseded);
+        for key in members.doubted((self.cx.config.rings / 2).max(2)) {
+            if key != self.cx.key && self.detection.neighbour(key).is_none() {
+                suspects.extend(self.subject(key));
+            }
+        }
+        for key in self.mass_failure.silent_members() {
+            suspects.extend(self.subject(key));
+        }
+        if self.judges_unreachable {
+            for mark in members.unreachable().oldest_first().take(UNREACHABLE_SUSPECTS_MAX) {
+                suspects.extend(self.subject(mark.key));
+            }
+        }
+        suspects.extend_from_slice(self.membership.superseded());
         suspects
     }
 
     fn trusts(&self, voter: &StorageId, name: &NodeId) -> bool {
-        self.voter(voter, name).is_some_and(|peer| peer.is_trusted())
+        self.voter(voter, name).is_some_and(Peer::is_trusted)
     }
 
     fn heard_since(&self, voter: &StorageId, name: &NodeId) -> Option<Duration> {
-        let heard = |peer: &&Peer| {
-            (peer.is_trusted() || peer.judgement.is_recovering()) && !peer.silence.is_long(self.cx.now.boot)
-        };
-        self.voter(voter, name).filter(heard).and_then(|peer| peer.judgement.returned_at())
+        let peer = self.voter(voter, name)?;
+        let is_heard =
+            (peer.is_trusted() || peer.judgement.is_recovering()) && !peer.silence.is_long(self.cx.now.boot);
+        if is_heard { peer.judgement.returned_at() } else { None }
     }
 
     fn round_trip(&self, voter: &StorageId, name: &NodeId) -> Option<Duration> {
@@ -116,27 +126,33 @@ impl Observations for LocalObservations<'_> {
         if *name == self.cx.identity.id {
             return Some(self.cx.identity.clone());
         }
-        let peer = self.detection.peers().iter().find(|peer| peer.key == name.key() && peer.is_heard())?;
-        let identity = &self.membership.members.record(peer.key)?.identity;
-        (identity.instance_id() == peer.instance).then(|| identity.clone())
+        let peer = self.detection.peers().get(name.key())?;
+        let identity = self.membership.identity(peer.key)?;
+        if peer.is_heard() && identity.instance_id() == peer.instance { Some(identity.clone()) } else { None }
     }
 
     fn absent_since(&self, subject: &Subject) -> Option<Duration> {
         let key = subject.id.key();
-        let known = self.membership.members.of(key).map(|slot| slot.record.identity.incarnation);
-        self.mass_failure.silent_since(key).filter(|_| known == Some(subject.incarnation))
+        if self.membership.members.of(key)?.record.identity.incarnation != subject.incarnation {
+            return None;
+        }
+        self.mass_failure.silent_since(key)
     }
 
     fn observers(&self, subject: &Subject) -> Vec<Key> {
         let key = subject.id.key();
-        if self.membership.is_full_mesh() || self.membership.members.unreachable().mark(key).is_some() {
+        // In a full mesh the voters observe every member themselves, and an unreachable member has no observers.
+        if self.membership.is_full_mesh() || self.membership.is_unreachable(key) {
             return Vec::new();
         }
         let mut observers = self.membership.observers_of(key);
         // An unreachable observer cannot reply.
-        let lost =
-            |observer| self.detection.doubts(observer) || self.mass_failure.silent_since(observer).is_some();
-        observers.retain(|&observer| observer != self.cx.key && observer != key && !lost(observer));
+        observers.retain(|&observer| {
+            observer != self.cx.key
+                && observer != key
+                && !self.detection.doubts(observer)
+                && self.mass_failure.silent_since(observer).is_none()
+        });
         observers
     }
 }

@@ -22,6 +22,13 @@ use crate::core::types::opinion::{Opinion, Suspicion};
 use crate::core::types::record::Record;
 use crate::core::types::time::Now;
 
+/// For how many times [`read_delay_max`] a node keeps reading promptly after a datagram other than a heartbeat. It is a round figure. With less, the next message of an exchange could wait. With more, the driver sleeps less.
+const BUSY_READ_DELAYS: u32 = 10;
+/// A node keeps reading promptly if it would warn of expiring vouchers within this many intervals. With fewer, it could warn while a renewal lies unread.
+const EXPIRY_MARGIN_INTERVALS: u32 = 3;
+/// From this many heartbeats for each poll, polling is cheaper than waking up for each. At one or fewer it saves nothing.
+const HEARTBEATS_PER_POLL_MIN: f64 = 1.5;
+
 impl Node {
     /// The identity of this node.
     pub fn identity(&self) -> &Identity {
@@ -59,8 +66,10 @@ impl Node {
     /// The member with this name, if this node knows it.
     pub fn member(&self, id: &NodeId) -> Option<Member> {
         let key = id.key();
-        let slot = self.membership.members.listed(key).filter(|slot| slot.record.identity.id == *id)?;
         let members = &self.membership.members;
+        // Another name may have the same hash.
+        let slot = members.listed(key).filter(|slot| slot.record.identity.id == *id)?;
+        // Counting the suspicions scans all doubts, which most lookups do not need.
         let accused =
             slot.suspected_by > 0 || members.reports().of(key).is_some() || members.of(key).is_none();
         let accusers = if accused { self.credible_suspicions() } else { BTreeMap::new() };
@@ -70,18 +79,22 @@ impl Node {
     fn member_of(&self, key: Key, slot: &Slot, accusers: &BTreeMap<Key, usize>) -> Member {
         let peer = self.detection.neighbour(key).filter(|peer| peer.is_heard() || !peer.presumed);
         let opinion = match peer {
-            _ if self.membership.members.unreachable().mark(key).is_some() => Some(Opinion::Suspect),
+            _ if self.membership.is_unreachable(key) => Some(Opinion::Suspect),
+            Some(peer) => Some(peer.judgement.stated()),
             // If no gossip reaches this node, the absence of suspicions means nothing.
             None if key != self.cx.key && self.detection.is_cut_off() => Some(Opinion::Unsure),
-            None if self.reachability.is_unsure_of(key) => Some(Opinion::Unsure),
-            peer => peer.map(|p| p.judgement.stated()),
+            None => self.reachability.is_unsure_of(key).then_some(Opinion::Unsure),
+        };
+        let link = match peer {
+            Some(peer) if peer.is_heard() => Some(Link { rtt: peer.acks.rtt(), ack_lag: peer.acks.lag() }),
+            _ => None,
         };
         Member {
             record: slot.record.clone(),
             opinion,
             accusers: accusers.get(&key).copied().unwrap_or_default(),
             verdict: self.verdict(&slot.record.identity.id),
-            link: peer.filter(|p| p.is_heard()).map(|p| Link { rtt: p.acks.rtt(), ack_lag: p.acks.lag() }),
+            link,
         }
     }
 
@@ -93,12 +106,14 @@ impl Node {
     /// Every observer's opinion of a node, sorted by observer. Empty if it is not a member. The cost grows with the cluster.
     pub fn suspicion(&self, id: &NodeId, now: Duration) -> Vec<Suspicion> {
         let target = id.key();
-        let mut observers = match self.membership.members.of(target) {
+        let members = &self.membership.members;
+        let mut observers = match members.of(target) {
             Some(_) => self.observers_of(target),
-            None if self.membership.members.listed(target).is_some() => vec![self.cx.key],
+            // No node observes an unreachable member, but this one has an opinion of it.
+            None if members.listed(target).is_some() => vec![self.cx.key],
             None => return Vec::new(),
         };
-        observers.extend(self.membership.members.doubts_about(target).map(|(observer, _)| observer));
+        observers.extend(members.doubts_about(target).map(|(observer, _)| observer));
         observers.sort_unstable();
         observers.dedup();
         let mut suspicions: Vec<Suspicion> =
@@ -110,56 +125,64 @@ impl Node {
     /// An observer's opinion of each node that it observes, with that node's name. Empty if the observer is not a member.
     pub fn opinions(&self, observer: &NodeId, now: Duration) -> Vec<(NodeId, Suspicion)> {
         let observer = observer.key();
-        let Some(slot) = self.membership.members.of(observer) else { return Vec::new() };
+        let members = &self.membership.members;
+        let Some(slot) = members.of(observer) else { return Vec::new() };
         // Neighbours observe each other.
         let mut targets = self.observers_of(observer);
-        let doubted =
-            slot.opinions.iter().flat_map(|opinions| opinions.doubts.iter()).map(|doubt| doubt.target);
-        targets.extend(doubted.filter(|&target| self.membership.members.doubt(observer, target).is_some()));
+        if let Some(opinions) = &slot.opinions {
+            for doubt in opinions.doubts.iter() {
+                // A doubt about an earlier incarnation does not count.
+                if members.doubt(observer, doubt.target).is_some() {
+                    targets.push(doubt.target);
+                }
+            }
+        }
         targets.sort_unstable();
         targets.dedup();
-        let named =
-            |target| Some((self.membership.members.listed(target)?.record.identity.id.clone(), target));
-        let held = |(name, target)| Some((name, self.opinion_of(observer, target, now)?));
-        targets.into_iter().filter_map(named).filter_map(held).collect()
+        let mut opinions = Vec::new();
+        for target in targets {
+            if let Some(slot) = members.listed(target)
+                && let Some(opinion) = self.opinion_of(observer, target, now)
+            {
+                opinions.push((slot.record.identity.id.clone(), opinion));
+            }
+        }
+        opinions
     }
 
-    /// The nodes that observe a member. Voters observe each other, however large the cluster is.
+    /// The nodes that observe a member. Voters observe each other, however large the cluster is. A key may appear twice.
     fn observers_of(&self, member: Key) -> Vec<Key> {
         let mut observers = self.membership.observers_of(member);
-        let voters = self.quorum.view().into_iter().flat_map(|view| {
-            let next = view.electorate.next.iter().flat_map(|next| next.iter());
-            view.electorate.voters.iter().chain(next).map(|(_, name)| name.key())
-        });
-        let voters: Vec<Key> = voters.filter(|key| self.membership.members.of(*key).is_some()).collect();
+        let mut voters = self.knowledge().voter_keys();
+        voters.retain(|key| self.membership.members.of(*key).is_some());
         if voters.contains(&member) {
-            let added = voters.into_iter().filter(|key| *key != member && !observers.contains(key));
-            observers.extend(added.collect::<Vec<_>>());
+            observers.extend(voters.into_iter().filter(|key| *key != member));
         }
         observers
     }
 
     fn opinion_of(&self, observer: Key, target: Key, now: Duration) -> Option<Suspicion> {
         let slot = self.membership.members.of(observer)?;
-        let observer_id = slot.record.identity.id.clone();
-        if observer == self.cx.key {
-            let (opinion, phi) = match self.detection.neighbour(target) {
+        let (opinion, phi) = if observer == self.cx.key {
+            match self.detection.neighbour(target) {
                 Some(peer) if let Some((_, stated)) = peer.judgement.reason() => {
                     (Opinion::Suspect, peer.silence.detector.phi(now).max(stated))
                 }
                 Some(peer) => (peer.opinion(), peer.silence.detector.phi(now)),
                 // An unreachable member has no detector.
-                None if self.membership.members.unreachable().mark(target).is_none() => return None,
-                None => (Opinion::Suspect, self.cx.config.threshold),
-            };
-            return Some(Suspicion { observer: observer_id, opinion, phi });
-        }
-        let doubt = self.membership.members.doubt(observer, target);
-        Some(Suspicion {
-            observer: observer_id,
-            opinion: doubt.map_or(Opinion::Trust, |doubt| doubt.opinion),
-            phi: doubt.map_or(0.0, |doubt| doubt.level.phi()),
-        })
+                None if self.membership.is_unreachable(target) => {
+                    (Opinion::Suspect, self.cx.config.threshold)
+                }
+                None => return None,
+            }
+        } else {
+            // An observer publishes only its doubts.
+            match self.membership.members.doubt(observer, target) {
+                Some(doubt) => (doubt.opinion, doubt.level.phi()),
+                None => (Opinion::Trust, 0.0),
+            }
+        };
+        Some(Suspicion { observer: slot.record.identity.id.clone(), opinion, phi })
     }
 
     /// Whether the driver may leave [heartbeats](crate::core::looks_like_heartbeat) unread from `now` (on the `boot` clock) until the
@@ -174,8 +197,8 @@ impl Node {
     /// Whether only heartbeats have passed for a while, and this node's vouchers are far from expiry.
     pub(crate) fn is_idle(&self, now: Duration) -> bool {
         let interval = self.cx.config.interval;
-        let is_busy = now < self.last_exchange + 10 * read_delay_max(interval);
-        let needs_vouchers = self.quorum.warns_of_expiry_by(now + 3 * interval);
+        let is_busy = now < self.last_exchange + BUSY_READ_DELAYS * read_delay_max(interval);
+        let needs_vouchers = self.quorum.warns_of_expiry_by(now + EXPIRY_MARGIN_INTERVALS * interval);
         !is_busy && !needs_vouchers
     }
 
@@ -184,9 +207,11 @@ impl Node {
     /// waking up for each.
     pub fn can_wait(&self, now: Duration) -> bool {
         let interval = self.cx.config.interval;
-        let looks = interval.as_secs_f64() / read_delay_max(interval).as_secs_f64();
+        let polls = interval.as_secs_f64() / read_delay_max(interval).as_secs_f64();
         let downloads = self.state.replicator.as_ref().is_some_and(|state| state.is_downloading());
-        !downloads && self.is_idle(now) && self.detection.peers().len() as f64 >= 1.5 * looks
+        !downloads
+            && self.is_idle(now)
+            && self.detection.peers().len() as f64 >= HEARTBEATS_PER_POLL_MIN * polls
     }
 
     /// A number that changes whenever the records or opinions known here change.
@@ -215,12 +240,12 @@ impl Node {
 
     /// The verdict on a member, or on a former member.
     pub fn verdict(&self, id: &NodeId) -> Verdict {
-        self.verdicts.verdict(&self.membership, self.quorum.view().map(|view| &**view), id)
+        self.verdicts.verdict(&self.membership, self.view(), id)
     }
 
     /// Whether this node has caught up with another node's member list, or has no seeds and so is the first.
     pub fn is_ready(&self) -> bool {
-        self.seeds.ready
+        self.seeds.is_ready()
     }
 
     /// Whether the node has left or has been superseded. It then sends nothing more.
@@ -235,14 +260,12 @@ impl Node {
 
     /// This node's estimate of the cluster time. The result stays usable for a while without another call.
     pub fn clock(&self) -> Clock {
-        let view = self.quorum.view().map(|view| &**view);
-        self.clocks.clock(&self.cx, &self.detection, view)
+        self.clocks.clock(&self.cx, &self.detection, self.view())
     }
 
     /// The wall clocks of all neighbours that this node knows.
     pub fn member_clocks(&self, now: Now) -> Vec<MemberClock> {
-        let view = self.quorum.view().map(|view| &**view);
-        self.clocks.neighbours(&self.cx, (&self.membership, &self.detection), view, now)
+        self.clocks.neighbours(&self.cx, (&self.membership, &self.detection), self.view(), now)
     }
 
     /// Whether this host's wall clock is known to be wrong: true from [`Event::ClockOff`](crate::Event::ClockOff) until
@@ -262,8 +285,7 @@ impl Node {
 
     /// Why this incarnation has ended and the node must rejoin, if so. `None` while leaving or stopped, when refusals are expected.
     pub fn must_rejoin(&self) -> Option<Rejoin> {
-        let view = self.quorum.view().map(|view| &**view);
-        self.lifecycle.over(&self.cx.identity, view, self.quorum.quorum_status())
+        self.lifecycle.must_rejoin(&self.cx.identity, self.view(), self.quorum.quorum_status())
     }
 
     /// Whether this node's storage was rolled back: other nodes have seen a later state of it. If so, however this incarnation ends,
@@ -274,7 +296,7 @@ impl Node {
 
     /// Whether this node is leaving, has left or has stopped. It then rejects commands.
     pub fn is_leaving(&self) -> bool {
-        self.check_running().is_err()
+        self.lifecycle.check_running().is_err()
     }
 
     /// The health of the voters as this node sees it. `None` before bootstrap.
@@ -286,7 +308,7 @@ impl Node {
 
     /// The cluster version and the nodes that prevent raising it. `None` before bootstrap. Takes time linear in the number of members.
     pub fn cluster_version(&self) -> Option<ClusterVersion> {
-        Some(ClusterVersion::of(self.quorum.view()?, &self.membership))
+        Some(ClusterVersion::of(self.view()?, &self.membership))
     }
 
     /// Read access to this node's quorum state.

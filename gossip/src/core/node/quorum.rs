@@ -1,25 +1,27 @@
 //! Drives the quorum: its timer, its writes, and the routing of its messages.
 
 use std::net::SocketAddr;
+use std::sync::Arc;
 use std::time::Duration;
 
 use super::Node;
+use super::auto_voters::names_of;
 use crate::core::context::timers::Timer;
-use crate::core::events::event::{Event, Refusal};
-use crate::core::quorum::{Durable, Envelope, Message, Names, Output, Recipient, Voters};
+use crate::core::context::{Route, route_to};
+use crate::core::events::event::Refusal;
+use crate::core::quorum::{Durable, Envelope, Epoch, Message, Output, Recipient, View};
 use crate::core::types::identity::{NodeId, StorageId};
 use crate::core::types::time::Now;
-use crate::wire::{Frame, Head, Heartbeat, Item, Minor, More, Tag};
+use crate::wire::{Frame, Head, Item, Minor, More, Tag};
 
-/// The shortest time between two runs of the quorum's timer.
+/// The shortest time between two runs of the quorum's timer. With none, a deadline that has passed would make the driver spin. More would delay ballots.
 const TIMER_GAP_MIN: Duration = Duration::from_millis(1);
 
 impl Node {
     /// Runs the quorum: once per interval, when its timer is due, and when an opinion has changed.
     pub(super) fn run_quorum(&mut self) {
-        let now = self.cx.now;
         let (quorum, observations) = self.quorum_and_observations();
-        quorum.handle_timeout(now, &observations);
+        quorum.handle_timeout(observations.cx.now, &observations);
         self.drain_quorum();
     }
 
@@ -31,42 +33,46 @@ impl Node {
     /// Completes a [write](Self::poll_write). If it failed (`good` is false), the node reports that once, and stops voting and vouching.
     pub fn handle_written(&mut self, now: Now, good: bool) {
         self.advance(now);
-        let now = self.cx.now;
         let (quorum, observations) = self.quorum_and_observations();
-        quorum.handle_written(now, &observations, good);
+        quorum.handle_written(observations.cx.now, &observations, good);
         self.drain_quorum();
     }
 
     pub(super) fn on_quorum(&mut self, from: SocketAddr, frame: &Frame, envelope: &Envelope, items: &[Item]) {
-        let addressed = frame.to == self.cx.instance.tag();
+        let addressed = self.is_addressee(frame);
         // Ignore messages for an earlier incarnation. An unaddressed one may be a replay, which is harmless except for a request.
         let request = matches!(envelope.message, Message::Request { .. });
         let acceptable = addressed || (frame.to == Tag::default() && !request);
-        let members = &self.membership.members;
-        let known = members.by_instance(frame.from);
-        let storage = known.and_then(|key| members.record(key)).map(|record| record.identity.storage);
+        let known = self.membership.members.by_instance(frame.from);
         // An evicted voter keeps its vote. Any other unknown sender must join first.
-        let voter = self.quorum.view().is_some_and(|view| view.electorate.vouches(&envelope.from));
+        let voter = self.view().is_some_and(|view| view.electorate.vouches(&envelope.from));
         // A node of another cluster is never a member, but may report that this node duplicates that cluster (I5).
         let foreign = addressed
             && matches!(envelope.message, Message::Misfounded { .. })
-            && self.quorum.view().is_some()
+            && self.view().is_some()
             && self.cx.config.abandoned != Some(envelope.genesis);
-        let authentic = storage.map_or(voter || foreign, |storage| storage == envelope.from);
+        let authentic = match known.and_then(|key| self.membership.identity(key)) {
+            Some(member) => member.storage == envelope.from,
+            None => voter || foreign,
+        };
         if !acceptable || !authentic || self.membership.rollbacks.refuses(frame.from) {
             self.cx.counters.senseless += 1;
             return;
         }
         // A node that does not support the cluster version does not vote, and is sent nothing that it would take for corruption.
-        let level = self.decided_version();
+        let version = self.decided_version();
         let unsupported = match &envelope.message {
-            Message::Enlisted { .. } => frame.reads < level,
-            Message::Fetch { .. } | Message::Register { .. } => !frame.reads.can_be_sent(level),
+            Message::Enlisted { .. } => frame.reads < version,
+            Message::Fetch { .. } | Message::Register { .. } => !frame.reads.can_be_sent(version),
             _ => false,
         };
+        if unsupported {
+            return;
+        }
         // Every node that has lost its neighbours fetches views from the voters, which have evictions to decide at the same time.
-        let fetches = matches!(envelope.message, Message::Fetch { .. }) && !voter;
-        if unsupported || (fetches && !self.detection.admit_catch_up(frame.from)) {
+        let is_limited = matches!(envelope.message, Message::Fetch { .. }) && !voter;
+        let is_admitted = !is_limited || self.detection.admit_catch_up(frame.from);
+        if !is_admitted {
             return;
         }
         let sender = match (&envelope.message, known) {
@@ -75,26 +81,22 @@ impl Node {
             _ => Recipient::Sender(from, frame.from.tag()),
         };
         if addressed {
-            self.membership.voter_addrs.note(self.quorum.view().map(|view| &**view), envelope.from, from);
+            self.membership.voter_addrs.note(self.quorum.view().map(Arc::as_ref), envelope.from, from);
         }
         self.note_view_message(frame.from, &envelope.message);
         self.deliver_quorum(sender, envelope);
         if let [Item::More(More::Batch(batch))] = items {
             for message in batch.messages.iter().cloned() {
                 self.note_view_message(frame.from, &message);
-                self.deliver_quorum(
-                    sender,
-                    &Envelope { genesis: envelope.genesis, from: envelope.from, message },
-                );
+                self.deliver_quorum(sender, &Envelope { message, ..*envelope });
             }
         }
         self.drain_quorum();
     }
 
     fn deliver_quorum(&mut self, sender: Recipient, envelope: &Envelope) {
-        let now = self.cx.now;
         let (quorum, observations) = self.quorum_and_observations();
-        quorum.handle_message(now, &observations, sender, envelope);
+        quorum.handle_message(observations.cx.now, &observations, sender, envelope);
     }
 
     pub(super) fn drain_quorum(&mut self) {
@@ -107,9 +109,7 @@ impl Node {
                 }
                 Output::Call { member, question } => self.probe_for_poll(member, question),
                 Output::BelowFloor { floor: highest } => {
-                    let (by, reason) = (self.record().addr, Refusal::BelowFloor { highest });
-                    self.note_refusal(reason);
-                    self.cx.events.push(Event::Refused { by, reason });
+                    self.report_refusal(self.record().addr, Refusal::BelowFloor { highest });
                 }
                 Output::Event(event) => {
                     self.cx.counters.note(&event);
@@ -128,71 +128,75 @@ impl Node {
     }
 
     pub(super) fn send_quorum(&mut self, to: Recipient, message: Message) {
-        let (level, envelope) = (message.cluster_version(), self.quorum.envelope(message));
+        let version = message.cluster_version();
+        let envelope = self.quorum.envelope(message);
         let own = self.cx.identity.storage;
-        let (addr, tag) = match to {
+        let route = match to {
             Recipient::Voter(storage) if storage == own => return self.deliver_quorum(to, &envelope),
             Recipient::Member(key) if key == self.cx.key => {
                 return self.deliver_quorum(Recipient::Voter(own), &envelope);
             }
-            Recipient::Sender(addr, tag) => (addr, tag),
-            Recipient::Member(key) => match self.membership.members.record(key) {
-                Some(record) => (record.addr, record.identity.instance_id().tag()),
-                None => return,
-            },
-            Recipient::Voter(storage) => match self.voter_addr(storage, level) {
-                Some(to) => to,
-                None => return,
-            },
+            Recipient::Sender(addr, tag) => Some((addr, tag)),
+            Recipient::Member(key) => self.membership.members.record(key).map(|record| route_to(record)),
+            Recipient::Voter(storage) => self.route_to_voter(storage, version),
         };
-        if let Some(message) = self.batch((addr, tag), envelope.message) {
+        // A message without a route is as good as lost, which the quorum tolerates.
+        let Some((addr, tag)) = route else { return };
+        let unbatched = self.batch((addr, tag), envelope.message);
+        if let Some(message) = unbatched {
             self.cx.send(addr, tag, &Head::Quorum(Box::new(Envelope { message, ..envelope })), &[]);
         }
     }
 
     /// A voter's address as a member, or else its last known one. `None` also if it might take this cluster version for corruption.
-    fn voter_addr(&self, storage: StorageId, level: Minor) -> Option<(SocketAddr, Tag)> {
-        let electorate = &self.quorum.view()?.electorate;
-        let of = |voters: &Voters| voters.get(&storage).map(NodeId::key);
-        let key = of(&electorate.voters).or_else(|| electorate.next.as_ref().and_then(of))?;
-        let record = self.membership.members.record(key).filter(|record| record.identity.storage == storage);
-        let peer = self.detection.peers().iter().find(|peer| peer.key == key && peer.is_heard());
-        let reads = record.map_or(Minor::FIRST, |record| Minor::announced(record.identity.boot));
-        if !reads.can_be_sent(level) {
-            return None;
-        }
-        if let Some(record) = record {
-            let addr = peer.map_or(record.addr, |peer| peer.addr);
-            return Some((addr, record.identity.instance_id().tag()));
-        }
-        self.membership.voter_addrs.of(storage).map(|addr| (addr, Tag::default()))
+    fn route_to_voter(&self, storage: StorageId, version: Minor) -> Option<Route> {
+        let config = &self.view()?.electorate;
+        let key = match config.voters.get(&storage) {
+            Some(name) => name.key(),
+            None => config.next.as_ref()?.get(&storage)?.key(),
+        };
+        let (route, reads) = match self.membership.members.record(key) {
+            Some(record) if record.identity.storage == storage => {
+                let (mut addr, tag) = route_to(record);
+                if let Some(peer) = self.detection.peers().get(key)
+                    && peer.is_heard()
+                {
+                    addr = peer.addr;
+                }
+                ((addr, tag), Minor::announced(record.identity.boot))
+            }
+            // Neither the incarnation nor the release at the last known address is known.
+            _ => ((self.membership.voter_addrs.of(storage)?, Tag::default()), Minor::FIRST),
+        };
+        reads.can_be_sent(version).then_some(route)
     }
 
     pub(super) fn send_quorum_to_peer(&mut self, at: usize, message: Message) {
+        self.send_quorum(self.peer_recipient(at), message);
+    }
+
+    fn peer_recipient(&self, at: usize) -> Recipient {
         let (addr, tag) = self.detection.peers()[at].route();
-        self.send_quorum(Recipient::Sender(addr, tag), message);
+        Recipient::Sender(addr, tag)
     }
 
     /// The cluster version of the stored view.
     pub(super) fn decided_version(&self) -> Minor {
-        self.quorum.view().map_or(Minor::FIRST, |view| view.cluster_version())
+        self.view().map_or(Minor::FIRST, View::cluster_version)
     }
 
     /// Records the epoch that a heartbeat reports, and catches up if that is ahead.
-    pub(super) fn on_peer_epoch(&mut self, at: usize, from: SocketAddr, beat: &Heartbeat) {
-        self.detection.notes_mut(at).views.note_stored(beat.epoch);
+    pub(super) fn on_peer_epoch(&mut self, at: usize, epoch: Option<Epoch>) {
+        self.detection.notes_mut(at).views.note_stored(epoch);
         if !self.awaits_views() {
-            self.quorum
-                .handle_epoch(Recipient::Sender(from, self.detection.peers()[at].instance.tag()), beat.epoch);
+            self.quorum.handle_epoch(self.peer_recipient(at), epoch);
         }
     }
 
     /// Warns a node of another cluster that has the name of a voter in this one (I5).
     pub(super) fn warn_foreign_voter(&mut self, to: Recipient, name: &NodeId) {
-        let mut names = Names::default();
-        if self.quorum.view().is_some()
-            && self.voter_keys().contains(&name.key())
-            && names.insert(name.clone(), ())
+        if self.knowledge().voter_keys().contains(&name.key())
+            && let Some(names) = names_of([name])
         {
             self.send_quorum(to, Message::Misfounded { names });
         }

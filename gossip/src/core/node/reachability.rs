@@ -82,8 +82,7 @@ impl Node {
     /// [`CommandError`] if no other member has this name, if the cluster has voters, if a reachable member runs a release before 0.3.0,
     /// or if the node has stopped. Nothing is changed then.
     pub fn forget(&mut self, now: Now, id: &NodeId) -> Result<(), CommandError> {
-        self.advance(now);
-        self.lifecycle.check_running()?;
+        self.begin_command(now)?;
         let (key, members) = (id.key(), &self.membership.members);
         if key == self.cx.key || members.listed(key).is_none_or(|slot| slot.record.identity.id != *id) {
             return Err(CommandError::NoSuchMember);

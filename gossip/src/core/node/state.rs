@@ -15,11 +15,12 @@ use crate::wire::{DATAGRAM_MAX, Encoder, Frame, Head, Item, Minor, More, StateMe
 
 /// The first minor version that replicates state.
 const SINCE: Minor = Minor::REACHABILITY;
-/// In heartbeat intervals: how long a node that is catching up waits for the first heartbeat of a new neighbour.
+/// In heartbeat intervals: how long a node that is catching up waits for the first heartbeat of a new neighbour. With less, a few lost heartbeats would let it finish without that neighbour. With more, a crashed neighbour delays it for longer.
 const UNHEARD_INTERVALS: u32 = 10;
 
+/// This node's part in the replication of key/value state.
 #[derive(Debug, Clone, Default)]
-pub(super) struct State {
+pub(super) struct Replication {
     pub(super) replicator: Option<Box<Replicator>>,
     pub(super) catch_up: CatchUp,
     /// The key for cookies.
@@ -30,15 +31,15 @@ pub(super) struct State {
     relay: Option<Key>,
 }
 
-impl State {
+impl Replication {
     fn activate(&mut self, cluster: &Surroundings<'_>) -> &mut Replicator {
         self.replicator.get_or_insert_with(|| {
             let cx = cluster.cx;
             // A clone, so that state does not change the node's other random choices.
             let mut replicator = Replicator::new(&cx.config, &cx.identity, cx.rng.clone().word(), cluster);
-            self.receive_capacity
-                .into_iter()
-                .for_each(|datagrams| replicator.set_receive_capacity(datagrams));
+            if let Some(datagrams) = self.receive_capacity {
+                replicator.set_receive_capacity(datagrams);
+            }
             Box::new(replicator)
         })
     }
@@ -81,20 +82,19 @@ impl Node {
     ///
     /// [`WriteError`] if the batch exceeds a limit, or the node is leaving or has stopped. The state is then unchanged.
     pub fn write_state(&mut self, now: Now, batch: &Batch) -> Result<u64, WriteError> {
-        self.advance(now);
-        self.check_running().map_err(|_| WriteError::NotRunning)?;
+        self.begin_command(now).map_err(|_| WriteError::NotRunning)?;
         let (state, cluster) = self.state_and_cluster();
         state.activate(&cluster).write(cluster.cx.now.boot, batch)
     }
 
     /// The state of all members, as far as this node has it. `None` while it knows of none.
     pub fn state(&self) -> Option<&Snapshot> {
-        self.state.replicator.as_ref().map(|replicator| replicator.snapshot())
+        self.state.replicator.as_deref().map(Replicator::snapshot)
     }
 
     /// The counters of replication.
     pub fn state_stats(&self) -> Stats {
-        self.state.replicator.as_ref().map(|replicator| replicator.stats()).unwrap_or_default()
+        self.state.replicator.as_deref().map(Replicator::stats).unwrap_or_default()
     }
 
     /// Whether this node has become [ready](Self::is_ready), and has since had a copy of each member's state, except those that exceed
@@ -114,25 +114,29 @@ impl Node {
     /// time. Without this call it assumes the default of Linux, about a hundred.
     pub fn set_receive_capacity(&mut self, datagrams: usize) {
         self.state.receive_capacity = Some(datagrams);
-        self.state.replicator.iter_mut().for_each(|replicator| replicator.set_receive_capacity(datagrams));
+        if let Some(replicator) = &mut self.state.replicator {
+            replicator.set_receive_capacity(datagrams);
+        }
     }
 
     /// Takes all state from the previous incarnation of the same process, so that none is lost or sent again. Call it right after
     /// [`new`](Self::new). It does nothing but drop that state if `previous` has another name or boot id.
     pub fn inherit_state(&mut self, previous: &mut Self) {
-        let State { replicator, mut catch_up, secret, receive_capacity, .. } =
-            std::mem::take(&mut previous.state);
-        let mut replicator =
-            replicator.and_then(|replicator| replicator.rejoin(self.cx.now.boot, &self.cx.identity));
-        if let Some(replicator) = replicator.as_mut().filter(|_| previous.is_rolled_back()) {
+        self.state = std::mem::take(&mut previous.state);
+        let own = &self.cx.identity;
+        let state = &mut self.state;
+        state.relay = None;
+        if let Some(replicator) = state.replicator.take() {
+            state.replicator = replicator.rejoin(self.cx.now.boot, own);
+        }
+        if previous.is_rolled_back()
+            && let Some(replicator) = &mut state.replicator
+        {
             replicator.skip_lost_versions();
         }
-        if (&previous.cx.identity.id, previous.cx.identity.boot)
-            != (&self.cx.identity.id, self.cx.identity.boot)
-        {
-            catch_up = CatchUp::default();
+        if previous.identity().id != own.id || previous.identity().boot != own.boot {
+            state.catch_up = CatchUp::default();
         }
-        self.state = State { replicator, catch_up, secret, receive_capacity, relay: None };
     }
 
     /// Continues the numbers of the process that has handed over this incarnation.
@@ -141,7 +145,7 @@ impl Node {
         state.activate(&cluster).continue_after(counters);
     }
 
-    fn state_and_cluster(&mut self) -> (&mut State, Surroundings<'_>) {
+    fn state_and_cluster(&mut self) -> (&mut Replication, Surroundings<'_>) {
         let Self { state, cx, membership, detection, .. } = self;
         let secret = state.secret;
         (state, Surroundings { cx, membership, detection, secret })
@@ -149,10 +153,13 @@ impl Node {
 
     pub(super) fn tick_state(&mut self) {
         self.state.catch_up.retain(|instance| self.detection.peers().position(instance).is_some());
-        let (State { replicator: Some(replicator), .. }, cluster) = self.state_and_cluster() else { return };
+        let (Replication { replicator: Some(replicator), .. }, cluster) = self.state_and_cluster() else {
+            return;
+        };
         replicator.tick(cluster.cx.now.boot, &cluster);
         let relay = self.state_relay();
-        if std::mem::replace(&mut self.state.relay, relay) != relay {
+        if self.state.relay != relay {
+            self.state.relay = relay;
             self.update_neighbours();
         }
     }
@@ -164,10 +171,15 @@ impl Node {
         if self.state.replicator.is_none() || !members.has_legacy() || self.membership.is_full_mesh() {
             return None;
         }
-        let after = |key: Key| members.at_or_after(Key(key.0.wrapping_add(1)));
-        let mut others =
-            std::iter::successors(after(self.cx.key), |(key, _)| after(*key)).take(members.len() - 1);
-        others.find(|(_, slot)| Minor::announced(slot.record.identity.boot) >= SINCE).map(|(key, _)| key)
+        let mut key = self.cx.key;
+        for _ in 1..members.len() {
+            let (next, slot) = members.at_or_after(Key(key.0.wrapping_add(1)))?;
+            if Minor::announced(slot.record.identity.boot) >= SINCE {
+                return Some(next);
+            }
+            key = next;
+        }
+        None
     }
 
     /// Takes what a neighbour's fresh heartbeat says about state, also by saying nothing.
@@ -175,7 +187,8 @@ impl Node {
         if frame.reads < SINCE {
             return;
         }
-        let (mut summary, mut rounds) = (None, None);
+        let mut summary = None;
+        let mut rounds = None;
         for item in items {
             match item {
                 Item::More(More::StateSummary(item)) => summary = Some(*item),
@@ -195,17 +208,15 @@ impl Node {
         if self.is_state_caught_up() || !self.is_ready() {
             return;
         }
-        let (State { replicator, catch_up, .. }, cluster) = self.state_and_cluster();
+        let (Replication { replicator, catch_up, .. }, cluster) = self.state_and_cluster();
         let Surroundings { cx, membership, detection, .. } = cluster;
-        let peers = || detection.peers().iter().filter(|peer| peer.reads >= SINCE);
-        let awaited = || {
-            peers().filter(|peer| {
-                let is_new = cx.now.boot < peer.silence.added_at() + UNHEARD_INTERVALS * cx.config.interval;
-                (peer.neighbour && is_new) || (peer.is_trusted() && peer.acks.newest().is_some())
-            })
-        };
-        if awaited().next().is_some() || peers().next().is_none() {
-            catch_up.advance(awaited().map(|peer| peer.instance), membership.members.len(), |of, change| {
+        let peers = detection.peers().iter().filter(|peer| peer.reads >= SINCE);
+        let awaited = peers.clone().filter(|peer| {
+            let is_new = cx.now.boot < peer.silence.added_at() + UNHEARD_INTERVALS * cx.config.interval;
+            (peer.neighbour && is_new) || (peer.is_trusted() && peer.acks.newest().is_some())
+        });
+        if awaited.clone().next().is_some() || peers.clone().next().is_none() {
+            catch_up.advance(awaited.map(|peer| peer.instance), membership.members.len(), |of, change| {
                 replicator.as_ref().is_none_or(|replicator| replicator.has_all_of(of, change, &cluster))
             });
         }
@@ -214,7 +225,7 @@ impl Node {
     /// Accepts a message only from the address of a neighbour, and only for this incarnation. All replies go to that address.
     pub(super) fn on_state_message(&mut self, from: SocketAddr, frame: &Frame, message: &StateMessage) {
         let peer = self.detection.peers().by_instance(frame.from);
-        if peer.is_some_and(|peer| is_same_addr(peer.addr, from)) && frame.to == self.cx.instance.tag() {
+        if peer.is_some_and(|peer| is_same_addr(peer.addr, from)) && self.is_addressee(frame) {
             let (state, cluster) = self.state_and_cluster();
             state.activate(&cluster).on_message(cluster.cx.now.boot, frame.from, &message.0, &cluster);
         }
@@ -233,12 +244,13 @@ impl Node {
     }
 
     fn poll_replicator(&mut self, buf: &mut [u8; DATAGRAM_MAX]) -> Option<Transmit> {
-        let (State { replicator: Some(replicator), .. }, cluster) = self.state_and_cluster() else {
+        let (Replication { replicator: Some(replicator), .. }, cluster) = self.state_and_cluster() else {
             return None;
         };
         let Surroundings { cx, detection, .. } = cluster;
         loop {
             let (instance, message) = replicator.poll(cx.now.boot, &cluster)?;
+            // A message for a peer that has been removed is dropped.
             if let Some((to, tag)) = detection.route(instance) {
                 let mut encoder =
                     Encoder::new(&cx.config, buf, cx.instance, tag, &Head::Delta).to_reader(SINCE);

@@ -5,7 +5,7 @@ use std::time::Duration;
 use super::auto_voters::{LEAVING, NO_STORE, SHORT_GRACE};
 use super::{Node, Setup};
 use crate::core::lifecycle::End;
-use crate::core::quorum::{Mismatch, Situation, StoreEngine, View, read_period};
+use crate::core::quorum::{Mismatch, Situation, StoreEngine, read_period};
 use crate::core::types::identity::Identity;
 use crate::core::types::metadata::Metadata;
 use crate::core::types::store::{StoreReply, StoreRequest, StoreStatus};
@@ -13,8 +13,9 @@ use crate::core::types::time::Now;
 use crate::core::view::Epoch;
 use crate::input_error::CommandError;
 
-/// For how many intervals a node must know of no majority before it turns to the store, and for how many after its start.
+/// For how many intervals a node must know of no majority before it turns to the store (K3). With fewer, a brief loss of heartbeats would cause a claim. More delay a takeover.
 const NO_MAJORITY_INTERVALS: u32 = 10;
+/// The same after its start. It is longer, because the node must first join and hear the voters.
 const JOIN_INTERVALS: u32 = 20;
 
 /// This incarnation's part in the store engine.
@@ -35,9 +36,10 @@ impl Node {
     /// continues its vote, and expects the reply to its pending request. `setup.durable` and the initial voters are ignored.
     pub fn with_store(now: Now, mut setup: Setup, previous: Option<&Self>) -> Self {
         setup.durable = previous.map(|node| node.quorum.stored().clone()).unwrap_or_default();
-        let engine = previous.and_then(|node| node.quorum.store().cloned()).unwrap_or_else(|| {
-            StoreEngine::new(setup.config.cluster.name.clone(), setup.config.store_grace, setup.addr)
-        });
+        let engine = match previous.and_then(|node| node.quorum.store()) {
+            Some(engine) => engine.clone(),
+            None => StoreEngine::new(setup.config.cluster.name.clone(), setup.config.store_grace, setup.addr),
+        };
         let mut node = Self::assemble(now, setup);
         node.quorum.use_store(Box::new(engine));
         node.store.lacks_voters_at = Some((None, now.boot + JOIN_INTERVALS * node.cx.config.interval));
@@ -49,8 +51,10 @@ impl Node {
     /// The next request to the store, if any. There is no other until [`handle_store`](Self::handle_store) has its outcome, so
     /// the driver must fail a request that [takes too long](crate::ConfigBuilder::store_timeout).
     pub fn poll_store(&mut self) -> Option<StoreRequest> {
-        let stopped = self.is_stopped();
-        self.quorum.store_mut().filter(|_| !stopped)?.poll_request()
+        if self.is_stopped() {
+            return None;
+        }
+        self.quorum.store_mut()?.poll_request()
     }
 
     /// Completes the request that [`poll_store`](Self::poll_store) returned. Read the clocks after the reply has arrived.
@@ -59,15 +63,15 @@ impl Node {
         if self.is_stopped() {
             return;
         }
-        let now = self.cx.now;
         let (quorum, observations) = self.quorum_and_observations();
-        quorum.handle_store(now, &observations, reply);
+        quorum.handle_store(observations.cx.now, &observations, reply);
         self.drain_quorum();
         let end = match self.quorum.store().and_then(StoreEngine::mismatch) {
             Some(Mismatch::Replaced(cluster_id)) => End::StoreReplaced { cluster_id },
             Some(Mismatch::WrongStore(cluster_id)) => End::WrongStore { cluster_id },
             None => return self.join_through_record(),
         };
+        // The record is not this cluster's, so the node stops without asking the voters to record a leave.
         self.quorum.leave(false);
         self.lifecycle.stop(&mut self.cx, end);
     }
@@ -108,8 +112,7 @@ impl Node {
     ///
     /// [`CommandError`] if the node has no store, hears a majority of the voters, is leaving or has stopped.
     pub fn force_takeover(&mut self, now: Now) -> Result<(), CommandError> {
-        self.advance(now);
-        self.check_running()?;
+        self.begin_command(now)?;
         self.quorum.store().ok_or(CommandError::NoStore)?;
         if self.knowledge().has_majority() {
             return Err(CommandError::VotersAlive);
@@ -117,26 +120,34 @@ impl Node {
         if !self.is_willing() {
             return Err(CommandError::Unwilling);
         }
-        let (configuration, now) = (self.quorum.view().map(|view| view.electorate.since), self.cx.now.into());
-        self.quorum.store_mut().into_iter().for_each(|store| store.order_takeover(configuration, now));
+        let configuration = self.voter_configuration();
+        if let Some(store) = self.quorum.store_mut() {
+            store.order_takeover(configuration, self.cx.now.into());
+        }
         self.run_quorum();
         Ok(())
     }
 
     /// Uses the addresses in the record as seeds, and sends a join request to those at which it hears no node.
     fn join_through_record(&mut self) {
-        let (Some(store), own) = (self.quorum.store(), self.record().addr) else { return };
-        let addrs: Vec<_> =
-            store.addrs().filter(|addr| *addr != own && !addr.ip().is_unspecified()).collect();
-        // The backoff of the seeds would keep a node out for long after a firewall has been fixed.
-        let is_due = |addr| store.lacks_voters() || !self.seeds.has(addr);
-        let is_heard = |addr| self.detection.trusted().any(|peer| peer.addr == addr);
-        let new: Vec<_> = addrs.iter().copied().filter(|&addr| is_due(addr) && !is_heard(addr)).collect();
+        let Some(store) = self.quorum.store() else { return };
+        let mut addrs = Vec::new();
+        for addr in store.addrs() {
+            if addr == self.record().addr || addr.ip().is_unspecified() {
+                continue;
+            }
+            addrs.push(addr);
+            // The backoff of the seeds would keep a node out for long after a firewall has been fixed.
+            let is_due = store.lacks_voters() || !self.seeds.has(addr);
+            if is_due && !self.detection.trusted().any(|peer| peer.addr == addr) {
+                self.membership.request_join(&mut self.cx, addr);
+            }
+        }
         self.seeds.replace_stored(addrs);
-        new.into_iter().for_each(|addr| self.membership.request_join(&mut self.cx, addr));
         let Some(view) = self.quorum.view() else { return };
         // The cluster id keeps other clusters out from now on.
-        self.membership.seeds_awaited_until = Duration::ZERO;
+        self.membership.stop_awaiting_seeds();
+        // A sole voter may have no other node to catch up with.
         if view.electorate.voters.keys().eq([&self.cx.identity.storage]) {
             self.become_ready();
         }
@@ -144,29 +155,43 @@ impl Node {
 
     /// Runs once per interval.
     pub(super) fn tick_store(&mut self) {
-        if self.quorum.store().is_some() {
-            if self.knowledge().has_majority() || !self.is_willing() {
-                self.quorum.store_mut().into_iter().for_each(StoreEngine::cancel_order);
-            }
-            self.update_voter_mark();
-            self.update_situation();
+        if !self.has_store() {
+            return;
         }
+        // A forced takeover lapses once the conditions under which it was accepted no longer hold.
+        if (self.knowledge().has_majority() || !self.is_willing())
+            && let Some(store) = self.quorum.store_mut()
+        {
+            store.cancel_order();
+        }
+        self.update_voter_mark();
+        self.update_situation();
+    }
+
+    pub(super) fn has_store(&self) -> bool {
+        self.quorum.store().is_some()
+    }
+
+    /// The epoch at which the current voter configuration began.
+    fn voter_configuration(&self) -> Option<Epoch> {
+        Some(self.view()?.electorate.since)
     }
 
     /// Tells the engine whether this node is willing to vote, and whether it lacks a majority of willing voters (K3).
     pub(super) fn update_situation(&mut self) {
-        let (now, interval) = (self.cx.now.boot, self.cx.config.interval);
+        let now = self.cx.now.boot;
+        let interval = self.cx.config.interval;
         // However large the cluster is, the nodes that lack voters together read only a few times in an interval.
         let jitter = interval / 2 * self.membership.members.len() as u32;
-        let view = self.quorum.view();
-        let configuration = view.map(|view| view.electorate.since);
-        let lacks = !view.is_some_and(|view| self.hears_willing_majority(view));
-        let earlier = self.store.lacks_voters_at.filter(|_| lacks);
-        self.store.lacks_voters_at = match earlier {
+        let configuration = self.voter_configuration();
+        self.store.lacks_voters_at = match self.store.lacks_voters_at {
+            _ if self.hears_willing_majority() => None,
+            // New voters get the full time to be heard. The first view does not cut short the wait after the start.
             Some((of, at)) if of == configuration || (of.is_none() && now < at) => Some((configuration, at)),
-            _ => lacks.then(|| {
-                (configuration, now + NO_MAJORITY_INTERVALS * interval + jitter.mul_f64(self.cx.rng.unit()))
-            }),
+            _ => Some((
+                configuration,
+                now + NO_MAJORITY_INTERVALS * interval + jitter.mul_f64(self.cx.rng.unit()),
+            )),
         };
         let situation = Situation {
             addr: self.record().addr,
@@ -174,14 +199,17 @@ impl Node {
             lacks_voters: self.store.lacks_voters_at.is_some_and(|(_, at)| now >= at),
             jitter,
         };
-        self.quorum.store_mut().into_iter().for_each(|store| store.set_situation(situation));
+        if let Some(store) = self.quorum.store_mut() {
+            store.set_situation(situation);
+        }
     }
 
     fn is_willing(&self) -> bool {
         !self.is_leaving() && matches!(self.record().metadata.value(Metadata::VOTER), None | Some(NO_STORE))
     }
 
-    fn hears_willing_majority(&self, view: &View) -> bool {
+    fn hears_willing_majority(&self) -> bool {
+        let Some(view) = self.view() else { return false };
         let voters = &view.electorate.voters;
         let willing = voters.iter().enumerate().filter(|(at, (_, name))| {
             self.verdicts.in_touch.has(*at)
@@ -196,9 +224,8 @@ impl Node {
         let unconfirmed = self.quorum.store().is_some_and(|store| store.is_unconfirmed(self.cx.now.boot));
         // Between two reads, such a node could give no voucher that ends within its grace period (K2).
         let grace = self.cx.config.store_grace;
-        let is_too_short = |view: &View| view.vouch_for.get() + 2 * read_period(grace) > grace;
-        let is_unfit =
-            self.quorum.store().is_some() && self.quorum.view().is_some_and(|view| is_too_short(view));
+        let is_unfit = self.has_store()
+            && self.view().is_some_and(|view| view.vouch_for.get() + 2 * read_period(grace) > grace);
         let current = self.record().metadata.value(Metadata::VOTER);
         let wanted = match current {
             _ if self.is_leaving() && self.is_voter() => Some(LEAVING),
@@ -206,16 +233,14 @@ impl Node {
             None | Some(NO_STORE | SHORT_GRACE) => is_unfit.then_some(SHORT_GRACE),
             Some(_) => return,
         };
-        if wanted != current {
-            let mut metadata = self.record().metadata.clone();
+        if wanted == current {
+            return;
+        }
+        if let Some(value) = wanted {
             // If the metadata is full, other voters replace this one only after it has stopped vouching.
-            let changed = match wanted {
-                Some(value) => metadata.set(Metadata::VOTER, value).is_ok(),
-                None => metadata.remove(Metadata::VOTER),
-            };
-            if changed {
-                self.membership.rewrite(&mut self.cx, |record| record.metadata = metadata);
-            }
+            let _ = self.write_metadata(Metadata::VOTER, value);
+        } else {
+            self.erase_metadata(Metadata::VOTER);
         }
     }
 }

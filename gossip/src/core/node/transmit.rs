@@ -43,25 +43,28 @@ impl Node {
         let at = self.detection.peers().position(instance)?;
         let interval = HeartbeatInterval::clamped(self.cx.config.interval);
         let mesh = self.membership.is_full_mesh();
-        let pace = self.detection.peers()[at].rate.announced();
+        let voucher = self.write_voucher(at);
+        let peer = &self.detection.peers()[at];
+        let pace = peer.rate.announced();
         let surveys = self.detection.schedule.surveys(instance, pace.map_or(0, Pace::skips));
-        let reads = self.detection.peers()[at].reads;
         let survey = surveys.then(|| Survey {
-            digest: Tag(self.membership.members.table_for(reads).digest()),
+            digest: Tag(self.membership.members.table_for(peer.reads).digest()),
             wall: self.clocks.wall_to_send(self.cx.now),
             contact: if mesh { None } else { self.verdicts.contacts.report(interval.get(), now) },
         });
-        let voucher = self.write_voucher(at);
-        let peer = &self.detection.peers()[at];
-        let ack_lag = peer.acks.newest().map(|acked| seq.saturating_sub(acked));
+
+        let ack_lag = match peer.acks.newest() {
+            Some(acked) => u16::try_from(seq.saturating_sub(acked)).unwrap_or(u16::MAX),
+            None => u16::MAX,
+        };
         let heartbeat = Heartbeat {
             seq: Count::clamped(seq),
             sent: Micros::of(now),
             interval,
             ack: peer.silence.ack(self.cx.now.into()),
-            ack_lag: ack_lag.and_then(|lag| u16::try_from(lag).ok()).unwrap_or(u16::MAX),
+            ack_lag,
             standing: self.quorum.quorum_status(),
-            epoch: self.quorum.view().map(|view| view.epoch),
+            epoch: self.view().map(|view| view.epoch),
             returning: !peer.neighbour,
             voucher,
             survey,
@@ -69,11 +72,11 @@ impl Node {
         let head = Head::Heartbeat(heartbeat);
         let mut encoder =
             Encoder::new(&self.cx.config, buf, self.cx.instance, instance.tag(), &head).to_reader(peer.reads);
-        let (to, listens) = (peer.addr, peer.is_trusted());
+
         if let Some(pace) = pace {
             encoder.push(&Item::More(More::Pace(pace)));
         }
-        if reads >= Minor::REACHABILITY {
+        if peer.reads >= Minor::REACHABILITY {
             if let Some(summary) = self.state.replicator.as_ref().and_then(|state| state.summary()) {
                 encoder.push(&Item::More(More::StateSummary(summary)));
             }
@@ -81,7 +84,8 @@ impl Node {
                 encoder.push(&Item::More(More::StateRounds(rounds)));
             }
         }
-        if listens {
+        // Each update is sent a limited number of times, so none is spent on a peer that may be dead.
+        if peer.is_trusted() {
             self.membership.piggyback(&mut encoder, self.cx.config.retransmit, self.detection.peers().len());
         }
         if surveys
@@ -91,12 +95,12 @@ impl Node {
             // Updates have priority. If the time does not fit, the next survey carries it.
             encoder.push(&Item::More(More::Time(time)));
         }
-        if listens {
+        if peer.is_trusted() {
             let time = (now, self.cx.config.interval);
             self.broadcasts.fill(&mut encoder, time, || {
                 self.detection.peers().iter().filter(|peer| peer.is_trusted()).count()
             });
         }
-        Some(Transmit { to, len: encoder.finish() })
+        Some(Transmit { to: peer.addr, len: encoder.finish() })
     }
 }

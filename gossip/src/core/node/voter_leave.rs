@@ -5,8 +5,10 @@ use std::time::Duration;
 use super::Node;
 use crate::core::events::event::Event;
 
-/// A leaving voter waits this many lease lengths for a successor. A change of voters takes one, and may have to be tried again.
+/// A leaving voter waits this many lease lengths for a successor. A change of voters takes one, and may have to be tried again. More only delay a leave that finds none.
 const REPLACE_LEASES: u32 = 6;
+/// The further lease lengths for a voter without a successor to retire. With fewer, it could stop before its vouchers have expired.
+const RETIRE_LEASES: u32 = 2;
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(super) enum VoterLeave {
@@ -22,14 +24,16 @@ pub(super) enum VoterLeave {
 impl Node {
     /// Begins to hand this node's vote over. Returns false if it has none, or if the voters are named by an operator.
     pub(super) fn begin_voter_leave(&mut self) -> bool {
-        let Some(view) = self.quorum.view().filter(|_| self.chooses_voters() && self.is_voter()) else {
+        let Some(view) = self.view() else { return false };
+        if !self.chooses_voters() || !self.is_voter() {
             return false;
-        };
-        let (length, now) = (view.vouch_for.get(), self.cx.now.boot);
+        }
+        let length = view.vouch_for.get();
+        let now = self.cx.now.boot;
         self.voter_leave = VoterLeave::Waiting(now + REPLACE_LEASES * length);
-        self.lifecycle.depart(now + (REPLACE_LEASES + 2) * length + self.cx.config.leave_timeout);
+        self.lifecycle.depart(now + (REPLACE_LEASES + RETIRE_LEASES) * length + self.cx.config.leave_timeout);
         self.update_voter_mark();
-        if self.quorum.store().is_some() {
+        if self.has_store() {
             self.update_situation();
         }
         true
@@ -42,12 +46,18 @@ impl Node {
 
     /// Runs once per interval.
     pub(super) fn continue_voter_leave(&mut self) {
-        // A node that began to leave without a vote may have been chosen just before.
-        if !self.lifecycle.is_departing() || !(self.awaits_successor() || self.begin_voter_leave()) {
+        if !self.lifecycle.is_departing() {
             return;
         }
-        let (now, has_store) = (self.cx.now.boot, self.quorum.store().is_some());
+        // A node that began to leave without a vote may have been chosen just before.
+        let hands_over_vote = self.awaits_successor() || self.begin_voter_leave();
+        if !hands_over_vote {
+            return;
+        }
+        let now = self.cx.now.boot;
+        let has_store = self.has_store();
         if !self.is_voter() {
+            // A successor has the vote, so this node leaves like any other member.
             self.voter_leave = VoterLeave::None;
             self.lifecycle.depart(now + self.cx.config.leave_timeout);
             self.quorum.leave(true);

@@ -145,7 +145,7 @@ fn an_outranked_incarnation_is_refused() {
     assert!(matches!(early.learn_record(&record.clone().into(), true), Merged::New));
     early.on_adopted(&view, None, false);
     assert!(early.membership.members.of(record.identity.id.key()).is_none(), "it must join again");
-    assert_eq!(early.membership.superseded.len(), 1, "it must still get a verdict (I4)");
+    assert_eq!(early.membership.superseded().len(), 1, "it must still get a verdict (I4)");
     // A member that remembers the owner reports a conflict of two processes.
     record.identity = owner.clone();
     assert!(matches!(node.learn_record(&record.clone().into(), true), Merged::New));
