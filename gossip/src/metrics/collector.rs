@@ -17,12 +17,16 @@ impl Collector {
         self.0.push(Metric { name, help, kind, labels, value });
     }
 
-    pub(super) fn finish(self) -> Metrics {
-        Metrics(self.0)
-    }
-
     pub(super) fn gauge(&mut self, name: &'static str, help: &'static str, value: f64) {
         self.add(Kind::Gauge, (name, help), &[], value);
+    }
+
+    pub(super) fn counter(&mut self, name: &'static str, help: &'static str, count: u64) {
+        self.add(Kind::Counter, (name, help), &[], count as f64);
+    }
+
+    pub(super) fn finish(self) -> Metrics {
+        Metrics(self.0)
     }
 }
 

@@ -153,19 +153,21 @@ impl Node {
             let transferred = ("gossip_state_transfer_bytes_total", "Compressed bytes of key/value state");
             all.add(Kind::Counter, transferred, &[("direction", direction)], bytes as f64);
         }
-        for (metric, value) in [
-            (
-                ("gossip_state_pieces_lost_total", "Pieces of state that were requested again"),
-                stats.pieces_lost,
-            ),
-            (
-                ("gossip_state_backoffs_total", "Slowdowns of transfers for delay or heavy loss"),
-                stats.backoffs,
-            ),
-            (("gossip_state_transfers_failed_total", "Transfers that were given up"), stats.transfers_failed),
-        ] {
-            all.add(Kind::Counter, metric, &[], value as f64);
-        }
+        all.counter(
+            "gossip_state_pieces_lost_total",
+            "Pieces of state that were requested again",
+            stats.pieces_lost,
+        );
+        all.counter(
+            "gossip_state_backoffs_total",
+            "Slowdowns of transfers for delay or heavy loss",
+            stats.backoffs,
+        );
+        all.counter(
+            "gossip_state_transfers_failed_total",
+            "Transfers that were given up",
+            stats.transfers_failed,
+        );
     }
 
     fn collect_quorum(&self, all: &mut Collector, now: Now) {
@@ -209,7 +211,7 @@ impl Node {
 
 pub(super) fn collect_counters(all: &mut Collector, counters: &Counters) {
     for (name, help, of) in COUNTERS {
-        all.add(Kind::Counter, (name, help), &[], of(counters) as f64);
+        all.counter(name, help, of(counters));
     }
     let paused = ("gossip_paused_seconds_total", "Total duration of this process's pauses");
     all.add(Kind::Counter, paused, &[], counters.paused_us as f64 / 1e6);

@@ -22,20 +22,16 @@ pub(super) fn collect(all: &mut Collector, status: &StoreStatus) {
     let counters = &status.counters;
     all.add(Kind::Counter, REQUESTS, &[("kind", "read")], counters.reads as f64);
     all.add(Kind::Counter, REQUESTS, &[("kind", "write")], counters.writes as f64);
-    for (name, help, count) in [
-        (
-            "gossip_store_conflicts_total",
-            "Writes that found another version of the record",
-            counters.conflicts,
-        ),
-        ("gossip_store_errors_total", "Requests to the store that failed", counters.errors),
-        (
-            "gossip_store_claims_removed_total",
-            "Takeovers that this voter has cancelled",
-            counters.claims_removed,
-        ),
-        ("gossip_store_takeovers_total", "Takeovers by this node", counters.takeovers),
-    ] {
-        all.add(Kind::Counter, (name, help), &[], count as f64);
-    }
+    all.counter(
+        "gossip_store_conflicts_total",
+        "Writes that found another version of the record",
+        counters.conflicts,
+    );
+    all.counter("gossip_store_errors_total", "Requests to the store that failed", counters.errors);
+    all.counter(
+        "gossip_store_claims_removed_total",
+        "Takeovers that this voter has cancelled",
+        counters.claims_removed,
+    );
+    all.counter("gossip_store_takeovers_total", "Takeovers by this node", counters.takeovers);
 }

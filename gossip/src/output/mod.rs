@@ -7,3 +7,22 @@ mod text;
 
 #[cfg(feature = "tokio")]
 pub(crate) use text::event::log_problem;
+
+use crate::core::quorum::Voters;
+use crate::core::view::Epoch;
+use crate::{NodeId, Verdict};
+
+/// The voters' names in alphabetical order. A view itself sorts voters by storage id.
+fn sorted_names(voters: &Voters) -> Vec<NodeId> {
+    let mut names: Vec<NodeId> = voters.iter().map(|(_, name)| name.clone()).collect();
+    names.sort_unstable();
+    names
+}
+
+/// The epoch of the view that decided a verdict, if a view did.
+fn deciding_epoch(verdict: Verdict) -> Option<Epoch> {
+    match verdict {
+        Verdict::Suspended { epoch } | Verdict::Dead { epoch } | Verdict::Left { epoch } => Some(epoch),
+        Verdict::Alive | Verdict::Undecided => None,
+    }
+}

@@ -2,8 +2,10 @@
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
-use crate::core::quorum::{Cause, Voters};
+use super::is_zero;
+use crate::core::quorum::Cause;
 use crate::core::view::{ClusterId, Epoch, LeaseName};
+use crate::output::sorted_names;
 use crate::{Incarnation, NodeId};
 
 /// Everything that a view contains.
@@ -79,8 +81,8 @@ impl From<&crate::core::view::View> for View {
         Self {
             epoch: view.epoch,
             genesis: view.genesis,
-            voters: names(&view.electorate.voters),
-            next: view.electorate.next.as_ref().map(names),
+            voters: sorted_names(&view.electorate.voters),
+            next: view.electorate.next.as_ref().map(sorted_names),
             lease: view.vouch_for.get().as_secs_f64(),
             level: view.cluster_version().get(),
             suspended: view
@@ -95,18 +97,6 @@ impl From<&crate::core::view::View> for View {
     }
 }
 
-#[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
-fn is_zero(level: &u8) -> bool {
-    *level == 0
-}
-
-/// The voters' names in alphabetical order. A view itself sorts voters by storage id.
-fn names(voters: &Voters) -> Vec<NodeId> {
-    let mut names: Vec<NodeId> = voters.iter().map(|(_, name)| name.clone()).collect();
-    names.sort_unstable();
-    names
-}
-
 /// Writes a cluster id as hexadecimal digits, because many JSON parsers lose digits of large numbers.
 mod digits {
     use super::*;
@@ -118,7 +108,7 @@ mod digits {
     pub(super) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<ClusterId, D::Error> {
         let text = String::deserialize(from)?;
         u64::from_str_radix(&text, 16).map(ClusterId).map_err(|_| {
-            de::Error::custom(format!("the cluster id \"{text}\" is not a number of 16 hexadecimal digits"))
+            de::Error::custom(format!("genesis \"{text}\" is not a number of 16 hexadecimal digits"))
         })
     }
 }

@@ -2,7 +2,7 @@
 
 use std::net::SocketAddr;
 
-use super::{Counters, Member, Opinion, QuorumStatus, Report, Storage, Verdict, View, rounded};
+use super::{Counters, Member, Opinion, QuorumStatus, Report, Storage, View, rounded};
 use crate::core::events::voter_health::VoterHealth;
 use crate::core::quorum::StorageState;
 use crate::core::status::cluster_version::ClusterVersion;
@@ -10,6 +10,7 @@ use crate::core::types::quorum_status::LeaseState;
 use crate::core::view::{Epoch, LeaseName};
 #[cfg(feature = "tokio")]
 use crate::driver::error::StopReason;
+use crate::output::deciding_epoch;
 use crate::wire::Minor;
 use crate::{Event, Incarnation, NodeId};
 
@@ -104,8 +105,13 @@ impl Report {
 
             // Voters, leases and the store.
             Event::Verdict { id, incarnation, verdict } => {
-                let (verdict, epoch) = Verdict::of(*verdict);
-                Self::Verdict { node: id.clone(), incarnation: *incarnation, verdict, epoch }
+                let epoch = deciding_epoch(*verdict);
+                Self::Verdict {
+                    node: id.clone(),
+                    incarnation: *incarnation,
+                    verdict: (*verdict).into(),
+                    epoch,
+                }
             }
             Event::View { view } => Self::view(view),
             Event::Standing { standing, epoch } => {

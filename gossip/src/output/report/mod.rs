@@ -50,3 +50,8 @@ fn seconds(ahead: crate::core::clock_offset::ClockOffset) -> [f64; 2] {
 fn rounded(phi: f64) -> f64 {
     (phi.min(1e6) * 1e3).round() / 1e3
 }
+
+/// For the fields that a line leaves out while they are zero.
+fn is_zero<T: Default + PartialEq>(number: &T) -> bool {
+    *number == T::default()
+}

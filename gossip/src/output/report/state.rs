@@ -5,6 +5,7 @@ use std::net::SocketAddr;
 
 use serde::{Deserialize, Serialize};
 
+use super::is_zero;
 use super::word::{Opinion, Status, Verdict, VoterCondition};
 use crate::{Incarnation, NodeId};
 
@@ -40,7 +41,7 @@ impl From<&crate::Member> for Member {
             status: record.status.into(),
             opinion: member.opinion.map(Opinion::from),
             accusers: member.accusers,
-            verdict: Verdict::of(member.verdict).0,
+            verdict: member.verdict.into(),
             metadata: record.metadata.iter().map(|(key, value)| (key.to_owned(), value.to_owned())).collect(),
         }
     }
@@ -201,11 +202,6 @@ pub struct Counters {
     /// Refusals that were ignored because they quote no datagram that the node has sent lately.
     #[serde(skip_serializing_if = "is_zero")]
     pub refusals_unmatched: u64,
-}
-
-#[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
-fn is_zero(count: &u64) -> bool {
-    *count == 0
 }
 
 impl From<&crate::core::events::counters::Counters> for Counters {

@@ -5,8 +5,9 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use crate::core::events::event::Refusal;
-use crate::core::types::quorum_status::Denial;
-use crate::core::view::Epoch;
+use crate::core::events::voter_health;
+use crate::core::quorum::StorageState;
+use crate::core::types::{opinion, quorum_status};
 
 /// Defines words that are written in snake case. An unknown word is read as `Other`.
 macro_rules! words {
@@ -31,9 +32,26 @@ macro_rules! words {
     )*};
 }
 
-words! {
+/// Defines one word for each variant of an enum of the library, and the conversion, which leaves out the variant's fields. A variant
+/// without a word does not compile.
+macro_rules! words_for_variants {
+    ($($(#[$about:meta])* $name:ident from $source:ty { $($(#[$meaning:meta])* $word:ident,)* })*) => {$(
+        words! { $(#[$about])* $name { $($(#[$meaning])* $word,)* } }
+
+        impl From<$source> for $name {
+            fn from(value: $source) -> Self {
+                type Source = $source;
+                match value {
+                    $(Source::$word { .. } => Self::$word,)*
+                }
+            }
+        }
+    )*};
+}
+
+words_for_variants! {
     /// An observer's opinion of a node.
-    Opinion {
+    Opinion from crate::Opinion {
         /// The node's heartbeats arrive.
         Trust,
         /// The node has been silent for too long.
@@ -42,7 +60,7 @@ words! {
         Unsure,
     }
     /// Why an observer suspects a node.
-    SuspicionReason {
+    SuspicionReason from opinion::SuspicionReason {
         /// The node has been silent for too long.
         Silence,
         /// Datagrams for the node are refused with ICMP "port unreachable".
@@ -51,7 +69,7 @@ words! {
         Exited,
     }
     /// The status in a node's record.
-    Status {
+    Status from crate::Status {
         /// The node is working.
         Running,
         /// The node has announced that it will be silent for a while.
@@ -60,7 +78,7 @@ words! {
         Left,
     }
     /// Why a join request was refused.
-    RefusalReason {
+    RefusalReason from Refusal {
         /// Others know the name in a higher incarnation.
         Incarnation,
         /// Another live process has the name.
@@ -77,7 +95,7 @@ words! {
         OtherCluster,
     }
     /// The decided status of a node, or the local assessment if nothing is decided.
-    Verdict {
+    Verdict from crate::Verdict {
         /// Local assessment: a majority of voters trusts the node.
         Alive,
         /// Decided: the voters give the node no new vouchers.
@@ -90,7 +108,7 @@ words! {
         Undecided,
     }
     /// Quorum status: whether a majority of voters vouches for the node that prints the line.
-    QuorumStatus {
+    QuorumStatus from quorum_status::QuorumStatus {
         /// No majority does, which does not indicate a fault.
         Unvoted,
         /// A majority does.
@@ -101,7 +119,7 @@ words! {
         Evicted,
     }
     /// Whether a node can store its hard state.
-    Storage {
+    Storage from StorageState {
         /// It can.
         #[serde(rename = "ok")]
         Good,
@@ -111,7 +129,7 @@ words! {
         None,
     }
     /// The health of a voter.
-    VoterCondition {
+    VoterCondition from voter_health::VoterCondition {
         /// Healthy: it is heard, and can vote.
         #[doc(alias = "Healthy")]
         Well,
@@ -122,6 +140,26 @@ words! {
         /// It is heard, but it cannot store its hard state.
         DiskFailed,
     }
+    /// Why a request was denied.
+    DenialReason from quorum_status::Denial {
+        /// There are too many leases.
+        Full,
+        /// An earlier incarnation of the node that wants to leave still owns a lease.
+        #[doc(alias = "EarlierIncarnation")]
+        EarlierLife,
+        /// The list of voters is empty.
+        Voters,
+        /// These nodes are the voters already.
+        Unchanged,
+        /// The voters have changed in another way since.
+        Overtaken,
+        /// Some of the requested voters were absent for a minute.
+        Lapsed,
+    }
+}
+
+// `Safe` stands for an event of its own, so these words are not those of one enum.
+words! {
     /// The state of a lease.
     LeaseState {
         /// The node holds it.
@@ -139,140 +177,17 @@ words! {
         /// It cannot be granted.
         Denied,
     }
-    /// Why a request was denied.
-    DenialReason {
-        /// There are too many leases.
-        Full,
-        /// An earlier incarnation of the node that wants to leave still owns a lease.
-        #[doc(alias = "EarlierIncarnation")]
-        EarlierLife,
-        /// The list of voters is empty.
-        Voters,
-        /// These nodes are the voters already.
-        Unchanged,
-        /// The voters have changed in another way since.
-        Overtaken,
-        /// Some of the requested voters were absent for a minute.
-        Lapsed,
-    }
 }
 
-impl From<crate::Opinion> for Opinion {
-    fn from(opinion: crate::Opinion) -> Self {
-        match opinion {
-            crate::Opinion::Trust => Self::Trust,
-            crate::Opinion::Suspect => Self::Suspect,
-            crate::Opinion::Unsure => Self::Unsure,
-        }
-    }
-}
-
-impl From<crate::core::types::opinion::SuspicionReason> for SuspicionReason {
-    fn from(reason: crate::core::types::opinion::SuspicionReason) -> Self {
-        match reason {
-            crate::core::types::opinion::SuspicionReason::Silence => Self::Silence,
-            crate::core::types::opinion::SuspicionReason::Refused => Self::Refused,
-            crate::core::types::opinion::SuspicionReason::Exited => Self::Exited,
-        }
-    }
-}
-
-impl From<crate::Status> for Status {
-    fn from(status: crate::Status) -> Self {
-        match status {
-            crate::Status::Running => Self::Running,
-            crate::Status::Pausing { .. } => Self::Pausing,
-            crate::Status::Left => Self::Left,
-        }
-    }
-}
-
-impl From<Refusal> for RefusalReason {
-    fn from(refusal: Refusal) -> Self {
-        match refusal {
-            Refusal::Incarnation { .. } => Self::Incarnation,
-            Refusal::NameConflict => Self::NameConflict,
-            Refusal::Rewound { .. } => Self::Rewound,
-            Refusal::BelowFloor { .. } => Self::BelowFloor,
-            Refusal::Full => Self::Full,
-            Refusal::OtherCluster { .. } => Self::OtherCluster,
-        }
-    }
-}
-
-impl Verdict {
-    /// The word for a verdict, and the epoch of the view that decided it, if a view did.
-    pub(super) fn of(verdict: crate::Verdict) -> (Self, Option<Epoch>) {
-        match verdict {
-            crate::Verdict::Alive => (Self::Alive, None),
-            crate::Verdict::Suspended { epoch } => (Self::Suspended, Some(epoch)),
-            crate::Verdict::Dead { epoch } => (Self::Dead, Some(epoch)),
-            crate::Verdict::Left { epoch } => (Self::Left, Some(epoch)),
-            crate::Verdict::Undecided => (Self::Undecided, None),
-        }
-    }
-}
-
-impl From<crate::Verdict> for Verdict {
-    fn from(verdict: crate::Verdict) -> Self {
-        Self::of(verdict).0
-    }
-}
-
-impl From<crate::core::types::quorum_status::LeaseState> for LeaseState {
-    fn from(state: crate::core::types::quorum_status::LeaseState) -> Self {
+impl From<quorum_status::LeaseState> for LeaseState {
+    fn from(state: quorum_status::LeaseState) -> Self {
         match state {
-            crate::core::types::quorum_status::LeaseState::Granted => Self::Granted,
-            crate::core::types::quorum_status::LeaseState::Endangered { .. } => Self::Endangered,
-            crate::core::types::quorum_status::LeaseState::Expired => Self::Expired,
-            crate::core::types::quorum_status::LeaseState::Lost => Self::Lost,
-            crate::core::types::quorum_status::LeaseState::Released => Self::Released,
-            crate::core::types::quorum_status::LeaseState::Denied(_) => Self::Denied,
-        }
-    }
-}
-
-impl From<crate::core::types::quorum_status::QuorumStatus> for QuorumStatus {
-    fn from(standing: crate::core::types::quorum_status::QuorumStatus) -> Self {
-        match standing {
-            crate::core::types::quorum_status::QuorumStatus::Unvoted => Self::Unvoted,
-            crate::core::types::quorum_status::QuorumStatus::InQuorum => Self::InQuorum,
-            crate::core::types::quorum_status::QuorumStatus::Isolated => Self::Isolated,
-            crate::core::types::quorum_status::QuorumStatus::Evicted => Self::Evicted,
-        }
-    }
-}
-
-impl From<crate::core::quorum::StorageState> for Storage {
-    fn from(storage: crate::core::quorum::StorageState) -> Self {
-        match storage {
-            crate::core::quorum::StorageState::Good => Self::Good,
-            crate::core::quorum::StorageState::Failed => Self::Failed,
-            crate::core::quorum::StorageState::None => Self::None,
-        }
-    }
-}
-
-impl From<crate::core::events::voter_health::VoterCondition> for VoterCondition {
-    fn from(condition: crate::core::events::voter_health::VoterCondition) -> Self {
-        match condition {
-            crate::core::events::voter_health::VoterCondition::Well => Self::Well,
-            crate::core::events::voter_health::VoterCondition::Silent => Self::Silent,
-            crate::core::events::voter_health::VoterCondition::DiskLost => Self::DiskLost,
-            crate::core::events::voter_health::VoterCondition::DiskFailed => Self::DiskFailed,
-        }
-    }
-}
-
-impl From<Denial> for DenialReason {
-    fn from(denial: Denial) -> Self {
-        match denial {
-            Denial::Full => Self::Full,
-            Denial::EarlierLife => Self::EarlierLife,
-            Denial::Voters => Self::Voters,
-            Denial::Unchanged => Self::Unchanged,
-            Denial::Overtaken => Self::Overtaken,
-            Denial::Lapsed => Self::Lapsed,
+            quorum_status::LeaseState::Granted => Self::Granted,
+            quorum_status::LeaseState::Endangered { .. } => Self::Endangered,
+            quorum_status::LeaseState::Expired => Self::Expired,
+            quorum_status::LeaseState::Lost => Self::Lost,
+            quorum_status::LeaseState::Released => Self::Released,
+            quorum_status::LeaseState::Denied(_) => Self::Denied,
         }
     }
 }

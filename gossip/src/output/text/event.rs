@@ -4,7 +4,8 @@ use std::fmt::{self, Display, Formatter};
 
 use super::{Name, Names, write_opinion};
 use crate::core::types::metadata::MetadataChange;
-use crate::{Event, NodeId, Verdict};
+use crate::output::deciding_epoch;
+use crate::{Event, NodeId};
 
 /// One line that says what happened, and to which incarnation of which node. If action is needed, the line ends with advice.
 ///
@@ -82,11 +83,10 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
         Event::ClocksAgree => f.write_str("the clocks of most voters may be right again"),
         Event::Verdict { id, incarnation, verdict } => {
             write!(f, "{}: {verdict}", instance(id, incarnation))?;
-            let epoch = match verdict {
-                Verdict::Suspended { epoch } | Verdict::Dead { epoch } | Verdict::Left { epoch } => epoch,
-                Verdict::Alive | Verdict::Undecided => return Ok(()),
-            };
-            write!(f, " (view {epoch})")
+            if let Some(epoch) = deciding_epoch(*verdict) {
+                write!(f, " (view {epoch})")?;
+            }
+            Ok(())
         }
         Event::View { view } => view.fmt(f),
         Event::Standing { standing, .. } => write!(f, "this node is {standing}"),
@@ -154,6 +154,38 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
     }
 }
 
+/// A pattern for the events of normal operation, which need neither advice nor a warning.
+macro_rules! routine_event {
+    () => {
+        Event::Started { .. }
+            | Event::Ready
+            | Event::Joined { .. }
+            | Event::Updated { .. }
+            | Event::MetadataChanged { .. }
+            | Event::Told { .. }
+            | Event::AddrChanged { .. }
+            | Event::Left { .. }
+            | Event::LeaveDone { .. }
+            | Event::View { .. }
+            | Event::Standing { .. }
+            | Event::Lease { .. }
+            | Event::LeaseSafe { .. }
+            | Event::ClockGood { .. }
+            | Event::ClockStepped { .. }
+            | Event::ClocksAgree
+            | Event::StoreRecovered
+            | Event::TakenOver { .. }
+            | Event::Unreachable { .. }
+            | Event::Reachable { .. }
+            | Event::Forgotten { .. }
+            | Event::Opinion { .. }
+            | Event::SuspicionReason { .. }
+            | Event::Unobserved { .. }
+            | Event::ProcessPaused { .. }
+            | Event::Verdict { .. }
+    };
+}
+
 /// What an operator or a program has to do about an event, if anything.
 #[deny(clippy::wildcard_enum_match_arm)]
 fn advice(event: &Event) -> Option<&'static str> {
@@ -205,32 +237,7 @@ fn advice(event: &Event) -> Option<&'static str> {
             "compare the keys and cluster names of both nodes, unless keys are being rotated"
         }
         // These report changes and failures that the cluster deals with by itself.
-        Event::Started { .. }
-        | Event::Ready
-        | Event::Joined { .. }
-        | Event::Updated { .. }
-        | Event::MetadataChanged { .. }
-        | Event::Told { .. }
-        | Event::AddrChanged { .. }
-        | Event::Left { .. }
-        | Event::LeaveDone { .. }
-        | Event::View { .. }
-        | Event::Standing { .. }
-        | Event::Lease { .. }
-        | Event::LeaseSafe { .. }
-        | Event::ClockGood { .. }
-        | Event::ClockStepped { .. }
-        | Event::ClocksAgree
-        | Event::StoreRecovered
-        | Event::TakenOver { .. }
-        | Event::Unreachable { .. }
-        | Event::Reachable { .. }
-        | Event::Forgotten { .. }
-        | Event::Opinion { .. }
-        | Event::SuspicionReason { .. }
-        | Event::Unobserved { .. }
-        | Event::ProcessPaused { .. }
-        | Event::Verdict { .. }
+        routine_event!()
         | Event::SeedsSilent { .. }
         | Event::Superseded { .. }
         | Event::HistoryAbandoned { .. }
@@ -279,33 +286,7 @@ pub(crate) fn log_problem(event: &Event) {
         Event::ClocksDisagree => warn!(advice, "gossip.clocks_disagree"),
         Event::KeyUnknown { from, entry } => warn!(%from, %entry, advice, "gossip.key_unknown"),
         // These are part of normal operation, in which members fail and the voters stay healthy.
-        Event::Started { .. }
-        | Event::Ready
-        | Event::Joined { .. }
-        | Event::Updated { .. }
-        | Event::MetadataChanged { .. }
-        | Event::Told { .. }
-        | Event::AddrChanged { .. }
-        | Event::Left { .. }
-        | Event::LeaveDone { .. }
-        | Event::View { .. }
-        | Event::Standing { .. }
-        | Event::Lease { .. }
-        | Event::LeaseSafe { .. }
-        | Event::ClockGood { .. }
-        | Event::ClockStepped { .. }
-        | Event::ClocksAgree
-        | Event::StoreRecovered
-        | Event::TakenOver { .. }
-        | Event::Unreachable { .. }
-        | Event::Reachable { .. }
-        | Event::Forgotten { .. }
-        | Event::Opinion { .. }
-        | Event::SuspicionReason { .. }
-        | Event::Unobserved { .. }
-        | Event::ProcessPaused { .. }
-        | Event::Verdict { .. }
-        | Event::Votes { .. } => {}
+        routine_event!() | Event::Votes { .. } => {}
         // The driver reacts to these itself, and logs a failed write, rolled-back storage or the reason to stop.
         Event::SeedsSilent { .. }
         | Event::Refused { .. }

@@ -9,9 +9,11 @@ mod tests;
 
 use std::fmt::{self, Display, Formatter};
 
+use super::sorted_names;
 use crate::core::events::event::Refusal;
 use crate::core::events::voter_health::VoterCondition;
-use crate::core::quorum::{StorageState, Voters};
+use crate::core::quorum::StorageState;
+use crate::core::types::opinion::SuspicionReason;
 use crate::core::types::quorum_status::{Denial, LeaseState, QuorumStatus};
 use crate::core::view::View;
 use crate::{Member, Metadata, NodeId, Opinion, Status, Suspicion, Verdict};
@@ -87,6 +89,12 @@ words! {
         Self::Silent => "silent",
         Self::DiskLost => "disk lost",
         Self::DiskFailed => "disk failed",
+    }
+    // A clause about the suspect.
+    SuspicionReason {
+        Self::Silence => "it is silent",
+        Self::Refused => "its port is closed (ICMP port unreachable)",
+        Self::Exited => "its process has exited",
     }
     // Why a request was denied, and what to do about it.
     Denial {
@@ -170,17 +178,6 @@ impl Display for Member {
     }
 }
 
-/// A clause about the suspect, as `it is silent`.
-impl Display for crate::core::types::opinion::SuspicionReason {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        f.pad(match self {
-            Self::Silence => "it is silent",
-            Self::Refused => "its port is closed (ICMP port unreachable)",
-            Self::Exited => "its process has exited",
-        })
-    }
-}
-
 /// As `n1 suspects it, φ = 5.2`.
 impl Display for Suspicion {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
@@ -214,15 +211,9 @@ fn write_opinion(
 /// As `view 12: voters n1, n2, n3; gone now n4`, without the tombstones of earlier views.
 impl Display for View {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        write!(f, "view {}: voters ", self.epoch)?;
-        let sorted = |voters: &Voters| {
-            let mut names: Vec<NodeId> = voters.iter().map(|(_, name)| name.clone()).collect();
-            names.sort_unstable();
-            names
-        };
-        write!(f, "{}", Names(sorted(&self.electorate.voters).iter()))?;
+        write!(f, "view {}: voters {}", self.epoch, Names(sorted_names(&self.electorate.voters).iter()))?;
         if let Some(next) = &self.electorate.next {
-            write!(f, "; next {}", Names(sorted(next).iter()))?;
+            write!(f, "; next {}", Names(sorted_names(next).iter()))?;
         }
         let mut others = |what: &str, names: Vec<&NodeId>| match names.is_empty() {
             true => Ok(()),
