@@ -5,8 +5,15 @@ use std::time::Duration;
 
 use super::clock::thread_cpu_time;
 
-/// The minimum time between warnings, since a program that blocks once usually does so again.
+/// The minimum time between warnings. A round figure: a program that blocks once usually does so again, so less would fill the log,
+/// and with more an operator could not tell whether it still does.
 const LOG_INTERVAL: Duration = Duration::from_secs(60);
+/// A delay counts from this fraction of the heartbeat interval on. A smaller part would report harmless jitter, and with a larger
+/// one the node could be suspected without a warning that says why.
+const LATE_DIVISOR: u32 = 2;
+/// A thread has caused a delay if it was busy for this fraction of it. A larger part would miss a thread that shares its CPU, and
+/// a smaller one would blame a thread that was starved.
+const BUSY_DIVISOR: u32 = 4;
 
 /// Compares the task's wake-up delay with the CPU time that its thread used meanwhile.
 #[derive(Debug)]
@@ -20,7 +27,7 @@ pub(super) struct BlockDetector {
 
 impl BlockDetector {
     pub(super) fn new(interval: Duration) -> Self {
-        Self { late: interval / 2, wait_start: None, logged: None }
+        Self { late: interval / LATE_DIVISOR, wait_start: None, logged: None }
     }
 
     pub(super) fn begin_wait(&mut self) {
@@ -54,7 +61,7 @@ impl BlockDetector {
 /// Whether a thread that used `busy` of CPU time caused the delay itself. On a loaded machine it gets only a share of the CPU. A
 /// stopped or starved thread uses none; neither does a sleeping one, which is therefore not detected.
 fn caused_delay(late: Duration, busy: Duration) -> bool {
-    busy >= late / 4
+    busy >= late / BUSY_DIVISOR
 }
 
 #[cfg(test)]

@@ -2,26 +2,18 @@
 
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-#[cfg(target_os = "linux")]
-use rustix::time::{ClockId, clock_gettime};
-
 #[cfg(feature = "faults")]
 use super::net::faults::LinkFaults;
 use crate::core::peer_clock::offset::READ_TIME_MAX_US;
 use crate::core::types::time::{Moment, Now};
 
-/// The CPU time that this thread has used. `None` except on Linux.
-pub(super) fn thread_cpu_time() -> Option<Duration> {
-    #[cfg(target_os = "linux")]
-    return Duration::try_from(clock_gettime(ClockId::ThreadCPUTime)).ok();
-    #[cfg(not(target_os = "linux"))]
-    None
-}
+pub(super) use system::thread_cpu_time;
 
 /// Reads the clocks relative to an origin, which clones share. This keeps datagrams small, and hides the host's uptime.
 #[derive(Debug, Clone)]
 pub(crate) struct Clocks {
-    origin: Reading,
+    /// A reading of the host's own clocks.
+    origin: Moment,
     #[cfg(feature = "faults")]
     faults: Option<LinkFaults>,
 }
@@ -32,14 +24,13 @@ impl Clocks {
     const ATTEMPTS: u32 = 8;
 
     pub(crate) fn start() -> Self {
-        let Reading { boot, raw } = Reading::take();
-        Self::since(Moment { boot, raw })
+        Self::since(host_moment())
     }
 
     /// Counts from the [`origin`](Self::origin) of another process.
-    pub(super) fn since(Moment { boot, raw }: Moment) -> Self {
+    pub(super) fn since(origin: Moment) -> Self {
         Self {
-            origin: Reading { boot, raw },
+            origin,
             #[cfg(feature = "faults")]
             faults: None,
         }
@@ -47,7 +38,7 @@ impl Clocks {
 
     /// The origin of these clocks, on systems where other processes can read the same clocks.
     pub(super) fn origin(&self) -> Option<Moment> {
-        cfg!(target_os = "linux").then_some(Moment { boot: self.origin.boot, raw: self.origin.raw })
+        cfg!(target_os = "linux").then_some(self.origin)
     }
 
     /// Applies the wall clock offset that these faults inject.
@@ -64,7 +55,7 @@ impl Clocks {
 
     /// The `boot` clock alone.
     pub(super) fn boot(&self) -> Duration {
-        Reading::boot().saturating_sub(self.origin.boot)
+        system::boot().saturating_sub(self.origin.boot)
     }
 
     /// The wall clock alone. Unlike [`now`](Self::now), this also has it on a host that is too busy to read all clocks together.
@@ -74,10 +65,10 @@ impl Clocks {
 
     /// The two clocks that measure leases.
     pub(super) fn moment(&self) -> Moment {
-        self.since_start(Reading::take())
+        self.since_start(host_moment())
     }
 
-    fn since_start(&self, Reading { boot, raw }: Reading) -> Moment {
+    fn since_start(&self, Moment { boot, raw }: Moment) -> Moment {
         Moment { boot: boot.saturating_sub(self.origin.boot), raw: raw.saturating_sub(self.origin.raw) }
     }
 
@@ -86,13 +77,13 @@ impl Clocks {
     /// The reads cannot be atomic, so they are repeated if the process was interrupted between them. The wall clock is read
     /// first, so that no datagram appears to have arrived earlier than it did.
     pub(crate) fn now(&self) -> Now {
-        let mut before = Reading::boot();
+        let mut before = system::boot();
         for _ in 0..Self::ATTEMPTS {
             let wall = SystemTime::now();
-            let raw = Reading::raw();
-            let boot = Reading::boot();
+            let raw = system::raw();
+            let boot = system::boot();
             if boot.saturating_sub(before) <= READ_TIME_MAX {
-                let Moment { boot, raw } = self.since_start(Reading { boot, raw });
+                let Moment { boot, raw } = self.since_start(Moment { boot, raw });
                 return Now { boot, raw, wall: self.with_fault(wall).duration_since(UNIX_EPOCH).ok() };
             }
             before = boot;
@@ -130,49 +121,55 @@ fn shifted(wall: SystemTime, by: i64) -> SystemTime {
     if by < 0 { wall.checked_sub(length) } else { wall.checked_add(length) }.unwrap_or(wall)
 }
 
-/// The longest that reading the clocks may take.
+/// The longest that reading the clocks may take. The bounds on clock offsets allow for this much error, and no more.
 const READ_TIME_MAX: Duration = Duration::from_micros(READ_TIME_MAX_US as u64);
 
-#[derive(Debug, Clone, Copy)]
-struct Reading {
-    boot: Duration,
-    raw: Duration,
-}
-
-impl Reading {
-    fn take() -> Self {
-        Self { boot: Self::boot(), raw: Self::raw() }
-    }
+/// The host's two monotonic clocks, which count from its own origin.
+fn host_moment() -> Moment {
+    Moment { boot: system::boot(), raw: system::raw() }
 }
 
 #[cfg(target_os = "linux")]
-impl Reading {
-    fn boot() -> Duration {
-        Self::read(ClockId::Boottime)
+mod system {
+    use std::time::Duration;
+
+    use rustix::time::{ClockId, clock_gettime};
+
+    pub(super) fn boot() -> Duration {
+        read(ClockId::Boottime).unwrap_or_default()
     }
 
-    fn raw() -> Duration {
-        Self::read(ClockId::MonotonicRaw)
+    pub(super) fn raw() -> Duration {
+        read(ClockId::MonotonicRaw).unwrap_or_default()
     }
 
-    fn read(clock: ClockId) -> Duration {
-        Duration::try_from(clock_gettime(clock)).unwrap_or_default()
+    /// The CPU time that this thread has used.
+    pub(crate) fn thread_cpu_time() -> Option<Duration> {
+        read(ClockId::ThreadCPUTime)
+    }
+
+    fn read(clock: ClockId) -> Option<Duration> {
+        clock_gettime(clock).try_into().ok()
     }
 }
 
 /// Other systems use [`std::time::Instant`] for both clocks. It may stop while the host sleeps, as on macOS, and leases then do
 /// not expire during the sleep.
 #[cfg(not(target_os = "linux"))]
-impl Reading {
-    fn boot() -> Duration {
-        use std::sync::OnceLock;
-        use std::time::Instant;
+mod system {
+    use std::sync::OnceLock;
+    use std::time::{Duration, Instant};
+
+    pub(super) use self::boot as raw;
+
+    pub(super) fn boot() -> Duration {
         static FIRST: OnceLock<Instant> = OnceLock::new();
         FIRST.get_or_init(Instant::now).elapsed()
     }
 
-    fn raw() -> Duration {
-        Self::boot()
+    /// Implemented only on Linux.
+    pub(crate) fn thread_cpu_time() -> Option<Duration> {
+        None
     }
 }
 

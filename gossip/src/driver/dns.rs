@@ -18,7 +18,8 @@ use tokio::sync::watch;
 /// would hold up the rest, and each one costs a thread.
 const THREADS_MAX: usize = 8;
 
-/// How long a [`Resolver`] that has an earlier answer waits for a new one. A working name server is far faster.
+/// How long a [`Resolver`] that has an earlier answer waits for a new one. A working name server is far faster. With less, a
+/// server that has moved would first be tried at its old address. With more, a silent name server would delay every connection.
 const FRESH_ANSWER_WAIT: Duration = Duration::from_millis(250);
 
 type LookUp = fn(&str) -> Vec<SocketAddr>;

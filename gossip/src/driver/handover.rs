@@ -18,6 +18,7 @@ use crate::core::crypto::Counts;
 use crate::core::types::time::Moment;
 use crate::{Config, NodeId, core, wire};
 
+/// The magic bytes and the format, 1.
 const HEAD: &[u8; 10] = b"handover\x01\x00";
 /// By how much the wall clock and the `boot` clock may disagree about the time since the handover. With less, a small correction
 /// of the wall clock would cost the leases. It must stay well below the time that a reboot takes.

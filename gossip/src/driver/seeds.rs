@@ -34,20 +34,20 @@ impl FromStr for Seed {
     type Err = StartError;
 
     fn from_str(seed: &str) -> Result<Self, StartError> {
-        if let Ok(addr) = seed.parse::<SocketAddr>() {
-            return if addr.port() == 0 || addr.ip().is_unspecified() {
-                Err(StartError::Seed { seed: seed.to_owned() })
-            } else {
-                Ok(Self::Addr(addr))
-            };
+        match seed.parse::<SocketAddr>() {
+            Ok(addr) if addr.port() != 0 && !addr.ip().is_unspecified() => Ok(Self::Addr(addr)),
+            Err(_) if is_host_and_port(seed) => Ok(Self::Name(seed.to_owned())),
+            _ => Err(StartError::Seed { seed: seed.to_owned() }),
         }
-        let valid = seed.rsplit_once(':').is_some_and(|(host, port)| {
-            !host.is_empty()
-                && !host.contains(|c: char| c == ':' || c == '[' || c.is_whitespace() || c.is_control())
-                && port.parse::<u16>().is_ok_and(|p| p != 0)
-        });
-        if valid { Ok(Self::Name(seed.to_owned())) } else { Err(StartError::Seed { seed: seed.to_owned() }) }
     }
+}
+
+fn is_host_and_port(seed: &str) -> bool {
+    let Some((host, port)) = seed.rsplit_once(':') else { return false };
+    // A colon or a bracket means a mistyped IPv6 address, which no lookup would ever resolve.
+    !host.is_empty()
+        && !host.contains(|c: char| c == ':' || c == '[' || c.is_whitespace() || c.is_control())
+        && port.parse::<u16>().is_ok_and(|port| port != 0)
 }
 
 /// All seeds of a node, and the node's own addresses.

@@ -1,12 +1,12 @@
 //! Writes to the storage without blocking the task: one write at a time, on a dedicated thread.
 
-use std::future::Future;
 use std::pin::Pin;
-use std::task::{Context, Poll};
+use std::sync::Arc;
+use std::task::{Context, Poll, ready};
 
 use tokio::sync::oneshot;
 
-use super::error::StorageError;
+use super::error::{StopReason, StorageError};
 use super::storage::Storage;
 use crate::Incarnation;
 use crate::core::quorum::Durable;
@@ -93,31 +93,27 @@ impl StorageWriter {
         self.poll_outcome(cx).map(|outcome| outcome.is_ok())
     }
 
-    fn poll_outcome(&mut self, cx: &mut Context<'_>) -> Poll<Result<Option<Incarnation>, Failed>> {
+    fn poll_outcome(&mut self, cx: &mut Context<'_>) -> Poll<Result<Option<Incarnation>, StopReason>> {
         let StorageSlot::Writing(write) = &mut self.state else { return Poll::Pending };
-        match Pin::new(write).poll(cx) {
-            Poll::Pending => Poll::Pending,
-            Poll::Ready(Ok((storage, outcome))) => {
-                self.state = StorageSlot::Idle(storage);
-                if let Err(error) = &outcome {
-                    let source = std::error::Error::source(error).map(ToString::to_string);
-                    tracing::error!(%error, source, "gossip.storage_failed");
-                }
-                Poll::Ready(outcome.map_err(Failed::Storage))
-            }
-            Poll::Ready(Err(_)) => {
-                self.state = StorageSlot::Lost;
-                Poll::Ready(Err(Failed::Lost))
-            }
+        let Ok((storage, outcome)) = ready!(Pin::new(write).poll(cx)) else {
+            // The disk thread panicked while it owned the storage.
+            self.state = StorageSlot::Lost;
+            return Poll::Ready(Err(StopReason::Lost));
+        };
+        self.state = StorageSlot::Idle(storage);
+        if let Err(error) = &outcome {
+            let source = std::error::Error::source(error).map(ToString::to_string);
+            tracing::error!(%error, source, "gossip.storage_failed");
         }
+        Poll::Ready(outcome.map_err(|error| StopReason::Storage(Arc::new(error))))
     }
 
-    /// Waits for the current write, if any, and returns whether it succeeded.
-    pub(super) async fn finish(&mut self) -> Option<bool> {
+    /// Waits for the current write, if any, and releases the storage.
+    pub(super) async fn close(mut self) {
         if matches!(self.state, StorageSlot::Writing(_)) {
-            return Some(self.outcome().await.is_ok());
+            // The node stops whatever the outcome, and a storage error has been logged.
+            _ = self.outcome().await;
         }
-        None
     }
 
     /// Starts an incarnation above `seen`, and persists it if there is a storage. Rolled-back storage also gets a new id (I3). If
@@ -126,7 +122,7 @@ impl StorageWriter {
         &mut self,
         seen: Incarnation,
         rolled_back: bool,
-    ) -> Result<NextIncarnation, Failed> {
+    ) -> Result<NextIncarnation, StopReason> {
         if matches!(self.state, StorageSlot::Writing(_))
             && let Ok(Some(incarnation)) = self.outcome().await
         {
@@ -141,19 +137,19 @@ impl StorageWriter {
         });
         if !begun {
             // The incarnation cannot be recorded. The next start would repeat it, and the storage would look rolled back (I3).
-            return Err(Failed::Lost);
+            return Err(StopReason::Lost);
         }
         let begun = self.outcome().await?;
-        self.begun(begun.ok_or(Failed::Lost)?)
+        self.begun(begun.ok_or(StopReason::Lost)?)
     }
 
-    async fn outcome(&mut self) -> Result<Option<Incarnation>, Failed> {
+    async fn outcome(&mut self) -> Result<Option<Incarnation>, StopReason> {
         std::future::poll_fn(|cx| self.poll_outcome(cx)).await
     }
 
     /// Adds the storage id to an incarnation that has been persisted.
-    fn begun(&self, incarnation: Incarnation) -> Result<NextIncarnation, Failed> {
-        let StorageSlot::Idle(storage) = &self.state else { return Err(Failed::Lost) };
+    fn begun(&self, incarnation: Incarnation) -> Result<NextIncarnation, StopReason> {
+        let StorageSlot::Idle(storage) = &self.state else { return Err(StopReason::Lost) };
         Ok(NextIncarnation { incarnation, storage: Some(storage.id()) })
     }
 }
@@ -164,12 +160,4 @@ pub(super) struct NextIncarnation {
     pub(super) incarnation: Incarnation,
     /// `None` without a storage.
     pub(super) storage: Option<StorageId>,
-}
-
-/// Why a new incarnation cannot start.
-#[derive(Debug)]
-pub(super) enum Failed {
-    /// The disk thread panicked while it owned the storage.
-    Lost,
-    Storage(StorageError),
 }

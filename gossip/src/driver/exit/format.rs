@@ -19,7 +19,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Identity, NodeId, hash, wire};
 
+/// The magic bytes and the format, 1.
 const HEAD: &[u8; 10] = b"exitfile\x01\x00";
+/// Linux draws this id at every boot. No lock survives a reboot, so a free lock proves an exit only under the same id.
 const KERNEL_BOOT_ID: &str = "/proc/sys/kernel/random/boot_id";
 pub(super) const EXTENSION: &str = "exit";
 
@@ -48,9 +50,11 @@ pub(super) struct Place {
 impl Place {
     /// Where an open file is. Fails on systems other than Linux.
     pub(super) fn of(file: &File) -> io::Result<Self> {
-        let kernel_boot = fs::read_to_string(KERNEL_BOOT_ID).ok().filter(|id| !id.trim().is_empty());
-        let kernel_boot =
-            kernel_boot.ok_or_else(|| io::Error::other(format!("{KERNEL_BOOT_ID} cannot be read")))?;
+        let kernel_boot = fs::read_to_string(KERNEL_BOOT_ID).unwrap_or_default();
+        // An empty id would be the same on every host, and after every reboot.
+        if kernel_boot.trim().is_empty() {
+            return Err(io::Error::other(format!("{KERNEL_BOOT_ID} cannot be read")));
+        }
         let (device, inode) = device_and_inode(&file.metadata()?);
         Ok(Self { kernel_boot, device, inode })
     }
@@ -75,9 +79,8 @@ pub(super) fn file_name(cluster: &str, id: &NodeId) -> String {
 /// Whether a path has a name that [`file_name`] can return.
 pub(super) fn is_exit_file(path: &Path) -> bool {
     let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
-    name.split_once('.').is_some_and(|(hash, extension)| {
-        extension == EXTENSION && hash.len() == 16 && hash.bytes().all(|byte| byte.is_ascii_hexdigit())
-    })
+    let Some((hash, extension)) = name.split_once('.') else { return false };
+    extension == EXTENSION && hash.len() == 16 && hash.bytes().all(|byte| byte.is_ascii_hexdigit())
 }
 
 impl Contents {
@@ -92,6 +95,10 @@ impl Contents {
         let (len, rest) = bytes.strip_prefix(HEAD)?.split_first_chunk()?;
         let (body, rest) = rest.split_at_checked(usize::try_from(u32::from_le_bytes(*len)).ok()?)?;
         let checksum = crc32c::crc32c(&bytes[..bytes.len() - rest.len()]);
-        wire::unpack(body).ok().filter(|_| rest.starts_with(&checksum.to_le_bytes()))
+        // The end of longer, earlier contents may follow the checksum.
+        if !rest.starts_with(&checksum.to_le_bytes()) {
+            return None;
+        }
+        wire::unpack(body).ok()
     }
 }

@@ -17,7 +17,8 @@ use crate::input_error::shown_as_messages;
 use crate::wire::{Encoder, ExitNotice, Head, Item, Minor, More, Tag};
 use crate::{Config, Identity};
 
-/// An exit file is much shorter.
+/// The most bytes that are read. A round figure far above any real file, which would count as damaged if it were cut off. Without a
+/// limit, a wrong file could exhaust the memory.
 const LEN_MAX: u64 = 64 << 10;
 /// The pause before each copy of a notice. Nothing acknowledges one, so the copies are spread out to survive a short burst of loss.
 /// Longer pauses would hold up the restart of the process.
@@ -152,10 +153,13 @@ pub(super) fn prove(path: &Path) -> Result<Result<Proof, Outcome>, NotifyError> 
 #[cfg(target_os = "linux")]
 fn is_private(file: &File) -> io::Result<bool> {
     use std::os::unix::fs::MetadataExt as _;
-    let (metadata, status) = (file.metadata()?, fs::read_to_string("/proc/self/status")?);
+    let metadata = file.metadata()?;
+    // The standard library cannot tell the effective user id. It is the second number on the line `Uid:`.
+    let status = fs::read_to_string("/proc/self/status")?;
     let users = status.lines().find_map(|line| line.strip_prefix("Uid:"));
     let effective = users.and_then(|users| users.split_whitespace().nth(1)?.parse().ok());
-    Ok(Some(metadata.uid()) == effective && metadata.mode() & 0o022 == 0)
+    let others_may_write = metadata.mode() & 0o022 != 0;
+    Ok(Some(metadata.uid()) == effective && !others_may_write)
 }
 
 #[cfg(not(target_os = "linux"))]

@@ -21,6 +21,7 @@ use crate::driver::disk_thread::Worker;
 use crate::wire::ExitNotice;
 
 /// How many files of ended processes a start leaves in a directory. If node names change at each start, nothing replaces them.
+/// A round figure: with fewer, a file could be removed before its notice is sent, and each one is read at every start.
 pub(super) const ENDED_MAX: usize = 16;
 
 /// What a node writes into its exit files, and where.

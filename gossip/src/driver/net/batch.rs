@@ -31,7 +31,7 @@ pub(crate) struct Batch {
 }
 
 impl Batch {
-    /// Only Linux receives several datagrams per call.
+    /// Only Linux receives several datagrams per call. A round figure: fewer need more system calls, and each one costs a buffer.
     pub(crate) const CAPACITY: usize = if cfg!(target_os = "linux") { 16 } else { 1 };
 
     pub(crate) fn new() -> Self {

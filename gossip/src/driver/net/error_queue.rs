@@ -47,17 +47,12 @@ mod system {
         [(libc::SO_EE_ORIGIN_ICMP, 3, 3), (libc::SO_EE_ORIGIN_ICMP6, 1, 4)];
 
     /// A socket's error queue. It wakes the task even while the socket's datagrams do not.
+    #[derive(Debug)]
     pub(crate) struct ErrorQueue {
         socket: UdpSocket,
         /// An epoll instance that is readable while the socket has an error.
         errors: AsyncFd<OwnedFd>,
         control: Vec<u8>,
-    }
-
-    impl std::fmt::Debug for ErrorQueue {
-        fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-            f.debug_struct("ErrorQueue").field("socket", &self.socket).finish_non_exhaustive()
-        }
     }
 
     impl ErrorQueue {

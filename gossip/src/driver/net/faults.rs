@@ -89,6 +89,7 @@ impl LinkFaults {
 }
 
 /// The driver's side: the emulated links of one node.
+#[derive(Debug, Default)]
 pub(crate) struct Emulator {
     faults: LinkFaults,
     version: u64,
@@ -96,15 +97,9 @@ pub(crate) struct Emulator {
     links: HashMap<(Direction, SocketAddr), FaultyLink<Vec<u8>>>,
 }
 
-impl std::fmt::Debug for Emulator {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Emulator").field("rules", &self.rules).field("links", &self.links.len()).finish()
-    }
-}
-
 impl Emulator {
     pub(crate) fn new(faults: LinkFaults) -> Self {
-        Self { faults, version: 0, rules: Rules::new(), links: HashMap::new() }
+        Self { faults, ..Self::default() }
     }
 
     /// Takes the datagram if its link has a fault, and returns whether it did. Unless it is lost, [`Self::poll`] returns it.

@@ -34,6 +34,7 @@ mod system {
     /// `SO_REUSEPORT` is set only after the first socket is bound, so binding another node's address still fails.
     pub(crate) fn split(first: &UdpSocket) -> io::Result<UdpSocket> {
         SockRef::from(first).set_reuse_port(true)?;
+        // Without a filter, another socket at this address would take a share of the datagrams, so the option is withdrawn.
         join(first).inspect_err(|_| _ = SockRef::from(first).set_reuse_port(false))
     }
 
@@ -62,13 +63,16 @@ mod system {
         let load = |width, at: u8| step(BPF_LD | width | BPF_ABS, at.into(), 0, 0);
         let skip = |test, value, if_so, if_not| step(BPF_JMP | test, value, if_so, if_not);
         let choose = |socket| step(BPF_RET, socket, 0, 0);
+        // The last two numbers of a test say how many steps to skip if it holds, and if it does not.
         [
             load(BPF_H, 0),
             skip(BPF_JEQ, u16::from_be_bytes(MAGIC).into(), 0, 7),
             load(BPF_B, FLAGS_AT),
             skip(BPF_JSET, SEALED.into(), 0, 2),
+            // The kind of an encrypted datagram is hidden, so an even counter marks a heartbeat.
             load(BPF_B, COUNT_AT),
             skip(BPF_JSET, 1, 3, 2),
+            // A plain heartbeat has the kind 0.
             load(BPF_B, KIND_AT),
             skip(BPF_JEQ, 0, 0, 1),
             choose(1),

@@ -114,7 +114,8 @@ fn set_dscp(socket: &Socket, addr: SocketAddr, dscp: u8) -> io::Result<()> {
 /// Gives a second socket the send buffer size and the traffic class of the first.
 #[cfg(target_os = "linux")]
 pub(crate) fn copy_send_options(first: &UdpSocket, second: &Socket) -> io::Result<()> {
-    let (ipv4, first) = (first.local_addr()?.is_ipv4(), SockRef::from(first));
+    let ipv4 = first.local_addr()?.is_ipv4();
+    let first = SockRef::from(first);
     // Linux doubles the requested size.
     second.set_send_buffer_size(first.send_buffer_size()? / 2)?;
     if ipv4 { second.set_tos_v4(first.tos_v4()?) } else { second.set_tclass_v6(first.tclass_v6()?) }

@@ -19,8 +19,7 @@ mod system {
 
     use nix::cmsg_space;
     use nix::sys::socket::{
-        ControlMessageOwned, MsgFlags, MultiHeaders, RecvMsg, SockaddrLike, SockaddrStorage, recvmmsg,
-        setsockopt, sockopt,
+        ControlMessageOwned, MsgFlags, MultiHeaders, RecvMsg, SockaddrStorage, recvmmsg, setsockopt, sockopt,
     };
     use nix::sys::time::TimeSpec;
 
@@ -104,22 +103,18 @@ mod system {
     fn read(message: &RecvMsg<'_, '_, SockaddrStorage>) -> Option<Received> {
         let from = message.address.as_ref().and_then(address)?;
         // A datagram counts even if its stamp cannot be read.
-        let stamp = message.cmsgs().ok().and_then(|mut controls| {
-            controls.find_map(|control| match control {
-                ControlMessageOwned::ScmTimestampns(at) => Some(Duration::from(at)),
-                _ => None,
-            })
+        let stamp = message.cmsgs().into_iter().flatten().find_map(|control| match control {
+            ControlMessageOwned::ScmTimestampns(at) => Some(Duration::from(at)),
+            _ => None,
         });
         Some(Received { len: message.bytes, from, stamp })
     }
 
     pub(crate) fn address(storage: &SockaddrStorage) -> Option<SocketAddr> {
-        match storage.family()? {
-            nix::sys::socket::AddressFamily::Inet => {
-                storage.as_sockaddr_in().map(|&v4| SocketAddrV4::from(v4).into())
-            }
-            _ => storage.as_sockaddr_in6().map(|&v6| SocketAddrV6::from(v6).into()),
+        if let Some(&v4) = storage.as_sockaddr_in() {
+            return Some(SocketAddrV4::from(v4).into());
         }
+        Some(SocketAddrV6::from(*storage.as_sockaddr_in6()?).into())
     }
 }
 

@@ -34,7 +34,7 @@ const MAGIC: &[u8; 8] = b"gossip\r\n";
 pub(super) const HEAD_LEN: usize = 8 + 2 + 4;
 pub(super) const CHECKSUM_LEN: usize = 4;
 
-/// The formats for cluster version 0 and for higher versions.
+/// The formats for cluster version 0 and for higher versions. Released files contain these numbers.
 const FIRST: u16 = 2;
 const RAISED: u16 = 3;
 
@@ -74,7 +74,7 @@ impl StoredState {
 }
 
 pub(super) fn serialize(state: &StateFile) -> Vec<u8> {
-    let mut body = Vec::with_capacity(160);
+    let mut body = Vec::new();
     for name in [&*state.cluster, state.id.as_str()] {
         // Both were checked to have at most 64 bytes.
         body.push(name.len() as u8);
@@ -99,20 +99,18 @@ pub(super) fn serialize(state: &StateFile) -> Vec<u8> {
 /// Checks magic, format, length and checksum, in the order that gives the most helpful error.
 pub(super) fn parse(file: &[u8], path: &Path) -> Result<StateFile, StorageError> {
     let at = || path.to_owned();
-    let length = |found: usize| StorageError::Length { path: path.to_owned(), found: found as u64 };
+    let torn = || StorageError::Length { path: at(), found: file.len() as u64 };
     let mut head = Cursor(file);
-    match head.array::<8>() {
-        None => return Err(length(file.len())),
-        Some(magic) if magic != *MAGIC => return Err(StorageError::Magic { path: at() }),
-        Some(_) => {}
+    if head.array().ok_or_else(torn)? != *MAGIC {
+        return Err(StorageError::Magic { path: at() });
     }
-    let format = head.array().map(u16::from_le_bytes).ok_or_else(|| length(file.len()))?;
+    let format = head.array().map(u16::from_le_bytes).ok_or_else(torn)?;
     if !(FIRST..=RAISED).contains(&format) {
         return Err(StorageError::Version { path: at(), found: format, known: RAISED });
     }
-    let body_len = head.array().map(u32::from_le_bytes).ok_or_else(|| length(file.len()))?;
+    let body_len = head.array().map(u32::from_le_bytes).ok_or_else(torn)?;
     if file.len() as u64 != (HEAD_LEN + CHECKSUM_LEN) as u64 + u64::from(body_len) {
-        return Err(length(file.len()));
+        return Err(torn());
     }
     let (checked, checksum) = file.split_at(file.len() - CHECKSUM_LEN);
     if crc32c::crc32c(checked).to_le_bytes() != *checksum {

@@ -17,7 +17,8 @@ use crate::core::view::ClusterId;
 use crate::driver::error::StorageError;
 use crate::{Incarnation, NodeId};
 
-/// The largest file that is read, in bytes. Real states are far smaller.
+/// The largest file that is read, in bytes. A round figure far above any real state, which a smaller limit could lock out. Without
+/// one, a wrong file could exhaust the memory.
 const FILE_LEN_MAX: u64 = 256 * 1024;
 
 const STATE: &str = "state";

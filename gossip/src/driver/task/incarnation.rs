@@ -1,13 +1,10 @@
 //! Starts the next incarnation after one has ended.
 
-use std::sync::Arc;
-
 use super::Task;
 use crate::Incarnation;
 use crate::core::Node as Core;
 use crate::core::types::identity::StorageId;
 use crate::driver::error::StopReason;
-use crate::driver::storage_writer::Failed;
 
 impl Task {
     /// Starts the next incarnation if the current one has ended and the backoff has elapsed.
@@ -23,10 +20,7 @@ impl Task {
     async fn start_incarnation(&mut self, seen: Incarnation) -> Result<(), StopReason> {
         let rolled_back = self.core.is_rolled_back();
         let next = tokio::select! {
-            next = self.writer.next_incarnation(seen, rolled_back) => next.map_err(|failed| match failed {
-                Failed::Lost => StopReason::Lost,
-                Failed::Storage(error) => StopReason::Storage(Arc::new(error)),
-            })?,
+            next = self.writer.next_incarnation(seen, rolled_back) => next?,
             // Other commands wait for the new incarnation.
             _ = self.handles.shutdown.wait_for(|shutdown| *shutdown) => return Err(StopReason::Shutdown),
         };

@@ -52,22 +52,24 @@ pub(crate) struct Handles {
     pub(crate) shutdown: watch::Receiver<bool>,
 }
 
+/// If the task is cancelled or panics, the fields are dropped in this order. The sockets are closed, the storage is released and the
+/// lease handles are invalid before the channels close, which is how a handle learns that the node has stopped.
 struct Task {
-    core: Core,
     clocks: Clocks,
-    timer: WakeTimer,
     network: Network,
+    exit_files: Option<ExitUpdates>,
+    core: Core,
     seeds: SeedRefresh,
     writer: StorageWriter,
     store: Option<StoreThread>,
-    exit_files: Option<ExitUpdates>,
-    rejoiner: Rejoiner,
-    handles: Handles,
-    leases: Leases,
     wrong_clock: WrongClock,
-    no_voters: NoVotersWarning,
+    rejoiner: Rejoiner,
+    leases: Leases,
     feeds: Feeds,
+    no_voters: NoVotersWarning,
+    handles: Handles,
     publisher: Publisher,
+    timer: WakeTimer,
 }
 
 impl Task {
@@ -97,8 +99,7 @@ impl Task {
             files.erase();
         }
         // A caller may reopen the directory as soon as `stopped` is set, so the write must have finished.
-        writer.finish().await;
-        drop(writer);
+        writer.close().await;
         publisher.close(reason);
     }
 

@@ -28,9 +28,9 @@ pub(crate) struct Status {
 
 /// The task's ends of the channels to the handles.
 pub(super) struct Publisher {
-    status: watch::Sender<Status>,
-    events: broadcast::Sender<Event>,
     shared_status: Arc<SharedStatus>,
+    events: broadcast::Sender<Event>,
+    status: watch::Sender<Status>,
     /// The core's revision when the status was last published.
     core_revision: u64,
 }
@@ -43,7 +43,7 @@ impl Publisher {
         incarnation: Incarnation,
     ) -> Self {
         status.send_modify(|s| s.incarnation = Some(incarnation));
-        Self { status, events, shared_status, core_revision: 0 }
+        Self { shared_status, events, status, core_revision: 0 }
     }
 
     pub(super) fn publish_event(&self, event: Event) {
