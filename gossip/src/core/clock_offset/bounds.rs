@@ -39,10 +39,12 @@ impl Bounds {
     /// Whether this timestamp was taken before or after `other`.
     #[must_use]
     pub fn order(self, other: Self) -> Order {
-        match () {
-            () if self.latest < other.earliest => Order::Before,
-            () if other.latest < self.earliest => Order::After,
-            () => Order::Unknown,
+        if self.latest < other.earliest {
+            Order::Before
+        } else if other.latest < self.earliest {
+            Order::After
+        } else {
+            Order::Unknown
         }
     }
 

@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use super::bounds::Bounds;
-use super::local::wall_raw_offset;
+use super::local::{wall_raw_offset, was_suspended};
 use super::median::Middle;
-use crate::core::peer_clock::offset::{ClockOffset, STEP_MIN_US, max_drift, micros};
+use crate::core::peer_clock::offset::{ClockOffset, max_drift, micros};
 use crate::core::types::time::{Moment, Now};
 
 /// The cluster time as one node knows it: the median of the voters' wall clocks.
@@ -38,6 +38,7 @@ impl Clock {
         let ahead = self.raw_offset(now)?;
         let at = |micros: i64| Duration::from_micros(u64::try_from(micros).unwrap_or(0));
         let raw = micros(now.raw);
+        // The reading was rounded down to a microsecond, so the upper bound gets one more.
         Some(Bounds { earliest: at(raw + ahead.at_least), latest: at(raw + 1 + ahead.at_most) })
     }
 
@@ -48,12 +49,11 @@ impl Clock {
 
     /// How far the cluster time is ahead of the `raw` clock.
     pub(super) fn raw_offset(&self, now: Now) -> Option<ClockOffset> {
-        let (boot, raw) = (now.boot.saturating_sub(self.at.boot), now.raw.saturating_sub(self.at.raw));
-        // While the host is suspended, `boot` advances and `raw` does not.
-        let slept = micros(boot) - micros(raw) > micros(raw) / 8 + STEP_MIN_US;
-        if slept || boot > self.good_for {
+        let boot = now.boot.saturating_sub(self.at.boot);
+        let raw = micros(now.raw.saturating_sub(self.at.raw));
+        if was_suspended(micros(boot), raw) || boot > self.good_for {
             return None;
         }
-        self.middle.with(wall_raw_offset(now), max_drift(self.drift, micros(raw)))
+        self.middle.with(wall_raw_offset(now), max_drift(self.drift, raw))
     }
 }

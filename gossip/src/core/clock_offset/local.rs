@@ -5,6 +5,9 @@ use std::time::Duration;
 use crate::core::peer_clock::offset::{ClockOffset, READ_TIME_MAX_US, STEP_MIN_US, max_drift, micros};
 use crate::core::types::time::{Moment, Now};
 
+/// The share of the drift limit that slewing may use. The remaining fifth covers the error of the `raw` clock itself.
+const SLEW_SHARE: f64 = 0.8;
+
 /// The state of this host's clocks, from their latest readings.
 #[derive(Debug, Clone)]
 pub(super) struct LocalClocks {
@@ -36,40 +39,44 @@ pub(super) enum ClockEvent {
 }
 
 impl LocalClocks {
+    /// Over a shorter window, the time that a reading takes would hide a slew just beyond the limit. A longer one keeps the clocks unsteady for longer after a start or a slew.
     const RATE_WINDOW_TICKS: u32 = 10;
 
     /// Records a reading of the clocks.
     pub(super) fn read(&mut self, now: Now, drift: f64) -> ClockEvent {
         let Some(before) = self.latest.replace(now) else { return ClockEvent::Nothing };
-        let (boot, raw) = (now.boot.saturating_sub(before.boot), now.raw.saturating_sub(before.raw));
-        let (boot, raw) = (micros(boot), micros(raw));
-        // Time daemons slew clocks by up to a twelfth.
-        let slept = boot - raw > raw / 8 + STEP_MIN_US;
+        let boot = micros(now.boot.saturating_sub(before.boot));
+        let raw = micros(now.raw.saturating_sub(before.raw));
         let by = match (before.wall, now.wall) {
             (Some(before), Some(now)) => micros(now) - micros(before) - boot,
             _ => 0,
         };
+        // Even a step that is too small for an event invalidates receive timestamps.
         if by.abs() > 2 * READ_TIME_MAX_US + max_drift(drift, boot) {
             self.stepped_at = Some(now.boot);
         }
-        match () {
-            () if slept => ClockEvent::Suspended,
-            () if by.abs() > STEP_MIN_US.max(max_drift(drift, boot)) => ClockEvent::Stepped(by),
-            () => ClockEvent::Nothing,
+        if was_suspended(boot, raw) {
+            ClockEvent::Suspended
+        } else if by.abs() > STEP_MIN_US.max(max_drift(drift, boot)) {
+            ClockEvent::Stepped(by)
+        } else {
+            ClockEvent::Nothing
         }
     }
 
     /// Once per interval, compares the rate of the `boot` clock, which neighbours see, with that of the unslewed `raw` clock.
     pub(super) fn tick(&mut self, now: Moment, drift: f64) {
         self.unsteady = self.unsteady.saturating_sub(1);
-        let exceeds_drift = |since: &Moment| {
+        for since in self.since.into_iter().flatten() {
             let raw = micros(now.raw.saturating_sub(since.raw));
             let apart = micros(now.boot.saturating_sub(since.boot)) - raw;
-            // The remaining fifth of the drift limit covers the error of the `raw` clock itself.
-            apart.abs() > 2 * READ_TIME_MAX_US + max_drift(0.8 * drift, raw)
-        };
-        if self.since.iter().flatten().any(exceeds_drift) {
-            (self.unsteady, self.since, self.ticks) = (Self::RATE_WINDOW_TICKS, [None, Some(now)], 0);
+            if apart.abs() > 2 * READ_TIME_MAX_US + max_drift(SLEW_SHARE * drift, raw) {
+                // The earlier readings include the slew, and would keep the clocks unsteady after it has ended.
+                self.unsteady = Self::RATE_WINDOW_TICKS;
+                self.since = [None, Some(now)];
+                self.ticks = 0;
+                break;
+            }
         }
         if self.ticks.is_multiple_of(Self::RATE_WINDOW_TICKS) {
             self.since = [self.since[1], Some(now)];
@@ -86,6 +93,12 @@ impl LocalClocks {
     pub(super) fn was_stepped_within(&self, length: Duration, now: Duration) -> bool {
         self.stepped_at.is_some_and(|at| now <= at + length)
     }
+}
+
+/// Whether the host was suspended during a time that took so many microseconds on the two clocks. In a suspend, only `boot` advances.
+pub(super) fn was_suspended(boot: i64, raw: i64) -> bool {
+    // Time daemons slew clocks by up to a twelfth, so an eighth is more than slewing can explain.
+    boot - raw > raw / 8 + STEP_MIN_US
 }
 
 /// How far the wall clock was ahead of the `raw` clock in this reading.

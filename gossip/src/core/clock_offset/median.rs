@@ -22,10 +22,14 @@ impl Middle {
 
     /// The median of the other voters' clocks, and of this node's own if it `votes`. For an even count, it is the lower median.
     pub(super) fn of(others: impl Iterator<Item = Option<ClockOffset>>, votes: bool) -> Self {
-        let (mut least, mut most, mut count) = ([NEG_INFINITY; VOTERS_MAX], [INFINITY; VOTERS_MAX], 0);
+        // The median grows with each clock, so the medians of the lower and of the upper bounds enclose it.
+        let mut least = [NEG_INFINITY; VOTERS_MAX];
+        let mut most = [INFINITY; VOTERS_MAX];
+        let mut count = 0;
         for (at, ahead) in others.take(VOTERS_MAX).enumerate() {
             if let Some(ahead) = ahead {
-                (least[at], most[at]) = (ahead.at_least, ahead.at_most);
+                least[at] = ahead.at_least;
+                most[at] = ahead.at_most;
             }
             count = at + 1;
         }
@@ -43,15 +47,18 @@ impl Middle {
     /// The bounds, given this node's `own` clock and a drift of the others of up to `by`. `None` unless a majority is known.
     pub(super) fn with(self, own: Option<ClockOffset>, by: i64) -> Option<ClockOffset> {
         let own = own.unwrap_or(ClockOffset { at_least: NEG_INFINITY, at_most: INFINITY });
-        // An infinite bound stays infinite.
-        let moved = |value: i64, by: i64| match value {
-            NEG_INFINITY | INFINITY => value,
-            _ => value.saturating_add(by),
-        };
-        let (least, most) = (self.least, self.most);
+        let Self { least, most } = self;
         let at_least = own.at_least.clamp(moved(least.0, -by), moved(least.1, -by));
         let at_most = own.at_most.clamp(moved(most.0, by), moved(most.1, by));
         (at_least != NEG_INFINITY && at_most != INFINITY).then_some(ClockOffset { at_least, at_most })
+    }
+}
+
+/// Moves a bound. An infinite one stays infinite.
+fn moved(bound: i64, by: i64) -> i64 {
+    match bound {
+        NEG_INFINITY | INFINITY => bound,
+        _ => bound.saturating_add(by),
     }
 }
 
@@ -60,11 +67,13 @@ fn range(others: &mut [i64], one_more: bool) -> (i64, i64) {
     others.sort_unstable();
     let count = others.len() + usize::from(one_more);
     let middle = (count - 1) / 2;
-    let at = |at: usize| others.get(at).copied().unwrap_or(INFINITY);
+    let upper = others.get(middle).copied().unwrap_or(INFINITY);
     if !one_more {
-        return (at(middle), at(middle));
+        return (upper, upper);
     }
-    (middle.checked_sub(1).map_or(NEG_INFINITY, at), at(middle))
+    // The additional clock is the median if it lies between these two. Otherwise the nearer of them is.
+    let lower = if middle == 0 { NEG_INFINITY } else { others[middle - 1] };
+    (lower, upper)
 }
 
 #[cfg(test)]

@@ -31,10 +31,10 @@ use crate::core::types::time::{Moment, Now};
 use crate::core::view::View;
 use crate::wire::{Age, Heartbeat, Time};
 
-/// How many intervals a neighbour's clock sample, or this node's cluster time, stays valid without an update.
-const SAMPLE_TTL: u32 = 20;
-/// The same for a cluster time that neighbours relay from the voters. It is longer, since each hop takes a few intervals.
-const RELAY_TTL: u32 = 60;
+/// How many intervals a neighbour's clock sample, or this node's cluster time, stays valid without an update. Samples come with every fourth heartbeat, so this survives a few losses. With more, a step of a silent clock would go unnoticed for longer.
+const SAMPLE_TTL_INTERVALS: u32 = 20;
+/// The same for a cluster time that neighbours relay from the voters. It is longer, since each hop takes a few intervals. With less, distant nodes would have no time. With more, a value from before a step would circulate longer.
+const RELAY_TTL_INTERVALS: u32 = 60;
 
 /// A neighbour's wall clock.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -92,7 +92,8 @@ impl Clocks {
             ClockEvent::Nothing => {}
             ClockEvent::Stepped(by) => cx.events.push(Event::ClockStepped { id: cx.identity.id.clone(), by }),
             ClockEvent::Suspended => {
-                (self.clock, self.relayed) = (Clock::UNKNOWN, None);
+                self.clock = Clock::UNKNOWN;
+                self.relayed = None;
                 for peer in peers {
                     peer.forget();
                 }
@@ -109,8 +110,10 @@ impl Clocks {
 
     /// The wall clock reading to send to neighbours, or `None` while this host's clocks are not steady.
     pub(crate) fn wall_to_send(&self, now: Now) -> Option<u64> {
-        let wall = now.wall.filter(|_| self.local.is_steady())?;
-        u64::try_from(wall.as_micros()).ok()
+        if !self.local.is_steady() {
+            return None;
+        }
+        u64::try_from(now.wall?.as_micros()).ok()
     }
 }
 
@@ -138,20 +141,27 @@ impl Clocks {
             self.adopt_relayed_time(cx, sent_at, time, beat.interval.get());
         }
         let Some(survey) = &beat.survey else { return };
-        let set = peer.record_wall(survey.wall.map(Duration::from_micros), sent_at, drift);
-        let stepped = set.and_then(|by| Some(Event::ClockStepped { id: name()?, by }));
-        cx.events.extend(stepped);
-        let change = match (peer.wall(sent_at.latest, drift), self.clock.raw_offset(cx.now)) {
-            (Some((wall, _)), Some(time)) if self.agree => {
-                let ahead = wall.minus(time);
-                peer.alarm.check(ahead, cx.config.clock_offset_max).map(|change| (change, ahead))
+        let step = peer.record_wall(survey.wall.map(Duration::from_micros), sent_at, drift);
+        if let Some(by) = step
+            && let Some(id) = name()
+        {
+            cx.events.push(Event::ClockStepped { id, by });
+        }
+        // While the voters' clocks disagree, their median is no standard by which to call a clock wrong.
+        if self.agree
+            && let Some((wall, _)) = peer.wall(sent_at.latest, drift)
+            && let Some(time) = self.clock.raw_offset(cx.now)
+        {
+            let ahead = wall.minus(time);
+            let change = peer.alarm.check(ahead, cx.config.clock_offset_max);
+            if let Some(change) = change
+                && let Some(id) = name()
+            {
+                cx.events.push(alarm_event(change, ahead, id));
             }
-            _ => {
-                peer.alarm.skip();
-                None
-            }
-        };
-        cx.events.extend(change.and_then(|change| Some(alarm_event(change, name()?))));
+        } else {
+            peer.alarm.skip();
+        }
     }
 
     /// An upper bound on when the current datagram arrived, on the `raw` clock.
@@ -166,12 +176,14 @@ impl Clocks {
     /// Adopts the cluster time that a neighbour relays, if it rests on newer samples than the current one. After a voter's clock
     /// is stepped, the new value thus replaces the old one that nodes keep relaying to each other.
     fn adopt_relayed_time(&mut self, cx: &Context, sent_at: SendTime, time: &Time, interval: Duration) {
-        let Some(age) = time.age.get(interval).filter(|_| time.earliest.abs() <= offset::MAX_US) else {
+        let Some(age) = time.age.get(interval) else { return };
+        // The value comes from the network, and must not overflow the arithmetic below.
+        if time.earliest.abs() > offset::MAX_US {
             return;
-        };
+        }
         let as_of = sent_at.earliest - offset::micros(age);
-        let known = self.relayed.filter(|relayed| relayed.as_of >= as_of);
-        if known.is_none() && sent_at.latest - as_of <= offset::micros(RELAY_TTL * cx.config.interval) {
+        let is_newer = self.relayed.is_none_or(|known| known.as_of < as_of);
+        if is_newer && sent_at.latest - as_of <= offset::micros(RELAY_TTL_INTERVALS * cx.config.interval) {
             let ahead = ClockOffset {
                 at_least: time.earliest - sent_at.latest,
                 at_most: time.earliest + i64::from(time.width) - sent_at.earliest,
@@ -182,9 +194,11 @@ impl Clocks {
 
     /// The cluster time to relay to a neighbour that does not hear the voters.
     pub(crate) fn time_to_relay(&self, cx: &Context) -> Option<Time> {
-        let now = cx.now;
-        let ahead = self.clock.raw_offset(now).filter(|_| self.local.is_steady())?;
-        let raw = offset::micros(now.raw);
+        if !self.local.is_steady() {
+            return None;
+        }
+        let ahead = self.clock.raw_offset(cx.now)?;
+        let raw = offset::micros(cx.now.raw);
         let age = Duration::from_micros(u64::try_from(raw - self.clock.as_of).unwrap_or(0));
         Some(Time {
             earliest: raw + ahead.at_least,
@@ -198,13 +212,14 @@ impl Clocks {
 impl Clocks {
     /// The current cluster clock.
     pub(crate) fn clock(&self, cx: &Context, detection: &Detection, view: Option<&View>) -> Clock {
-        let (drift, now) = (cx.config.clock_drift_max, offset::micros(cx.now.raw));
+        let drift = cx.config.clock_drift_max;
+        let now = offset::micros(cx.now.raw);
         let clock = Clock {
             middle: Middle::UNKNOWN,
             at: cx.now.into(),
             as_of: now,
             drift,
-            good_for: SAMPLE_TTL * cx.config.interval,
+            good_for: SAMPLE_TTL_INTERVALS * cx.config.interval,
         };
         if let Some(view) = view {
             let votes = view.electorate.votes(&cx.identity.storage);
@@ -215,18 +230,21 @@ impl Clocks {
             }
             // A relayed time may still be based on this voter's own clock from before the step.
             if votes
-                && self.local.was_stepped_within((RELAY_TTL + SAMPLE_TTL) * cx.config.interval, cx.now.boot)
+                && self.local.was_stepped_within(
+                    (RELAY_TTL_INTERVALS + SAMPLE_TTL_INTERVALS) * cx.config.interval,
+                    cx.now.boot,
+                )
             {
                 return clock;
             }
         }
-        let relayed = self
-            .relayed
-            .filter(|relayed| now - relayed.as_of <= offset::micros(RELAY_TTL * cx.config.interval));
-        relayed.map_or(clock, |relayed| {
+        if let Some(relayed) = self.relayed
+            && now - relayed.as_of <= offset::micros(RELAY_TTL_INTERVALS * cx.config.interval)
+        {
             let ahead = relayed.ahead.widened(offset::max_drift(drift, now - relayed.at));
-            Clock { middle: Middle::relayed(ahead), as_of: relayed.as_of, ..clock }
-        })
+            return Clock { middle: Middle::relayed(ahead), as_of: relayed.as_of, ..clock };
+        }
+        clock
     }
 
     /// Updates the cluster clock, once per interval. With `surveys`, at every fourth heartbeat, it also checks for wrong clocks.
@@ -244,28 +262,36 @@ impl Clocks {
             return;
         }
         let limit = cx.config.clock_offset_max;
-        let (time, own) = (self.clock.raw_offset(cx.now), self.clock.ahead(cx.now));
-        let (Some(time), Some(own)) = (time, own) else {
+        let (Some(time), Some(own)) = (self.clock.raw_offset(cx.now), self.clock.ahead(cx.now)) else {
             self.alarm.skip();
             self.disagreement.restart();
             return;
         };
         if let Some(view) = view {
-            let others = voters(cx, detection, view).flatten().filter_map(|peer| wall_offset(cx, peer));
-            let wrong = others.filter(|wall| wall.minus(time).is_beyond(limit)).count();
-            let own = view.electorate.votes(&cx.identity.storage) && own.is_beyond(limit);
-            let voters = view.electorate.voters.iter().len();
-            self.agree = voters - (wrong + usize::from(own)).min(voters) > voters / 2;
+            // A clock counts as wrong only if that is certain, so an unknown one counts as right.
+            let mut wrong = usize::from(view.electorate.votes(&cx.identity.storage) && own.is_beyond(limit));
+            for peer in voters(cx, detection, view).flatten() {
+                if let Some(wall) = wall_offset(cx, peer)
+                    && wall.minus(time).is_beyond(limit)
+                {
+                    wrong += 1;
+                }
+            }
+            let voters = view.electorate.voters.len();
+            self.agree = voters.saturating_sub(wrong) > voters / 2;
         }
         if self.agree {
-            if self.disagreement.clear() {
+            let has_ended = self.disagreement.clear();
+            if has_ended {
                 cx.events.push(Event::ClocksAgree);
             }
-            let change = self.alarm.check(own, limit).map(|change| (change, own));
-            cx.events.extend(change.map(|change| alarm_event(change, cx.identity.id.clone())));
+            if let Some(change) = self.alarm.check(own, limit) {
+                cx.events.push(alarm_event(change, own, cx.identity.id.clone()));
+            }
         } else {
             self.alarm.skip();
-            if self.disagreement.observe() {
+            let has_lasted = self.disagreement.observe();
+            if has_lasted {
                 cx.events.push(Event::ClocksDisagree);
             }
         }
@@ -286,14 +312,18 @@ impl Clocks {
     ) -> Vec<MemberClock> {
         let time = self.clock(cx, detection, view).raw_offset(now);
         let Some(own) = wall_raw_offset(now) else { return Vec::new() };
-        let known = detection.peers().neighbours().filter_map(|peer| {
-            let (wall, age) = peer.notes.clock.wall(offset::micros(now.raw), cx.config.clock_drift_max)?;
-            let id = membership.members.record(peer.key)?.identity.id.clone();
-            let off = time.map(|time| wall.minus(time));
-            let is_recent = age <= SAMPLE_TTL * peer.silence.detector.interval();
-            is_recent.then_some(MemberClock { id, ahead: wall.minus(own), off, age })
-        });
-        known.collect()
+        let mut clocks = Vec::new();
+        for peer in detection.peers().neighbours() {
+            if let Some((wall, age)) =
+                peer.notes.clock.wall(offset::micros(now.raw), cx.config.clock_drift_max)
+                && age <= SAMPLE_TTL_INTERVALS * peer.silence.detector.interval()
+                && let Some(record) = membership.members.record(peer.key)
+            {
+                let off = time.map(|time| wall.minus(time));
+                clocks.push(MemberClock { id: record.identity.id.clone(), ahead: wall.minus(own), off, age });
+            }
+        }
+        clocks
     }
 }
 
@@ -311,10 +341,10 @@ fn voters<'a>(
 /// How far a peer's wall clock is ahead of this node's `raw` clock, if the peer has sent a recent sample.
 fn wall_offset(cx: &Context, peer: &Peer) -> Option<ClockOffset> {
     let (wall, age) = peer.notes.clock.wall(offset::micros(cx.now.raw), cx.config.clock_drift_max)?;
-    (age <= SAMPLE_TTL * peer.silence.detector.interval()).then_some(wall)
+    (age <= SAMPLE_TTL_INTERVALS * peer.silence.detector.interval()).then_some(wall)
 }
 
-fn alarm_event((change, ahead): (AlarmChange, ClockOffset), id: NodeId) -> Event {
+fn alarm_event(change: AlarmChange, ahead: ClockOffset, id: NodeId) -> Event {
     match change {
         AlarmChange::Off => Event::ClockOff { id, ahead },
         AlarmChange::Good => Event::ClockGood { id },

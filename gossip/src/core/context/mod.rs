@@ -28,7 +28,7 @@ pub(crate) fn route_to(record: &Record) -> Route {
 
 /// Compares IP address and port only. A received link-local address also has a host-specific scope id, which records lack.
 pub(crate) fn is_same_addr(one: SocketAddr, other: SocketAddr) -> bool {
-    (one.ip(), one.port()) == (other.ip(), other.port())
+    one.ip() == other.ip() && one.port() == other.port()
 }
 
 #[derive(Debug, Clone)]
@@ -82,8 +82,7 @@ impl Context {
 
     /// Updates the time. If a monotonic clock goes back, its highest reading so far is kept.
     pub(crate) fn advance(&mut self, now: Now) {
-        let (boot, raw) = (now.boot.max(self.now.boot), now.raw.max(self.now.raw));
-        self.now = Now { boot, raw, wall: now.wall };
+        self.now = Now { boot: now.boot.max(self.now.boot), raw: now.raw.max(self.now.raw), wall: now.wall };
     }
 
     /// Sends one datagram with as many of `items` as fit, and returns their number.

@@ -30,11 +30,13 @@ pub(crate) struct Outbox {
 }
 
 impl Outbox {
+    /// A lower limit would drop parts of a burst before the driver can send it. This one keeps an undrained queue to about a megabyte. The value is a round figure within a wide range that works.
     const DATAGRAMS_MAX: usize = 1024;
+    /// Room for the heartbeats of one tick in the largest full mesh, so that they need no allocation.
+    const PREALLOCATED: usize = 64;
 
     pub(crate) fn new() -> Self {
-        // Preallocated for the heartbeats of one tick.
-        Self { queue: VecDeque::with_capacity(64), dropped: 0 }
+        Self { queue: VecDeque::with_capacity(Self::PREALLOCATED), dropped: 0 }
     }
 
     pub(crate) fn push(&mut self, outgoing: Outgoing) {

@@ -69,8 +69,9 @@ impl Timers {
 
     /// Unsets one timer that is due, and returns it.
     pub(crate) fn expire(&mut self, now: Duration) -> Option<Timer> {
+        // Timers that are due together fire in the order of `ALL`, whichever was due first.
         let timer = Timer::ALL.into_iter().find(|&t| self.at(t).is_some_and(|at| at <= now))?;
-        self.0[timer as usize] = None;
+        self.unset(timer);
         Some(timer)
     }
 }

@@ -5,14 +5,13 @@
 //! digests of its 64 parts, or with its versions if there are few. Then each sends what the other lacks. No datagram
 //! grows with the cluster, and agreement costs four bytes.
 
-use std::net::SocketAddr;
 use std::time::Duration;
 
 use super::table::Table;
-use crate::core::context::Context;
 use crate::core::context::outbox::Outgoing;
+use crate::core::context::{Context, Route};
 use crate::core::types::identity::Key;
-use crate::wire::{Bucket, DATAGRAM_MAX, Encoder, Head, Item, Stamp, Sums, Tag};
+use crate::wire::{Bucket, DATAGRAM_MAX, Encoder, Head, Item, Stamp, Sums};
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct AntiEntropy {
@@ -22,6 +21,7 @@ pub(crate) struct AntiEntropy {
 }
 
 impl AntiEntropy {
+    /// A difference that cannot be repaired costs one exchange in this time. A longer gap would delay the repair of the next difference. The value is a round figure within a wide range that works.
     const GAP_INTERVALS_MAX: u32 = 64;
 
     pub(super) fn reset_backoff(&mut self) {
@@ -34,33 +34,40 @@ impl AntiEntropy {
         &mut self,
         cx: &mut Context,
         members: Table<'_>,
-        (to, tag): (SocketAddr, Tag),
+        route: Route,
         since: Duration,
         (ready, flood): (bool, bool),
     ) {
-        let (now, interval) = (cx.now.boot, cx.config.interval);
+        let now = cx.now.boot;
+        let interval = cx.config.interval;
         let grace = interval * if flood { FLOOD_GRACE_INTERVALS } else { GRACE_INTERVALS };
         if (ready && now < since + grace) || now < self.next {
             return;
         }
-        self.gap_intervals = (2 * self.gap_intervals).clamp(1, AntiEntropy::GAP_INTERVALS_MAX);
+        self.gap_intervals = (2 * self.gap_intervals).clamp(1, Self::GAP_INTERVALS_MAX);
         self.next = now + self.gap_intervals * interval;
         cx.counters.syncs += 1;
-        compare(cx, members, (to, tag), None);
+        compare(cx, members, route, None);
     }
 }
 
-/// Up to this many versions, which fill one datagram, are sent instead of digests.
+/// Up to this many versions, which fill one datagram, are sent instead of digests. Fewer would cost a further round trip, and more would not fit.
 const VERSIONS_MAX: usize = 40;
-/// How many differing parts are followed up at once.
+/// The most versions that are read for one datagram. Their size varies, so this leaves room for short ones.
+const STAMPS_READ_MAX: usize = 2 * VERSIONS_MAX;
+/// How many differing parts are followed up at once. Each level multiplies the replies by this number, so more would cause bursts, and fewer would need more exchanges.
 const PARTS_MAX: usize = 4;
+/// The most datagrams that answer a peer's versions. More could overflow its receive buffer, and what is left out waits for the next exchange.
 const REPLY_DATAGRAMS_MAX: usize = 8;
-/// How long dissemination gets to resolve a difference.
+/// Collecting items for those datagrams stops here, so that a wide range of keys does not copy the whole table.
+const OFFERS_MAX: usize = 4 * VERSIONS_MAX;
+/// How long dissemination gets to resolve a difference. With less, most updates would start needless exchanges. With more, a missed update stays missing longer.
 const GRACE_INTERVALS: u32 = 3;
+/// The same in a flood of updates. Tables differ until the flood has passed, and exchanges would only add to it. The value is a round figure within a wide range that works.
 const FLOOD_GRACE_INTERVALS: u32 = 100;
 
 /// Sends the versions in the table or `bucket` if there are few, and otherwise the digests.
-fn compare(cx: &mut Context, members: Table<'_>, (to, tag): (SocketAddr, Tag), bucket: Option<Bucket>) {
+fn compare(cx: &mut Context, members: Table<'_>, (to, tag): Route, bucket: Option<Bucket>) {
     let (first, last) = span(bucket, None);
     if members.stamps(first, last).nth(VERSIONS_MAX).is_none() {
         send_versions(cx, members, (to, tag), first, last);
@@ -74,13 +81,17 @@ fn compare(cx: &mut Context, members: Table<'_>, (to, tag): (SocketAddr, Tag), b
 pub(crate) fn on_summary(
     cx: &mut Context,
     members: Table<'_>,
-    (to, tag): (SocketAddr, Tag),
+    route: Route,
     bucket: Option<Bucket>,
     sums: &Sums,
 ) {
     let own = members.sums(bucket);
-    let mut parts: Vec<usize> =
-        own.iter().zip(sums.iter()).enumerate().filter(|(_, (a, b))| a != b).map(|(i, _)| i).collect();
+    let mut parts = Vec::new();
+    for (part, (ours, theirs)) in own.iter().zip(sums.iter()).enumerate() {
+        if ours != theirs {
+            parts.push(part);
+        }
+    }
     if !parts.is_empty() {
         // Start at a random part, so that an irreparable difference does not starve the others.
         let start = cx.rng.below(parts.len());
@@ -88,24 +99,18 @@ pub(crate) fn on_summary(
     }
     for &part in parts.iter().take(PARTS_MAX) {
         match bucket {
-            None => compare(cx, members, (to, tag), Some(Bucket::of(part))),
+            None => compare(cx, members, route, Some(Bucket::of(part))),
             Some(bucket) => {
                 let (first, last) = span(Some(bucket), Some(part));
-                send_versions(cx, members, (to, tag), first, last);
+                send_versions(cx, members, route, first, last);
             }
         }
     }
 }
 
 /// Sends the versions in a range of keys. If not all fit, the range is shortened to end at the last one that does.
-fn send_versions(
-    cx: &mut Context,
-    members: Table<'_>,
-    (to, tag): (SocketAddr, Tag),
-    first: Key,
-    mut last: Key,
-) {
-    let stamps: Vec<Stamp> = members.stamps(first, last).take(2 * VERSIONS_MAX).collect();
+fn send_versions(cx: &mut Context, members: Table<'_>, (to, tag): Route, first: Key, mut last: Key) {
+    let stamps: Vec<Stamp> = members.stamps(first, last).take(STAMPS_READ_MAX).collect();
     loop {
         let fitting: Vec<Item> =
             stamps.iter().take_while(|s| s.key <= last).map(|&s| Item::Stamp(s)).collect();
@@ -114,7 +119,9 @@ fn send_versions(
         let mut encoder = Encoder::new(&cx.config, &mut buf, cx.instance, tag, &head);
         let fitted = fitting.iter().take_while(|item| encoder.push(item)).count();
         let len = encoder.finish();
-        let cut = fitted < fitting.len() || (stamps.len() == 2 * VERSIONS_MAX && fitted == stamps.len());
+        // The peer takes a key that is in the range but not listed as unknown here. So a cut list needs a shorter range, and
+        // since the range is in the head, the datagram is encoded again.
+        let cut = fitted < fitting.len() || fitted == STAMPS_READ_MAX;
         if !cut || fitted == 0 || stamps[fitted - 1].key == last {
             cx.outbox.push(Outgoing::Written(to, buf[..len].into()));
             return;
@@ -127,34 +134,45 @@ fn send_versions(
 pub(crate) fn on_versions(
     cx: &mut Context,
     members: Table<'_>,
-    (to, tag): (SocketAddr, Tag),
+    (to, tag): Route,
     (first, last): (Key, Key),
     items: &[Item],
 ) {
-    let theirs: Vec<Stamp> = items.iter().filter_map(stamp).collect();
+    let mut theirs = Vec::new();
+    for item in items {
+        if let Item::Stamp(stamp) = item {
+            theirs.push(*stamp);
+        }
+    }
+    // The binary search below relies on this order.
     let sorted = theirs.windows(2).all(|pair| pair[0].key < pair[1].key);
     let within = theirs.iter().all(|s| first <= s.key && s.key <= last);
     if !sorted || !within || first > last {
         cx.counters.senseless += 1;
         return;
     }
-    let of_theirs = |key| theirs.binary_search_by_key(&key, |s: &Stamp| s.key).ok().map(|at| theirs[at]);
     let mut offers = Vec::new();
-    for own in members.stamps(first, last) {
-        let their = of_theirs(own.key);
-        let Some(slot) = members.of(own.key) else { continue };
+    for (key, slot) in members.range(first, last) {
+        let own = slot.stamp(key);
+        let their = theirs.binary_search_by_key(&key, |stamp| stamp.key).ok().map(|at| theirs[at]);
         if their.is_none_or(|their| their.record < own.record) {
             offers.push(Item::Record(slot.record.clone()));
         }
-        if let Some(opinions) = slot.opinions.as_ref().filter(|_| behind(their, own)) {
+        if let Some(opinions) = &slot.opinions
+            && their.is_none_or(|their| their.opinions < own.opinions)
+        {
             offers.push(Item::Opinions(opinions.clone()));
         }
-        if offers.len() >= 4 * VERSIONS_MAX {
+        if offers.len() >= OFFERS_MAX {
             break;
         }
     }
-    let wants: Vec<Item> =
-        theirs.iter().filter(|their| lacks(members, their)).map(|s| Item::Want(s.key)).collect();
+    let mut wants = Vec::new();
+    for their in &theirs {
+        if lacks(members, their) {
+            wants.push(Item::Want(their.key));
+        }
+    }
     cx.send_all(to, tag, &Head::Delta, &offers, REPLY_DATAGRAMS_MAX);
     cx.send_all(to, tag, &Head::Want, &wants, 1);
 }
@@ -162,12 +180,12 @@ pub(crate) fn on_versions(
 fn lacks(members: Table<'_>, their: &Stamp) -> bool {
     // Also request members that left, or are unreachable or forgotten here. This node then corrects the peer's record.
     let Some(slot) = members.of(their.key) else { return true };
-    let own_opinions = slot.opinions.as_ref().map(|o| o.stamp());
-    slot.record.stamp() < their.record || own_opinions < their.opinions
+    let own = slot.stamp(their.key);
+    own.record < their.record || own.opinions < their.opinions
 }
 
 /// Sends the records and opinions that a peer requested.
-pub(crate) fn on_want(cx: &mut Context, members: Table<'_>, (to, tag): (SocketAddr, Tag), items: &[Item]) {
+pub(crate) fn on_want(cx: &mut Context, members: Table<'_>, (to, tag): Route, items: &[Item]) {
     let mut wanted = Vec::new();
     for item in items {
         if let Item::Want(key) = item
@@ -180,21 +198,10 @@ pub(crate) fn on_want(cx: &mut Context, members: Table<'_>, (to, tag): (SocketAd
     cx.send_all(to, tag, &Head::Delta, &wanted, 2 * REPLY_DATAGRAMS_MAX);
 }
 
-fn stamp(item: &Item) -> Option<Stamp> {
-    match item {
-        Item::Stamp(stamp) => Some(*stamp),
-        _ => None,
-    }
-}
-
-/// Whether the peer has older opinions than this node, or none.
-fn behind(their: Option<Stamp>, own: Stamp) -> bool {
-    their.is_none_or(|their| their.opinions < own.opinions)
-}
-
 /// The first and the last key of the whole table, of a bucket, or of a part of one.
 fn span(bucket: Option<Bucket>, part: Option<usize>) -> (Key, Key) {
     let Some(bucket) = bucket else { return (Key(0), Key(u64::MAX)) };
+    // The upper six bits of a key select the bucket, and the next six the part.
     let bucket = (bucket.index() as u64) << 58;
     match part {
         None => (Key(bucket), Key(bucket | (u64::MAX >> 6))),

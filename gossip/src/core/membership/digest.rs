@@ -16,7 +16,9 @@ pub(super) struct Digest {
 
 impl Default for Digest {
     fn default() -> Self {
-        Self { leaves: std::iter::repeat_n(Arc::new([0; 64]), 64).collect(), buckets: [0; 64], root: 0 }
+        // All buckets share one allocation until they are written.
+        let empty = Arc::new([0; 64]);
+        Self { leaves: vec![empty; 64], buckets: [0; 64], root: 0 }
     }
 }
 
@@ -39,6 +41,9 @@ impl Digest {
 
     /// The sum of one bucket, or of one part of a `bucket`.
     pub(super) fn sum(&self, bucket: Option<Bucket>, index: usize) -> u64 {
-        bucket.map_or_else(|| self.buckets[index], |bucket| self.leaves[bucket.index()][index])
+        match bucket {
+            None => self.buckets[index],
+            Some(bucket) => self.leaves[bucket.index()][index],
+        }
     }
 }

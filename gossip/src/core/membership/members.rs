@@ -5,6 +5,7 @@
 mod opinions;
 mod reported;
 
+use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -103,8 +104,10 @@ impl Members {
 
     /// Whether the table has only ever held this node's own record.
     pub(crate) fn is_untouched(&self) -> bool {
-        let no_opinions = || self.slots.iter().all(|(_, slot)| slot.opinions.is_none());
-        self.len() <= 1 && self.left_since.is_empty() && self.unreachable.newest().is_none() && no_opinions()
+        self.len() <= 1
+            && self.left_since.is_empty()
+            && self.unreachable.newest().is_none()
+            && self.iter().all(|(_, slot)| slot.opinions.is_none())
     }
 
     /// Replaces this table with a copy of `known`, and this node's own record.
@@ -142,14 +145,16 @@ impl Members {
 
     /// The first member at or after a key. After the last member comes the first.
     pub(crate) fn at_or_after(&self, key: Key) -> Option<(Key, &Slot)> {
-        let found = self.slots.range(key.0..=u64::MAX).next().or_else(|| self.slots.iter().next());
-        found.map(|(key, slot)| (Key(key), slot))
+        let (key, slot) = self.slots.range(key.0..=u64::MAX).next().or_else(|| self.slots.iter().next())?;
+        Some((Key(key), slot))
     }
 
     /// The record of a member, reachable or not, or the last record of a node that left.
     pub(crate) fn record(&self, key: Key) -> Option<&Arc<Record>> {
-        let left = || self.left.get(&key).map(|left| &left.record);
-        self.listed(key).map(|slot| &slot.record).or_else(left)
+        match self.listed(key) {
+            Some(slot) => Some(&slot.record),
+            None => self.leave_record(key),
+        }
     }
 
     pub(crate) fn leave_record(&self, key: Key) -> Option<&Arc<Record>> {
@@ -162,13 +167,18 @@ impl Members {
         if let Some(rejected) = self.rejection(key, &record) {
             return rejected;
         }
+        debug_assert!(
+            self.record(key).is_none_or(|known| known.stamp() < record.stamp()),
+            "a record's incarnation and version never go back"
+        );
         if record.status == Status::Left {
             return self.merge_leave(key, record, now);
         }
         let known = self.listed(key).map(|slot| slot.record.clone());
-        if let Some(before) =
-            known.clone().filter(|known| known.identity.incarnation == record.identity.incarnation)
+        if let Some(before) = &known
+            && before.identity.incarnation == record.identity.incarnation
         {
+            // A newer version proves nothing about reachability, because it may have been forwarded.
             match self.slots.get_mut(key.0) {
                 Some(slot) => {
                     self.digest.remove(key, slot.hash(key));
@@ -178,7 +188,7 @@ impl Members {
                 }
                 None => self.unreachable.update(key, |slot| slot.record = record),
             }
-            return Merged::Newer(before);
+            return Merged::Newer(before.clone());
         }
         if known.is_none() && self.is_full() {
             return Merged::Full;
@@ -189,42 +199,39 @@ impl Members {
         self.unreachable.lift(key);
         self.instances.insert(record.identity.instance_id().0, key);
         self.put(key, Slot::new(record));
+        debug_assert!(self.len() + self.unreachable.len() <= self.max, "the table never exceeds its limit");
         known.map_or(Merged::New, Merged::NewIncarnation)
     }
 
     /// Why a record is rejected, or `None` if it is accepted.
     fn rejection(&self, key: Key, record: &Record) -> Option<Merged> {
-        let incarnation = record.identity.incarnation;
-        if self
-            .unreachable
-            .tombstone(key)
-            .is_some_and(|forgotten| forgotten.instance == record.identity.instance_id())
+        if let Some(forgotten) = self.unreachable.tombstone(key)
+            && forgotten.instance == record.identity.instance_id()
         {
             return Some(if record.status == Status::Left { Merged::Known } else { Merged::Forgotten });
         }
-        if let Some(known) = self.record(key) {
-            if known.identity.id != record.identity.id {
-                return Some(Merged::Collision);
-            }
-            if incarnation < known.identity.incarnation {
-                return Some(Merged::Ended { highest: known.identity.incarnation });
-            }
-            if incarnation == known.identity.incarnation {
-                if known.identity.boot != record.identity.boot {
-                    // If the known incarnation has left, this is no conflict: the new one is merely too low.
-                    let over = known.status == Status::Left;
-                    let (highest, known) = (incarnation, known.identity.boot);
-                    return Some(if over { Merged::Ended { highest } } else { Merged::Conflict { known } });
-                }
-                if record.version < known.version {
-                    return Some(Merged::Older);
-                }
-                if record.version == known.version {
-                    return Some(Merged::Known);
-                }
-            }
+        let known = self.record(key)?;
+        if known.identity.id != record.identity.id {
+            return Some(Merged::Collision);
         }
-        None
+        let highest = known.identity.incarnation;
+        match record.identity.incarnation.cmp(&highest) {
+            Ordering::Less => return Some(Merged::Ended { highest }),
+            Ordering::Greater => return None,
+            Ordering::Equal => {}
+        }
+        if known.identity.boot != record.identity.boot {
+            // If the known incarnation has left, this is no conflict: the new one is merely too low.
+            if known.status == Status::Left {
+                return Some(Merged::Ended { highest });
+            }
+            return Some(Merged::Conflict { known: known.identity.boot });
+        }
+        match record.version.cmp(&known.version) {
+            Ordering::Less => Some(Merged::Older),
+            Ordering::Equal => Some(Merged::Known),
+            Ordering::Greater => None,
+        }
     }
 
     fn merge_leave(&mut self, key: Key, record: Arc<Record>, now: Duration) -> Merged {
@@ -235,6 +242,7 @@ impl Members {
         }
         self.left.insert(key, Departed { record, since: now });
         self.left_since.push_back((now, key));
+        debug_assert!(self.left.len() <= self.left_since.len(), "each tombstone is queued for expiry");
         Merged::Left(record_before)
     }
 
@@ -248,7 +256,9 @@ impl Members {
 
     /// Drops the tombstones of nodes that left at least `kept` ago, in amortized constant time.
     pub(crate) fn forget_left(&mut self, now: Duration, kept: Duration) {
-        while self.left_since.front().is_some_and(|&(since, _)| now.saturating_sub(since) >= kept) {
+        while let Some(&(since, _)) = self.left_since.front()
+            && now.saturating_sub(since) >= kept
+        {
             self.forget_oldest();
         }
     }
@@ -268,7 +278,8 @@ impl Members {
     /// The member whose instance id has this upper half, unless several have.
     pub(crate) fn by_tag(&self, tag: Tag) -> Option<Key> {
         let mut found = self.instances.with_upper_half(tag.0);
-        found.next().copied().filter(|_| found.next().is_none())
+        let key = *found.next()?;
+        found.next().is_none().then_some(key)
     }
 
     /// The upper half of a member's instance id.
@@ -278,9 +289,11 @@ impl Members {
 
     /// The part of the table that anti-entropy compares with a peer of this minor version.
     pub(crate) fn table_for(&self, reads: Minor) -> Table<'_> {
-        match reads < Minor::REACHABILITY {
-            true => Table::legacy((&self.slots, &self.digest), self.unreachable.table()),
-            false => Table::new((&self.slots, &self.digest), &self.void),
+        let reachable = (&self.slots, &self.digest);
+        if reads < Minor::REACHABILITY {
+            Table::legacy(reachable, self.unreachable.table())
+        } else {
+            Table::new(reachable, &self.void)
         }
     }
 }
@@ -302,7 +315,7 @@ impl Members {
     }
 
     fn is_full(&self) -> bool {
-        self.slots.len() + self.unreachable.len() >= self.max
+        self.len() + self.unreachable.len() >= self.max
     }
 
     /// Whether a reachable member runs a release that does not track unreachable members.
@@ -312,12 +325,16 @@ impl Members {
 
     /// Marks a member as unreachable, last heard at `addr`. Returns whether it was reachable.
     pub(super) fn mark_unreachable(&mut self, key: Key, addr: SocketAddr, now: Duration) -> bool {
-        self.take(key).map(|slot| self.unreachable.insert(key, slot, addr, now)).is_some()
+        let Some(slot) = self.take(key) else { return false };
+        self.unreachable.insert(key, slot, addr, now);
+        true
     }
 
     /// Marks a member as reachable. Returns whether it was unreachable.
     pub(super) fn mark_reachable(&mut self, key: Key) -> bool {
-        self.unreachable.remove(key).map(|slot| self.put(key, slot)).is_some()
+        let Some(slot) = self.unreachable.remove(key) else { return false };
+        self.put(key, slot);
+        true
     }
 
     /// Replaces an unreachable member by a tombstone, and returns its last record.
@@ -335,12 +352,17 @@ impl Members {
 
     /// Adds a slot to the reachable members, and counts the doubts from and about it.
     fn put(&mut self, key: Key, slot: Slot) {
+        debug_assert!(self.listed(key).is_none(), "a member is listed once, as reachable or as unreachable");
+        debug_assert!(
+            !self.left.contains_key(&key) && self.unreachable.tombstone(key).is_none(),
+            "a listed member has no tombstone"
+        );
         let opinions = slot.opinions.clone();
         self.legacy += usize::from(slot.is_legacy());
         self.digest.add(key, slot.hash(key));
         self.slots.insert(key.0, slot);
         self.recount(key);
-        self.recount_after(key, None, opinions.as_ref());
+        self.recount_after(key, None, opinions.as_deref());
     }
 
     /// Takes a slot out of the reachable members. Its doubts no longer count.
@@ -350,7 +372,9 @@ impl Members {
         self.digest.remove(key, slot.hash(key));
         self.doubted.remove(&key);
         self.dirty.note(key, self.max);
-        self.recount_after(key, slot.opinions.as_ref(), None);
+        self.recount_after(key, slot.opinions.as_deref(), None);
+        debug_assert!(self.doubters.len() <= self.len(), "only the doubts of reachable members count");
+        // A set is void now if this was the last reachable member that it doubted.
         if slot.doubted_by > 0 {
             self.update_void_about(key);
         }

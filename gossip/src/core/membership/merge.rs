@@ -8,16 +8,19 @@ use super::retransmit_queue::{Kind, Topic};
 use crate::core::context::Context;
 use crate::core::events::event::Event;
 use crate::core::types::identity::Key;
-use crate::core::types::opinion::{Doubt, Opinion, Opinions, SuspicionReason};
+use crate::core::types::opinion::{Opinion, Opinions, SuspicionReason};
 use crate::core::types::record::Record;
 use crate::core::view::View;
 
 impl Membership {
-    /// Merges another node's record if it is newer than the known one, and reports the changes.
+    /// Merges another node's record if it is newer than the known one, and emits the resulting events.
     pub(crate) fn learn(&mut self, cx: &mut Context, view: Option<&View>, record: &Arc<Record>) -> Merged {
         let key = record.identity.id.key();
         let mut merged = self.members.learn(record.clone(), cx.now.boot);
-        if let Some(oldest) = self.due_to_forget(cx, true).filter(|_| matches!(merged, Merged::Full)) {
+        // Without voters nothing else removes crashed members, so the oldest of them makes room.
+        if matches!(merged, Merged::Full)
+            && let Some(oldest) = self.due_to_forget(cx, true)
+        {
             self.forget(cx, oldest, false);
             merged = self.members.learn(record.clone(), cx.now.boot);
         }
@@ -28,7 +31,7 @@ impl Membership {
                 self.note_superseded(view, &previous.identity);
                 self.on_joined(cx, key, record);
             }
-            Merged::Newer(before) => report_change(cx, before, record),
+            Merged::Newer(before) => emit_change(cx, before, record),
             Merged::Left(before) => {
                 self.note_voter_storage(view, &before.identity);
                 let identity = &before.identity;
@@ -65,7 +68,7 @@ impl Membership {
         }
     }
 
-    /// Merges another observer's opinions if they are newer, reports the changes, and queues them for dissemination if
+    /// Merges another observer's opinions if they are newer, emits the resulting events, and queues them for dissemination if
     /// `forward` is set. Returns `None` if they are not newer, and otherwise the set that they replace, if any.
     pub(crate) fn learn_opinions(
         &mut self,
@@ -79,39 +82,57 @@ impl Membership {
             self.disseminate_opinions(opinions);
         }
         let mut targets: Vec<Key> = opinions.doubts.iter().map(|doubt| doubt.target).collect();
-        targets.extend(before.iter().flat_map(|set| set.doubts.iter()).map(|doubt| doubt.target));
+        // A target that is only in the previous set is trusted again.
+        if let Some(before) = &before {
+            targets.extend(before.doubts.iter().map(|doubt| doubt.target));
+        }
         targets.sort_unstable();
         targets.dedup();
         for target in targets {
-            self.report_opinion(cx, before.as_deref(), opinions, target);
-            self.report_reason(cx, before.as_deref(), opinions, target);
+            self.emit_opinion(cx, before.as_deref(), opinions, target);
+            self.emit_reason(cx, before.as_deref(), opinions, target);
         }
         Some(before)
     }
 
-    /// Reports another observer's new reason, other than silence, to suspect one target.
-    pub(super) fn report_reason(
+    /// Emits an event for another observer's new reason, other than silence, to suspect one target.
+    pub(super) fn emit_reason(
         &self,
         cx: &mut Context,
         before: Option<&Opinions>,
         after: &Opinions,
         target: Key,
     ) {
-        let of = |set: &Opinions| {
-            set.of(target).filter(|d| d.is_suspicion()).map(|d| (d.incarnation, d.level.reason()))
-        };
-        if let Some((incarnation, reason)) = of(after).filter(|new| before.and_then(of) != Some(*new))
-            && reason != SuspicionReason::Silence
-            && let Some((observer, target)) = self.members.of(after.observer).zip(self.members.of(target))
-            && target.record.identity.incarnation == incarnation
+        let Some(doubt) = after.of(target) else { return };
+        let incarnation = doubt.incarnation;
+        let reason = doubt.level.reason();
+        if !doubt.is_suspicion() || reason == SuspicionReason::Silence {
+            return;
+        }
+        // Each new set repeats the suspicions that still hold.
+        if let Some(before) = before
+            && let Some(known) = before.of(target)
+            && known.is_suspicion()
+            && known.incarnation == incarnation
+            && known.level.reason() == reason
         {
-            let [observer, target] = [observer, target].map(|slot| slot.record.identity.id.clone());
-            cx.events.push(Event::SuspicionReason { observer, target, incarnation, reason });
+            return;
+        }
+        if let Some(observer) = self.members.of(after.observer)
+            && let Some(subject) = self.members.of(target)
+            && subject.incarnation() == incarnation
+        {
+            cx.events.push(Event::SuspicionReason {
+                observer: observer.record.identity.id.clone(),
+                target: subject.record.identity.id.clone(),
+                incarnation,
+                reason,
+            });
         }
     }
 
-    /// Reports a change in another observer's opinion of one target.
-    pub(super) fn report_opinion(
+    /// Emits an event for a change in another observer's opinion of one target.
+    pub(super) fn emit_opinion(
         &self,
         cx: &mut Context,
         before: Option<&Opinions>,
@@ -119,39 +140,38 @@ impl Membership {
         target: Key,
     ) {
         let before = before.and_then(|set| set.of(target));
-        let after_doubt = after.of(target);
-        let summary = |doubt: Option<&Doubt>| doubt.map(|d| (d.incarnation, d.opinion));
         // A doubt about an unreachable member is no news, but its withdrawal is.
-        let subject =
-            if after_doubt.is_some() { self.members.of(target) } else { self.members.listed(target) };
-        let (Some(subject), true) = (subject, summary(before) != summary(after_doubt)) else {
-            return;
+        let (subject, doubt, opinion, phi) = match (before, after.of(target)) {
+            (None, None) => return,
+            (Some(old), Some(new)) if old.counts_like(new) => return,
+            (_, Some(new)) => (self.members.of(target), new, new.opinion, new.level.phi()),
+            (Some(old), None) => (self.members.listed(target), old, Opinion::Trust, 0.0),
         };
-        let Some(observer) = self.members.of(after.observer) else { return };
-        let incarnation = subject.record.identity.incarnation;
-        if after_doubt.or(before).is_none_or(|doubt| doubt.incarnation != incarnation) {
-            return;
+        if let Some(subject) = subject
+            && subject.incarnation() == doubt.incarnation
+            && let Some(observer) = self.members.of(after.observer)
+        {
+            cx.events.push(Event::Opinion {
+                observer: observer.record.identity.id.clone(),
+                target: subject.record.identity.id.clone(),
+                incarnation: doubt.incarnation,
+                opinion,
+                phi,
+            });
         }
-        cx.events.push(Event::Opinion {
-            observer: observer.record.identity.id.clone(),
-            target: subject.record.identity.id.clone(),
-            incarnation,
-            opinion: after_doubt.map_or(Opinion::Trust, |doubt| doubt.opinion),
-            phi: after_doubt.map_or(0.0, |doubt| doubt.level.phi()),
-        });
     }
 }
 
-fn report_change(cx: &mut Context, before: &Record, record: &Record) {
-    let id = || record.identity.id.clone();
+fn emit_change(cx: &mut Context, before: &Record, record: &Record) {
+    let id = &record.identity.id;
     if before.addr != record.addr {
-        cx.events.push(Event::AddrChanged { id: id(), addr: record.addr });
+        cx.events.push(Event::AddrChanged { id: id.clone(), addr: record.addr });
     }
     if before.metadata != record.metadata || before.status != record.status {
-        cx.events.push(Event::Updated { id: id() });
+        cx.events.push(Event::Updated { id: id.clone() });
     }
     if before.metadata != record.metadata {
         let changes = before.metadata.changes_to(&record.metadata).into();
-        cx.events.push(Event::MetadataChanged { id: id(), changes });
+        cx.events.push(Event::MetadataChanged { id: id.clone(), changes });
     }
 }

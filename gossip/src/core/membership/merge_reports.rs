@@ -64,15 +64,16 @@ impl Membership {
         after: Option<Doubt>,
     ) -> Option<Opinions> {
         let target = before.or(after)?.target;
-        let incarnation = self.members.of(observer)?.record.identity.incarnation;
+        let incarnation = self.members.of(observer)?.incarnation();
+        // Wrapped in sets of their own, reports cause the same events as published opinions. The version is not read.
         let [before, after] = [before, after].map(|doubt| Opinions {
             observer,
             incarnation,
             version: Version::FIRST,
             doubts: Doubts::sorted(Vec::from_iter(doubt)),
         });
-        self.report_opinion(cx, Some(&before), &after, target);
-        self.report_reason(cx, Some(&before), &after, target);
+        self.emit_opinion(cx, Some(&before), &after, target);
+        self.emit_reason(cx, Some(&before), &after, target);
         Some(after)
     }
 }

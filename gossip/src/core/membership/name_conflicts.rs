@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use super::Membership;
 use super::storage_rollback::{self, KnownStorage};
+use super::voter_addrs::is_voter;
 use crate::core::types::identity::{Identity, Incarnation, StorageId};
 use crate::core::types::record::Record;
 use crate::core::view::View;
@@ -26,32 +27,39 @@ impl Membership {
         if known == Some(claimed) {
             return None;
         }
-        view.outranks(claimed).filter(|&owner| known != Some(owner)).map(|owner| owner.incarnation)
+        let owner = view.outranks(claimed)?;
+        (known != Some(owner)).then_some(owner.incarnation)
     }
 
     /// The members that a lease holder outranks, each with that holder. They were admitted before this view was known.
     pub(crate) fn outranked<'a>(&self, view: &'a View) -> Vec<(Identity, &'a Identity)> {
-        let outranked = view.leases.iter().filter_map(|(_, grant)| {
+        let mut outranked = Vec::new();
+        for (_, grant) in view.leases.iter() {
             let key = grant.owner.id.key();
-            let known = &self.members.listed(key)?.record.identity;
-            (key != self.own && view.outranks(known).is_some()).then(|| (known.clone(), &grant.owner))
-        });
-        outranked.collect()
+            if key != self.own
+                && let Some(slot) = self.members.listed(key)
+                && view.outranks(&slot.record.identity).is_some()
+            {
+                outranked.push((slot.record.identity.clone(), &grant.owner));
+            }
+        }
+        outranked
     }
 
     /// The low-water mark, if an unknown node is not above it: its tombstone may have been dropped.
     pub(crate) fn below_floor(&self, view: Option<&View>, record: &Record) -> Option<Incarnation> {
         let view = view?;
-        let known = self.members.listed(record.identity.id.key()).is_some()
-            || view.gone.contains(&record.identity.id);
-        view.floor.filter(|&floor| !known && record.identity.incarnation <= floor)
+        let floor = view.floor?;
+        let Identity { id, incarnation, .. } = &record.identity;
+        let known = self.members.listed(id.key()).is_some() || view.gone.contains(id);
+        (!known && *incarnation <= floor).then_some(floor)
     }
 
     /// The member with the same name, if it is another process (I2). Unless that one has ended, one of the two is
     /// misnamed. A process with the same storage id does not count, because a running node locks its data directory.
     pub(crate) fn conflicting_record(&self, record: &Record) -> Option<&Arc<Record>> {
         let Identity { id, storage, boot, .. } = &record.identity;
-        let known = self.members.listed(id.key()).map(|slot| &slot.record)?;
+        let known = &self.members.listed(id.key())?.record;
         let same_storage = *storage != StorageId::default() && known.identity.storage == *storage;
         let other = known.identity.id == *id && known.identity.boot != *boot;
         (other && !same_storage).then_some(known)
@@ -67,10 +75,13 @@ impl Membership {
     ) -> Option<Incarnation> {
         let member = self.members.record(claimed.id.key()).map(|known| &known.identity);
         let owner = view.and_then(|view| view.outranks(claimed));
-        let known = member.into_iter().chain(owner);
-        let known = known.filter(|known| storage_rollback::rolled_back_from(known, claimed).is_some());
-        let known = Vec::from_iter(known.cloned());
-        if !fresh && !view.is_some_and(|view| view.electorate.vouches(&claimed.storage)) {
+        let mut known = Vec::new();
+        for identity in [member, owner].into_iter().flatten() {
+            if storage_rollback::rolled_back_from(identity, claimed).is_some() {
+                known.push(identity.clone());
+            }
+        }
+        if !fresh && !is_voter(view, claimed.storage) {
             let highest = known.iter().map(|known| known.incarnation).max();
             return highest.max(self.rollbacks.rolled_back_from(claimed));
         }
@@ -78,6 +89,7 @@ impl Membership {
             self.rollbacks.note(&last);
         }
         let highest = self.rollbacks.rolled_back_from(claimed)?;
+        // The process stays refused even if it raises its incarnation, so its boot id is kept.
         let rolled_back = Some((claimed.boot, claimed.instance_id()));
         self.rollbacks.keep(KnownStorage { last: claimed.clone(), rolled_back });
         Some(highest)
@@ -85,7 +97,7 @@ impl Membership {
 
     /// Remembers the storage id of an incarnation that has ended, if it is a voter's.
     pub(super) fn note_voter_storage(&mut self, view: Option<&View>, ended: &Identity) {
-        if view.is_some_and(|view| view.electorate.vouches(&ended.storage)) {
+        if is_voter(view, ended.storage) {
             self.rollbacks.note(ended);
         }
     }

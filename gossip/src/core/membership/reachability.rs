@@ -1,4 +1,4 @@
-//! Moves members between reachable, unreachable and forgotten, reports each move, and gossips it.
+//! Moves members between reachable, unreachable and forgotten, emits an event for each move, and gossips it.
 
 use std::net::SocketAddr;
 
@@ -12,10 +12,13 @@ use crate::wire::Reach;
 impl Membership {
     /// Takes a member off the rings. It was last heard at `addr`. Returns whether it was reachable.
     pub(crate) fn mark_unreachable(&mut self, cx: &mut Context, key: Key, addr: SocketAddr) -> bool {
-        let moved = key != self.own && self.members.mark_unreachable(key, addr, cx.now.boot);
+        if key == self.own {
+            return false;
+        }
+        let moved = self.members.mark_unreachable(key, addr, cx.now.boot);
         if moved {
             self.leave_rings(key);
-            self.report_reach(cx, key, Reach::Unreachable);
+            self.emit_reach(cx, key, Reach::Unreachable);
         }
         moved
     }
@@ -28,7 +31,7 @@ impl Membership {
             if self.members.reports().of(key).is_some() {
                 self.refute_reports(cx, key);
             }
-            self.report_reach(cx, key, Reach::Reachable);
+            self.emit_reach(cx, key, Reach::Reachable);
         }
         moved
     }
@@ -52,14 +55,17 @@ impl Membership {
 
     /// The member that has been unreachable longest, if `forget_after` has passed or its slot is `wanted`.
     pub(crate) fn due_to_forget(&self, cx: &Context, wanted: bool) -> Option<Key> {
-        let oldest = self.members.unreachable().oldest_first().next().filter(|_| !self.has_voters(cx))?;
+        if self.has_voters(cx) {
+            return None;
+        }
+        let oldest = self.members.unreachable().oldest_first().next()?;
         // A legacy member keeps the record, so its digest would differ from this node's forever.
         let expired =
             cx.now.boot.saturating_sub(oldest.since) >= cx.config.forget_after && !self.members.has_legacy();
         (expired || wanted).then_some(oldest.key)
     }
 
-    fn report_reach(&mut self, cx: &mut Context, key: Key, reach: Reach) {
+    fn emit_reach(&mut self, cx: &mut Context, key: Key, reach: Reach) {
         let Some(record) = self.members.record(key) else { return };
         let Identity { id, incarnation, .. } = record.identity.clone();
         cx.events.push(match reach {

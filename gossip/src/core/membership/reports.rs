@@ -16,7 +16,7 @@ use std::time::Duration;
 use crate::core::types::identity::{Key, Version};
 use crate::core::types::opinion::{Doubt, SuspicionReason};
 
-/// So many observers take a member out of service ([`Member::takes_work`](crate::Member::takes_work)).
+/// So many observers take a member out of service ([`Member::takes_work`](crate::Member::takes_work)). With one, a single observer with a broken network could do that. Each further one would be another report for every node to forward.
 const ENOUGH_OBSERVERS: usize = 2;
 
 #[derive(Debug, Clone, Default)]
@@ -107,12 +107,12 @@ impl Reports {
 
     /// Adds a suspicion, and returns whether it was accepted. A refutation rejects it for the time `blocked`.
     pub(super) fn add(&mut self, observer: Key, doubt: Doubt, now: Duration, blocked: Duration) -> bool {
-        if self.of(doubt.target).is_some_and(|known| {
-            (known.is_refuted() && now < known.since + blocked)
-                || known.is_reported_twice()
-                || known.doubt_of(observer).is_some()
-        }) {
-            return false;
+        if let Some(known) = self.of(doubt.target) {
+            // Reports that were sent before the refutation may still circulate.
+            let is_blocked = known.is_refuted() && now < known.since + blocked;
+            if is_blocked || known.is_reported_twice() || known.doubt_of(observer).is_some() {
+                return false;
+            }
         }
         let entry = self.entries.entry(doubt.target).or_insert(Entry { suspicions: Vec::new(), since: now });
         entry.suspicions.push((observer, doubt));

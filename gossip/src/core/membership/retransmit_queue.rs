@@ -9,7 +9,7 @@ use super::members::Members;
 use crate::core::types::identity::{Incarnation, Key, Version};
 use crate::wire::{Encoder, Item, More, Reach, Reachability};
 
-/// About this many sets of opinions fit into one heartbeat.
+/// About this many sets of opinions fit into one heartbeat. With a lower value, a few ordinary suspicions would lose their retransmissions. With a higher one, a backlog would keep all links at the full rate.
 const FLOOD_OPINIONS: usize = 32;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -73,7 +73,9 @@ impl UpdateQueue {
 
     /// Drops all queued opinions.
     pub(super) fn drop_opinions(&mut self) {
-        self.by_transmits.iter_mut().for_each(|topics| topics.retain(|topic| topic.kind != Kind::Opinions));
+        for topics in &mut self.by_transmits {
+            topics.retain(|topic| topic.kind != Kind::Opinions);
+        }
         self.len = self.by_transmits.iter().map(VecDeque::len).sum();
     }
 
@@ -84,6 +86,10 @@ impl UpdateQueue {
         self.by_transmits[transmits].push_back(topic);
         self.len += 1;
         self.record_count += usize::from(topic.kind == Kind::Record);
+        debug_assert!(
+            self.record_count <= self.len && self.len <= self.max,
+            "the queue never exceeds its limit"
+        );
     }
 
     fn remove_first(&mut self, transmits: usize) {
@@ -105,14 +111,20 @@ impl UpdateQueue {
             for _ in 0..waiting {
                 let Some(&topic) = self.by_transmits[transmits].front() else { break };
                 let limit = if topic.kind == Kind::Opinions { of_opinions } else { limit };
-                match current(topic, members).filter(|_| transmits < limit) {
-                    Some(item) if !to.push(&item) => return,
-                    item => {
-                        self.remove_first(transmits);
-                        if item.is_some() && transmits + 1 < limit {
-                            self.insert(transmits + 1, topic);
-                        }
+                // A topic that is superseded, or has been sent often enough, leaves the queue unsent.
+                if transmits < limit
+                    && let Some(item) = current(topic, members)
+                {
+                    let fits = to.push(&item);
+                    if !fits {
+                        return;
                     }
+                    self.remove_first(transmits);
+                    if transmits + 1 < limit {
+                        self.insert(transmits + 1, topic);
+                    }
+                } else {
+                    self.remove_first(transmits);
                 }
             }
             waiting = waiting_next;
@@ -128,13 +140,14 @@ fn current(topic: Topic, members: &Members) -> Option<Item> {
             (record.stamp() == topic.stamp).then(|| Item::Record(record.clone()))
         }
         Kind::Opinions => {
-            let opinions = members.of(topic.key)?.opinions.as_ref()?;
+            let opinions = members.opinions_of(topic.key)?;
             (opinions.stamp() == topic.stamp).then(|| Item::Opinions(opinions.clone()))
         }
         Kind::Reach(reach) => {
-            let (key, unreachable) = (topic.key, members.unreachable());
+            let key = topic.key;
+            let unreachable = members.unreachable();
             let incarnation = match reach {
-                Reach::Reachable => members.of(key)?.record.identity.incarnation,
+                Reach::Reachable => members.of(key)?.incarnation(),
                 Reach::Unreachable => unreachable.mark(key)?.incarnation,
                 Reach::Forgotten => unreachable.tombstone(key)?.incarnation,
             };

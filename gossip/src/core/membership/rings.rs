@@ -22,14 +22,20 @@ struct Ring {
 }
 
 impl Ring {
-    fn distance(&self, key: Key) -> u64 {
-        position(self.seed, key).wrapping_sub(self.own)
+    /// The ring around the member `own`, without any others yet.
+    fn new(seed: u64, own: Key) -> Self {
+        Self { seed, own: position(seed, own), next: None, previous: None }
+    }
+
+    fn neighbours(&self) -> [Option<Key>; 2] {
+        [self.next, self.previous].map(|near| Some(near?.1))
     }
 
     fn add(&mut self, key: Key) {
-        let found = (self.distance(key), key);
-        self.next = Some(self.next.map_or(found, |best| best.min(found)));
-        self.previous = Some(self.previous.map_or(found, |best| best.max(found)));
+        // Distances are clockwise, so the farthest member is the nearest in the other direction.
+        let found = (position(self.seed, key).wrapping_sub(self.own), key);
+        self.next = Some(self.next.unwrap_or(found).min(found));
+        self.previous = self.previous.max(Some(found));
     }
 }
 
@@ -39,11 +45,8 @@ fn position(seed: u64, key: Key) -> u64 {
 
 impl Rings {
     pub(crate) fn new(cluster: u64, count: usize, own: Key) -> Self {
-        let ring = |r: usize| {
-            let seed = hash::words(&[cluster, r as u64]);
-            Ring { seed, own: position(seed, own), next: None, previous: None }
-        };
-        Self { rings: (0..count).map(ring).collect() }
+        let rings = (0..count as u64).map(|index| Ring::new(hash::words(&[cluster, index]), own));
+        Self { rings: rings.collect() }
     }
 
     /// Adds a member. Never called for this node itself.
@@ -56,18 +59,19 @@ impl Rings {
     /// Removes a member. `others`, the remaining members without this node, are scanned only if it was a neighbour.
     pub(crate) fn remove(&mut self, key: Key, others: &(impl Iterator<Item = Key> + Clone)) {
         for ring in &mut self.rings {
-            let was_near = [ring.next, ring.previous].iter().flatten().any(|&(_, near)| near == key);
-            if was_near {
-                (ring.next, ring.previous) = (None, None);
-                others.clone().for_each(|other| ring.add(other));
+            if ring.neighbours().contains(&Some(key)) {
+                ring.next = None;
+                ring.previous = None;
+                for other in others.clone() {
+                    ring.add(other);
+                }
             }
         }
     }
 
     /// The neighbours, sorted and deduplicated.
     pub(crate) fn neighbours(&self) -> Vec<Key> {
-        let near = |ring: &Ring| [ring.next, ring.previous];
-        let mut keys: Vec<Key> = self.rings.iter().flat_map(near).flatten().map(|(_, key)| key).collect();
+        let mut keys: Vec<Key> = self.rings.iter().flat_map(Ring::neighbours).flatten().collect();
         keys.sort_unstable();
         keys.dedup();
         keys
@@ -75,18 +79,18 @@ impl Rings {
 
     /// The first place that a neighbour has: 0 and 1 are the two sides on the first ring, 2 and 3 those on the second, and so on.
     pub(crate) fn place_of(&self, key: Key) -> Option<usize> {
-        let mut places = self.rings.iter().flat_map(|ring| [ring.next, ring.previous]);
-        places.position(|near| near.is_some_and(|(_, near)| near == key))
+        self.rings.iter().flat_map(Ring::neighbours).position(|near| near == Some(key))
     }
 
     /// The neighbours of another node. Linear in the number of members.
     pub(crate) fn neighbours_of(&self, key: Key, members: impl Iterator<Item = Key>) -> Vec<Key> {
-        let empty = |r: &Ring| Ring { seed: r.seed, own: position(r.seed, key), next: None, previous: None };
-        let mut seen_from: Vec<Ring> = self.rings.iter().map(empty).collect();
-        for other in members.filter(|&other| other != key) {
-            seen_from.iter_mut().for_each(|ring| ring.add(other));
+        let mut theirs = Self { rings: self.rings.iter().map(|ring| Ring::new(ring.seed, key)).collect() };
+        for other in members {
+            if other != key {
+                theirs.add(other);
+            }
         }
-        Self { rings: seen_from }.neighbours()
+        theirs.neighbours()
     }
 
     /// The same for several of the `members`, by sorting each ring once.
@@ -101,7 +105,9 @@ impl Rings {
             ring.sort_unstable();
             for (key, neighbours) in keys.iter().zip(&mut all) {
                 let Ok(at) = ring.binary_search(&(position(*seed, *key), *key)) else { continue };
-                neighbours.extend([at + 1, at + ring.len() - 1].map(|near| ring[near % ring.len()].1));
+                for near in [at + 1, at + ring.len() - 1] {
+                    neighbours.push(ring[near % ring.len()].1);
+                }
             }
         }
         for neighbours in &mut all {

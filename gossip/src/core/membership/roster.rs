@@ -6,7 +6,6 @@ use std::time::Duration;
 use super::Membership;
 use super::members::Members;
 use crate::core::context::Context;
-use crate::core::types::identity::Key;
 use crate::core::types::record::{Record, Status};
 
 /// A list of members that many nodes know from the start, such as those of a deployment. The nodes share its memory.
@@ -49,15 +48,19 @@ impl Roster {
 impl Membership {
     /// Adopts a roster, copy-on-write. Returns false and changes nothing if this node knows others, or it does not fit.
     pub(crate) fn take_over(&mut self, cx: &Context, roster: &Roster) -> bool {
-        let known = roster.members.record(self.own).is_none_or(|record| record.identity == cx.identity);
+        let agrees = roster.members.record(self.own).is_none_or(|record| record.identity == cx.identity);
+        // One slot must remain for this node's own record.
         let fits = roster.members.len() < cx.config.members_max;
-        if !self.members.is_untouched() || !known || !fits {
+        if !self.members.is_untouched() || !agrees || !fits {
             return false;
         }
         let own = self.own().clone();
         self.members.take_over(&roster.members, own, cx.now.boot);
-        let others: Vec<Key> = self.members.keys().filter(|&key| key != self.own).collect();
-        others.into_iter().for_each(|key| self.rings.add(key));
+        for key in self.members.keys() {
+            if key != self.own {
+                self.rings.add(key);
+            }
+        }
         true
     }
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::core::types::identity::Key;
+use crate::core::types::identity::{Incarnation, Key};
 use crate::core::types::opinion::Opinions;
 use crate::core::types::record::Record;
 use crate::hash;
@@ -24,6 +24,10 @@ impl Slot {
         Self { record, opinions: None, suspected_by: 0, doubted_by: 0 }
     }
 
+    pub(crate) fn incarnation(&self) -> Incarnation {
+        self.record.identity.incarnation
+    }
+
     /// Whether the member's release keeps unreachable members in its digest, and never forgets them.
     pub(super) fn is_legacy(&self) -> bool {
         Minor::announced(self.record.identity.boot) < Minor::REACHABILITY
@@ -32,7 +36,7 @@ impl Slot {
     /// Whether these opinions come from the member's current incarnation, and are newer than those stored.
     pub(super) fn lacks(&self, set: &Opinions) -> bool {
         let newer = self.opinions.as_ref().is_none_or(|known| known.version < set.version);
-        self.record.identity.incarnation == set.incarnation && newer
+        self.incarnation() == set.incarnation && newer
     }
 
     pub(super) fn hash(&self, key: Key) -> u64 {

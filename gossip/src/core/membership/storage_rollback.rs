@@ -29,6 +29,7 @@ impl Rollbacks {
     }
 
     pub(super) fn keep(&mut self, mut entry: KnownStorage) {
+        // The merged entry moves to the end, so that the storage id seen least recently is dropped first.
         if let Some(index) = self.0.iter().position(|known| known.last.storage == entry.last.storage) {
             let known = self.0.remove(index);
             entry.rolled_back = entry.rolled_back.or(known.rolled_back);
@@ -45,9 +46,13 @@ impl Rollbacks {
     /// The highest known incarnation with `claimed`'s storage id, if that storage was rolled back.
     pub(crate) fn rolled_back_from(&self, claimed: &Identity) -> Option<Incarnation> {
         let entry = self.0.iter().find(|known| known.last.storage == claimed.storage)?;
-        let again = entry.rolled_back.is_some_and(|(boot, _)| boot == claimed.boot);
+        // A process that was refused once stays refused, whatever incarnation it claims now.
+        if let Some((boot, _)) = entry.rolled_back
+            && boot == claimed.boot
+        {
+            return Some(entry.last.incarnation.max(claimed.incarnation));
+        }
         rolled_back_from(&entry.last, claimed)
-            .or(again.then(|| entry.last.incarnation.max(claimed.incarnation)))
     }
 
     /// Whether this instance was refused for rolled-back storage.

@@ -36,16 +36,15 @@ impl<'a> Table<'a> {
 
     /// The upper half of the root digest. [`Self::sums`] uses lower halves, so that collisions are independent.
     pub(crate) fn digest(self) -> u32 {
-        (self.add_up(Digest::root) >> 32) as u32
+        let root = self.reachable.1.root().wrapping_add(self.addend.root());
+        (root >> 32) as u32
     }
 
     /// Digests of the 64 buckets, or of the 64 parts of one bucket.
     pub(crate) fn sums(self, bucket: Option<Bucket>) -> Sums {
-        Sums::from_fn(|index| self.add_up(|digest| digest.sum(bucket, index)) as u32)
-    }
-
-    fn add_up(self, sum: impl Fn(&Digest) -> u64) -> u64 {
-        sum(self.reachable.1).wrapping_add(sum(self.addend))
+        Sums::from_fn(|index| {
+            self.reachable.1.sum(bucket, index).wrapping_add(self.addend.sum(bucket, index)) as u32
+        })
     }
 
     /// The members in a range of keys, in order.
@@ -53,6 +52,7 @@ impl<'a> Table<'a> {
         let within = move |slots: &'a Trie<Slot>| slots.range(first.0..=last.0);
         let mut reachable = within(self.reachable.0).peekable();
         let mut unreachable = self.unreachable.into_iter().flat_map(within).peekable();
+        // Both parts are sorted and have no key in common, so merging them keeps the order.
         std::iter::from_fn(move || {
             let next = reachable.peek().map(|(key, _)| *key);
             let earlier = unreachable.next_if(|(key, _)| next.is_none_or(|next| *key < next));

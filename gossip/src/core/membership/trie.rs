@@ -6,6 +6,7 @@
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
+/// Two levels of this many branches give 4,096 leaves: four entries each at the default member limit. The anti-entropy messages divide the keys in the same way, so the value cannot change.
 const BRANCHES: usize = 64;
 
 #[derive(Debug, Clone)]
@@ -44,7 +45,8 @@ impl<V> Trie<V> {
 
     pub(super) fn get(&self, key: u64) -> Option<&V> {
         let leaf = self.leaf(key)?;
-        find(leaf, key).ok().map(|at| &leaf[at].1)
+        let at = find(leaf, key).ok()?;
+        Some(&leaf[at].1)
     }
 
     fn leaf(&self, key: u64) -> Option<&Leaf<V>> {
@@ -79,6 +81,7 @@ fn entries<V>(leaves: &[Option<Arc<Leaf<V>>>]) -> impl DoubleEndedIterator<Item 
 impl<V: Clone> Trie<V> {
     /// A mutable reference to an entry. Changes do not affect clones.
     pub(super) fn get_mut(&mut self, key: u64) -> Option<&mut V> {
+        // Look first, so that a miss copies no shared leaf.
         let at = find(self.leaf(key)?, key).ok()?;
         let (bucket, leaf) = place(key);
         let bucket = Arc::make_mut(self.buckets[bucket].as_mut()?);

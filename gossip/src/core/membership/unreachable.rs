@@ -44,6 +44,7 @@ impl Marks {
         let entry = (mark.since, mark.key);
         self.by_age.insert(self.by_age.partition_point(|older| *older < entry), entry);
         self.by_key.insert(mark.key, mark);
+        debug_assert_eq!(self.by_key.len(), self.by_age.len(), "a member has at most one mark");
     }
 
     fn remove(&mut self, key: Key) -> Option<Mark> {
@@ -103,10 +104,16 @@ impl Unreachable {
     }
 
     pub(super) fn insert(&mut self, key: Key, slot: Slot, addr: SocketAddr, since: Duration) {
-        let (instance, incarnation) = (slot.record.identity.instance_id(), slot.record.identity.incarnation);
-        self.listed.insert(Mark { key, instance, incarnation, addr, since });
+        self.listed.insert(Mark {
+            key,
+            instance: slot.record.identity.instance_id(),
+            incarnation: slot.incarnation(),
+            addr,
+            since,
+        });
         self.digest.add(key, slot.hash(key));
         self.slots.insert(key.0, slot);
+        debug_assert_eq!(self.len(), self.listed.by_key.len(), "each unreachable member has a mark");
     }
 
     /// Changes the record or the opinions of a member. If the record names a new address, probes go there.
@@ -116,7 +123,10 @@ impl Unreachable {
         self.digest.remove(key, slot.hash(key));
         change(slot);
         self.digest.add(key, slot.hash(key));
-        if let Some(mark) = self.listed.by_key.get_mut(&key).filter(|_| slot.record.addr != addr) {
+        // While the record keeps its address, the one at which the member was last heard is the better one.
+        if slot.record.addr != addr
+            && let Some(mark) = self.listed.by_key.get_mut(&key)
+        {
             mark.addr = slot.record.addr;
         }
     }
@@ -131,10 +141,13 @@ impl Unreachable {
     /// Replaces a member by a tombstone. Beyond `max` tombstones, the oldest is dropped.
     pub(super) fn forget(&mut self, key: Key, max: usize) -> Option<Arc<Record>> {
         let mark = *self.mark(key)?;
-        if let Some(&(_, oldest)) = self.forgotten.by_age.front().filter(|_| self.tombstones() >= max) {
+        if self.tombstones() >= max
+            && let Some(&(_, oldest)) = self.forgotten.by_age.front()
+        {
             self.lift(oldest);
         }
         self.forgotten.insert(mark);
+        debug_assert!(self.tombstones() <= max, "the tombstones never exceed their limit");
         self.remove(key).map(|slot| slot.record)
     }
 

@@ -15,7 +15,7 @@ use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::view::View;
 use crate::wire::Minor;
 
-/// How often within `raise_after` a voter checks all members.
+/// How often within `raise_after` a voter checks all members. Each check scans the member list. With fewer, an older release that runs only briefly is more easily missed. The value is a round figure within a wide range that works.
 const CHECKS_PER_WAIT: u32 = 64;
 
 /// The cluster version, and the nodes that prevent raising it.
@@ -33,11 +33,14 @@ pub struct ClusterVersion {
 impl ClusterVersion {
     pub(crate) fn of(view: &View, membership: &Membership) -> Self {
         let decided = view.cluster_version();
-        let next = Some(Minor::LEVEL).filter(|next| *next > decided);
+        let next = (Minor::LEVEL > decided).then_some(Minor::LEVEL);
         let wanted = next.unwrap_or(decided);
-        let listed = membership.members.iter().map(|(_, slot)| &slot.record.identity);
-        let behind = listed.filter(|identity| !reads(identity, wanted)).map(|identity| &identity.id);
-        let mut behind: Vec<NodeId> = behind.chain(absent_voters(view, membership)).cloned().collect();
+        let mut behind: Vec<NodeId> = absent_voters(view, membership).cloned().collect();
+        for (_, slot) in membership.members.iter() {
+            if !reads(&slot.record.identity, wanted) {
+                behind.push(slot.record.identity.id.clone());
+            }
+        }
         behind.sort_unstable();
         behind.dedup();
         Self { decided, next, behind }
@@ -45,8 +48,8 @@ impl ClusterVersion {
 }
 
 /// Whether a process supports this cluster version.
-pub(crate) fn reads(identity: &Identity, level: Minor) -> bool {
-    Minor::announced(identity.boot) >= level
+pub(crate) fn reads(identity: &Identity, version: Minor) -> bool {
+    Minor::announced(identity.boot) >= version
 }
 
 /// The voters whose storage no member uses. Which release they will run when they return is unknown.
@@ -67,8 +70,11 @@ fn supported<'a>(
     membership: &Membership,
     by: impl Iterator<Item = Option<&'a Slot>>,
 ) -> Option<Minor> {
-    let reads = by.map(|slot| slot.map_or(Minor::FIRST, |slot| Minor::announced(slot.record.identity.boot)));
-    let version = reads.fold(Minor::LEVEL, Minor::min);
+    let mut version = Minor::LEVEL;
+    for slot in by {
+        // A node that is not a reachable member may run any release.
+        version = version.min(slot.map_or(Minor::FIRST, |slot| Minor::announced(slot.record.identity.boot)));
+    }
     (version > view.cluster_version() && absent_voters(view, membership).next().is_none()).then_some(version)
 }
 
@@ -90,23 +96,33 @@ impl VersionUpgrade {
         cx: &Context,
         view: &View,
         membership: &Membership,
-        standing: QuorumStatus,
+        quorum_status: QuorumStatus,
     ) -> Option<Minor> {
-        if standing != QuorumStatus::InQuorum {
+        if quorum_status != QuorumStatus::InQuorum {
             // Without a majority, this node's knowledge of the others' releases may be stale.
             self.supported_since = None;
             return None;
         }
-        let (now, after) = (cx.now.boot, cx.config.raise_after);
+        let now = cx.now.boot;
+        let after = cx.config.raise_after;
         if view.cluster_version() >= Minor::LEVEL || after == Duration::MAX || now < self.check_at {
             return None;
         }
         self.check_at = now + after / CHECKS_PER_WAIT;
         let members = membership.members.iter().map(|(_, slot)| Some(slot));
-        let version = supported(view, membership, members).filter(|_| view.electorate.next.is_none());
-        let known = self.supported_since.filter(|(known, _)| Some(*known) == version);
-        self.supported_since = known.or(version.map(|version| (version, now)));
-        self.supported_since.filter(|(_, since)| now >= *since + after).map(|(version, _)| version)
+        // The wait starts again after a reconfiguration, and whenever the supported version changes.
+        if view.electorate.next.is_none()
+            && let Some(version) = supported(view, membership, members)
+        {
+            let since = match self.supported_since {
+                Some((known, since)) if known == version => since,
+                _ => now,
+            };
+            self.supported_since = Some((version, since));
+            return (now >= since + after).then_some(version);
+        }
+        self.supported_since = None;
+        None
     }
 
     /// Reports each neighbour that does not support the current cluster version, once per incarnation.
@@ -117,13 +133,14 @@ impl VersionUpgrade {
         membership: &Membership,
         detection: &Detection,
     ) {
-        let level = view.cluster_version();
-        if level == Minor::FIRST {
+        let version = view.cluster_version();
+        if version == Minor::FIRST {
             return;
         }
         self.reported.retain(|instance| detection.peers().position(*instance).is_some());
-        for peer in detection.peers().iter().filter(|peer| peer.announced < level) {
-            if !self.reported.contains(&peer.instance)
+        for peer in detection.peers().iter() {
+            if peer.announced < version
+                && !self.reported.contains(&peer.instance)
                 && let Some(record) = membership.members.record(peer.key)
             {
                 self.reported.push(peer.instance);

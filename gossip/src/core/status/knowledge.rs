@@ -68,7 +68,8 @@ impl<'a> Knowledge<'a> {
 
     /// Whether at least half of a member's credible observers trust it. For a full mesh, where every node knows all opinions.
     pub(crate) fn is_trusted(self, member: Key) -> bool {
-        let (mut trusting, mut doubting) = (0, 0);
+        let mut trusting = 0;
+        let mut doubting = 0;
         for observer in self.membership.observers_of(member) {
             if !self.is_credible(observer) {
                 continue;

@@ -20,8 +20,14 @@ pub(crate) struct Candidate<'a> {
 pub(crate) fn choose<'a>(candidates: &[Candidate<'a>], at_least: usize) -> Option<Vec<Candidate<'a>>> {
     let most = [5, 3, 1].into_iter().find(|&count| count <= candidates.len())?.max(at_least);
     let chosen = pick(candidates, most)?;
-    let three = pick(candidates, 3).filter(|_| most == 5 && at_least <= 3);
-    Some(three.filter(|three| survives(three) > survives(&chosen)).unwrap_or(chosen))
+    if most == 5
+        && at_least <= 3
+        && let Some(three) = pick(candidates, 3)
+        && survives(&three) > survives(&chosen)
+    {
+        return Some(three);
+    }
+    Some(chosen)
 }
 
 /// Picks one candidate after another: from the zone with the fewest picks, then the host with the fewest, then a current voter,
@@ -37,15 +43,18 @@ fn pick<'a>(candidates: &[Candidate<'a>], count: usize) -> Option<Vec<Candidate<
         });
         chosen.push(*best?);
     }
+    // A reconfiguration is only worth its cost if it improves the spread.
     let current: Vec<_> = candidates.iter().filter(|candidate| candidate.votes).copied().collect();
     Some(if current.len() == count && crowding(&current) <= crowding(&chosen) { current } else { chosen })
 }
 
 /// How many voters are in each zone, and on each host.
 fn counts(voters: &[Candidate<'_>]) -> [Vec<usize>; 2] {
-    let (mut zones, mut hosts) = (BTreeMap::new(), BTreeMap::new());
+    let mut zones = BTreeMap::new();
+    let mut hosts = BTreeMap::new();
     for voter in voters {
         *zones.entry(voter.zone).or_insert(0) += 1;
+        // A voter that names no host counts as being alone on one.
         *hosts.entry(voter.host.ok_or(voter.name)).or_insert(0) += 1;
     }
     [zones.into_values().collect(), hosts.into_values().collect()]

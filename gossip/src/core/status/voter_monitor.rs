@@ -11,30 +11,34 @@ use crate::core::events::event::Event;
 use crate::core::events::voter_health::{VoterCondition, VoterHealth};
 use crate::core::membership::Membership;
 use crate::core::quorum::{Names, Quorum};
-use crate::core::types::identity::{NodeId, StorageId};
+use crate::core::types::identity::{Identity, NodeId, StorageId};
 use crate::core::view::{Epoch, VOTERS_MAX, View};
 use crate::wire::Minor;
 
-/// How long a change must last before it is reported.
+/// How long a change must last before it is reported. With less, a passing suspicion would raise an alarm. With more, the operator and readmission wait longer. The value is a round figure.
 const STEADY_INTERVALS: u32 = 10;
 
-/// How often the conditions are derived while they are as reported and no member, opinion or view changes.
+/// How long each healthy voter has to readmit before the next one tries. It exceeds [`STEADY_INTERVALS`], so that the next one has noticed a success by then.
+const TURN_INTERVALS: u32 = 2 * STEADY_INTERVALS;
+
+/// How often the conditions are derived while they are as reported and no member, opinion or view changes. Vouchers and storage failures change none of those, so a longer gap would delay their report. A shorter one costs an idle node CPU.
 const RECHECK_INTERVALS: u32 = 4;
 
 /// The conditions of the voters of one configuration, in the order of their storage ids.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-struct State {
-    electorate: Epoch,
+struct VoterConditions {
+    /// The epoch at which the configuration began.
+    voter_config: Epoch,
     conditions: [VoterCondition; VOTERS_MAX],
 }
 
 /// What has been reported about the voters.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct VoterMonitor {
-    reported: Option<State>,
+    reported: Option<VoterConditions>,
     reported_at: Duration,
-    /// The current state if it is not reported yet, and when it began.
-    pending: Option<(State, Duration)>,
+    /// The current conditions if they are not reported yet, and when they began.
+    pending: Option<(VoterConditions, Duration)>,
     /// The inputs of the last check, and when the next is due if they stay the same.
     checked: Option<((u64, Epoch, InTouch), Duration)>,
     /// The requested voters that were last reported as missing.
@@ -49,27 +53,38 @@ impl VoterMonitor {
         view: &View,
         from: &HealthSources<'_>,
     ) -> Option<Arc<VoterHealth>> {
-        let (now, inputs) = (cx.now.boot, (cx.revision(), view.epoch, from.in_touch));
-        if self.pending.is_none() && self.checked.is_some_and(|(known, due)| known == inputs && now < due) {
+        let now = cx.now.boot;
+        let inputs = (cx.revision(), view.epoch, from.in_touch);
+        if self.pending.is_none()
+            && let Some((known, due)) = self.checked
+            && known == inputs
+            && now < due
+        {
             return None;
         }
         self.checked = Some((inputs, now + RECHECK_INTERVALS * cx.config.interval));
-        let state = from.state(cx, view);
-        let fresh = match self.reported {
-            Some(reported) => reported != state,
-            None => state.conditions.iter().any(|condition| *condition != VoterCondition::Well),
+        let current = from.conditions(cx, view);
+        let changed = match self.reported {
+            Some(reported) => reported != current,
+            // A cluster that has been healthy from the start needs no event.
+            None => current.conditions != [VoterCondition::Well; VOTERS_MAX],
         };
-        if !fresh {
+        if !changed {
             self.pending = None;
             return None;
         }
-        let since = self.pending.filter(|(pending, _)| *pending == state).map_or(now, |(_, since)| since);
-        self.pending = Some((state, since));
+        let since = match self.pending {
+            Some((pending, since)) if pending == current => since,
+            _ => now,
+        };
+        self.pending = Some((current, since));
         if now < since + STEADY_INTERVALS * cx.config.interval {
             return None;
         }
-        (self.reported, self.reported_at, self.pending) = (Some(state), now, None);
-        let votes = Arc::new(state.votes(view));
+        self.reported = Some(current);
+        self.reported_at = now;
+        self.pending = None;
+        let votes = Arc::new(current.votes(view));
         cx.events.push(Event::Votes { votes: votes.clone() });
         Some(votes)
     }
@@ -77,31 +92,28 @@ impl VoterMonitor {
     /// The voters to request, if some have lost their storage, a majority can readmit them, and it is this node's turn. The healthy
     /// voters take turns, because not all of them may be configured to readmit.
     pub(crate) fn to_readmit(&self, cx: &Context, view: &View, membership: &Membership) -> Option<Names> {
-        let reported = self.reported.filter(|reported| reported.electorate == view.electorate.since)?;
+        let reported = self.reported.filter(|reported| reported.voter_config == view.electorate.since)?;
         let votes = reported.votes(view);
         let mut healthy = votes.voters.iter().filter(|(_, condition)| *condition == VoterCondition::Well);
-        let rank = healthy.position(|(id, _)| *id == cx.identity.id);
-        let turn = |rank: usize| self.reported_at + rank as u32 * 2 * STEADY_INTERVALS * cx.config.interval;
-        if rank.is_none_or(|rank| cx.now.boot < turn(rank))
-            || votes.may_fail().is_none()
-            || votes.count(VoterCondition::DiskLost) == 0
-        {
-            return None;
-        }
-        // A node that now runs without storage, or does not support the cluster version, cannot vote.
-        let diskless = |(id, _): &(NodeId, _)| {
-            let record = membership.members.record(id.key());
-            record.is_some_and(|record| {
-                record.identity.storage == StorageId::default()
-                    || !reads(&record.identity, view.cluster_version())
-            })
-        };
-        if votes.voters.iter().any(diskless) {
+        let rank = healthy.position(|(id, _)| *id == cx.identity.id)?;
+        let turn = self.reported_at + rank as u32 * TURN_INTERVALS * cx.config.interval;
+        if cx.now.boot < turn || votes.may_fail().is_none() || votes.count(VoterCondition::DiskLost) == 0 {
             return None;
         }
         let mut names = Names::default();
-        // There are as many names as voters, so all fit.
-        votes.voters.into_iter().all(|(id, _)| names.insert(id, ())).then_some(names)
+        for (id, _) in votes.voters {
+            if let Some(record) = membership.members.record(id.key())
+                && !can_vote(&record.identity, view.cluster_version())
+            {
+                return None;
+            }
+            // There are as many names as voters, so all fit.
+            let fits = names.insert(id, ());
+            if !fits {
+                return None;
+            }
+        }
+        Some(names)
     }
 
     /// Reports the requested voters that are missing, once that has lasted and whenever the list changes.
@@ -110,7 +122,7 @@ impl VoterMonitor {
         cx: &mut Context,
         (membership, detection): (&Membership, &Detection),
         wanted: Option<(&Names, Duration)>,
-        level: Minor,
+        version: Minor,
     ) {
         let Some((names, since)) = wanted else {
             self.awaited.clear();
@@ -119,12 +131,15 @@ impl VoterMonitor {
         if cx.now.boot < since + STEADY_INTERVALS * cx.config.interval {
             return;
         }
-        let present = |name: &&NodeId| {
-            let record = membership.members.of(name.key()).map(|slot| &slot.record.identity);
-            record.is_some_and(|identity| identity.storage != StorageId::default() && reads(identity, level))
-                && !detection.doubts(name.key())
-        };
-        let missing: Vec<NodeId> = names.keys().filter(|name| !present(name)).cloned().collect();
+        let mut missing = Vec::new();
+        for name in names.keys() {
+            let key = name.key();
+            let is_fit =
+                membership.members.of(key).is_some_and(|slot| can_vote(&slot.record.identity, version));
+            if !is_fit || detection.doubts(key) {
+                missing.push(name.clone());
+            }
+        }
         if missing != self.awaited {
             self.awaited.clone_from(&missing);
             if !missing.is_empty() {
@@ -132,6 +147,11 @@ impl VoterMonitor {
             }
         }
     }
+}
+
+/// A node that runs without storage, or does not support the cluster version, cannot vote.
+fn can_vote(identity: &Identity, version: Minor) -> bool {
+    identity.storage != StorageId::default() && reads(identity, version)
 }
 
 /// The sources from which the voters' health is derived.
@@ -144,62 +164,60 @@ pub(crate) struct HealthSources<'a> {
 }
 
 impl HealthSources<'_> {
-    fn state(&self, cx: &Context, view: &View) -> State {
+    fn conditions(&self, cx: &Context, view: &View) -> VoterConditions {
         let mut conditions = [VoterCondition::Well; VOTERS_MAX];
         let voters = view.electorate.voters.iter().enumerate();
         for (slot, (at, (storage, name))) in conditions.iter_mut().zip(voters) {
-            *slot = self.condition(cx, view, (storage, name), self.in_touch.has(at));
+            *slot = self.condition(cx, view, storage, name, self.in_touch.has(at));
         }
-        State { electorate: view.electorate.since, conditions }
+        VoterConditions { voter_config: view.electorate.since, conditions }
     }
 
     pub(crate) fn votes(&self, cx: &Context, view: &View) -> VoterHealth {
-        self.state(cx, view).votes(view)
+        self.conditions(cx, view).votes(view)
     }
 
     fn condition(
         &self,
         cx: &Context,
         view: &View,
-        (storage, name): (&StorageId, &NodeId),
+        storage: &StorageId,
+        name: &NodeId,
         heard: bool,
     ) -> VoterCondition {
-        let key = name.key();
-        let slot = self.membership.members.of(key);
-        let record = slot.map(|slot| &slot.record).or_else(|| self.membership.members.record(key));
-        let identity = record.map(|record| &record.identity);
-        // A voter that has just stopped is still in touch, so the view must also have no verdict against it.
-        let takes_part = slot.is_some_and(|slot| view.is_good(name, slot.record.identity.incarnation));
-        let actual = identity.map(|identity| identity.storage);
-        match () {
-            () if *storage == cx.identity.storage && self.quorum.storage_failed() => {
+        if *storage == cx.identity.storage {
+            return if self.quorum.storage_failed() {
                 VoterCondition::DiskFailed
-            }
-            () if *storage == cx.identity.storage => VoterCondition::Well,
-            // An outdated release cannot vote, whatever its storage.
-            () if identity.is_some_and(|identity| !reads(identity, view.cluster_version())) => {
-                VoterCondition::Silent
-            }
-            // With a store there are no disks: another storage id is another process.
-            () if actual.is_some_and(|actual| actual != *storage) => match self.quorum.store() {
-                Some(_) => VoterCondition::Silent,
-                None => VoterCondition::DiskLost,
-            },
-            () if !heard || !takes_part || self.detection.doubts(key) => VoterCondition::Silent,
-            () if self.quorum.lacks_voucher_from(storage) => {
-                let suspected = slot.is_some_and(|slot| slot.suspected_by > 0);
-                if suspected || self.quorum.store().is_some() {
-                    VoterCondition::Silent
-                } else {
-                    VoterCondition::DiskFailed
-                }
-            }
-            () => VoterCondition::Well,
+            } else {
+                VoterCondition::Well
+            };
         }
+        let key = name.key();
+        let has_store = self.quorum.store().is_some();
+        if let Some(record) = self.membership.members.record(key) {
+            // An outdated release cannot vote, whatever its storage.
+            if !reads(&record.identity, view.cluster_version()) {
+                return VoterCondition::Silent;
+            }
+            if record.identity.storage != *storage {
+                // With a store there are no disks: another storage id is another process.
+                return if has_store { VoterCondition::Silent } else { VoterCondition::DiskLost };
+            }
+        }
+        let Some(slot) = self.membership.members.of(key) else { return VoterCondition::Silent };
+        // A voter that has just stopped is still in touch, so the view must also have no verdict against it.
+        if !heard || !view.is_good(name, slot.incarnation()) || self.detection.doubts(key) {
+            return VoterCondition::Silent;
+        }
+        if !self.quorum.lacks_voucher_from(storage) {
+            return VoterCondition::Well;
+        }
+        // A voter that answers but gives no vouchers probably has a failed disk, unless others suspect it or a store replaces the disks.
+        if slot.suspected_by > 0 || has_store { VoterCondition::Silent } else { VoterCondition::DiskFailed }
     }
 }
 
-impl State {
+impl VoterConditions {
     fn votes(&self, view: &View) -> VoterHealth {
         let names = view.electorate.voters.iter().map(|(_, name)| name.clone());
         let mut voters: Vec<_> = names.zip(self.conditions).collect();

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use super::Members;
 use crate::core::types::identity::Key;
-use crate::core::types::opinion::{Doubt, Opinion, Opinions};
+use crate::core::types::opinion::{Doubt, Opinions};
 
 impl Members {
     /// Merges a set of opinions if it is newer and from the observer's current incarnation. Returns `None` if it is
@@ -19,7 +19,25 @@ impl Members {
             // They are stored for anti-entropy with legacy members, and do not count.
             self.unreachable.update(key, |slot| slot.opinions = Some(set.clone()));
         }
-        self.of(key).is_some_and(|slot| slot.lacks(set)).then(|| self.replace_opinions(key, Some(set)))
+        if !self.of(key)?.lacks(set) {
+            return None;
+        }
+        Some(self.replace_opinions(key, Some(set)))
+    }
+
+    /// The opinions that a reachable member has published.
+    pub(crate) fn opinions_of(&self, observer: Key) -> Option<&Arc<Opinions>> {
+        self.of(observer)?.opinions.as_ref()
+    }
+
+    /// The published sets that contain doubts, in the order of their observers.
+    pub(super) fn doubting_sets(&self) -> impl Iterator<Item = &Arc<Opinions>> {
+        self.doubters.iter().filter_map(|observer| self.opinions_of(*observer))
+    }
+
+    /// Whether a doubt concerns the current incarnation of a member, reachable or not.
+    pub(super) fn is_current(&self, doubt: &Doubt) -> bool {
+        self.listed(doubt.target).is_some_and(|slot| slot.incarnation() == doubt.incarnation)
     }
 
     /// Returns the set that a reachable member had.
@@ -28,31 +46,29 @@ impl Members {
         key: Key,
         set: Option<&Arc<Opinions>>,
     ) -> Option<Arc<Opinions>> {
+        debug_assert!(
+            set.is_none_or(|set| set.observer == key),
+            "a slot holds only its own member's opinions"
+        );
         let slot = self.slots.get_mut(key.0)?;
         self.digest.remove(key, slot.hash(key));
         let before = std::mem::replace(&mut slot.opinions, set.cloned());
         self.digest.add(key, slot.hash(key));
-        self.recount_after(key, before.as_ref(), set);
+        self.recount_after(key, before.as_deref(), set.map(Arc::as_ref));
         before
     }
 
+    /// Updates the counts after an observer's set has changed from `before` to `after`.
     pub(super) fn recount_after(
         &mut self,
         observer: Key,
-        before: Option<&Arc<Opinions>>,
-        after: Option<&Arc<Opinions>>,
+        before: Option<&Opinions>,
+        after: Option<&Opinions>,
     ) {
         // Skip unchanged doubts: when many members fail, each set mostly repeats the previous one.
-        let is_in = |set: Option<&Arc<Opinions>>, doubt: &Doubt| {
-            set.and_then(|set| set.of(doubt.target)).is_some_and(|same| same.counts_like(doubt))
-        };
-        for doubt in before.iter().flat_map(|o| o.doubts.iter()).filter(|doubt| !is_in(after, doubt)) {
-            self.count(doubt, |n| n.saturating_sub(1));
-        }
-        for doubt in after.iter().flat_map(|o| o.doubts.iter()).filter(|doubt| !is_in(before, doubt)) {
-            self.count(doubt, |n| n.saturating_add(1));
-        }
-        if after.is_some_and(|o| o.doubts.iter().next().is_some()) {
+        self.count_difference(before, after, -1);
+        self.count_difference(after, before, 1);
+        if after.is_some_and(|set| set.doubts.iter().next().is_some()) {
             self.doubters.insert(observer);
         } else {
             self.doubters.remove(&observer);
@@ -60,38 +76,59 @@ impl Members {
         self.update_void(observer);
     }
 
+    /// Counts the doubts that are in `set` but not in `other`.
+    fn count_difference(&mut self, set: Option<&Opinions>, other: Option<&Opinions>, change: i16) {
+        let Some(set) = set else { return };
+        for doubt in set.doubts.iter() {
+            if let Some(other) = other
+                && let Some(same) = other.of(doubt.target)
+                && same.counts_like(doubt)
+            {
+                continue;
+            }
+            self.count(doubt, change);
+        }
+    }
+
     /// Recounts the observers that doubt a member, since opinions may arrive before the record of their target.
     pub(super) fn recount(&mut self, key: Key) {
-        let Some(slot) = self.slots.get(key.0) else { return };
-        let incarnation = slot.record.identity.incarnation;
-        let published = self.doubters.iter().filter_map(|o| self.slots.get(o.0)?.opinions.as_ref()?.of(key));
-        let (mut doubters, mut accusers) = (0, 0);
-        for doubt in published.filter(|doubt| doubt.incarnation == incarnation) {
-            doubters += 1;
-            accusers += u16::from(doubt.opinion == Opinion::Suspect);
+        let mut doubters = 0;
+        let mut accusers = 0;
+        for set in self.doubting_sets() {
+            if let Some(doubt) = set.of(key)
+                && self.is_current(doubt)
+            {
+                doubters += 1;
+                accusers += u16::from(doubt.is_suspicion());
+            }
         }
-        if let Some(slot) = self.slots.get_mut(key.0) {
-            (slot.suspected_by, slot.doubted_by) = (accusers, doubters);
-        }
-        self.dirty.note(key, self.max);
+        let Some(slot) = self.slots.get_mut(key.0) else { return };
+        slot.suspected_by = accusers;
+        slot.doubted_by = doubters;
+        self.mark_dirty(key);
         self.note_doubted(key, doubters);
         if doubters > 0 {
             self.update_void_about(key);
         }
     }
 
-    /// Applies `change` to the counters of a doubt's target, if the doubt concerns its current incarnation.
-    fn count(&mut self, doubt: &Doubt, change: impl Fn(u16) -> u16) {
-        let slot = self.slots.get_mut(doubt.target.0);
-        let Some(slot) = slot.filter(|slot| slot.record.identity.incarnation == doubt.incarnation) else {
+    /// Adds `change` to the counters of a doubt's target, if the doubt concerns its current incarnation.
+    fn count(&mut self, doubt: &Doubt, change: i16) {
+        let Some(slot) = self.slots.get_mut(doubt.target.0) else { return };
+        if slot.incarnation() != doubt.incarnation {
             return;
-        };
+        }
         self.dirty.note(doubt.target, self.max);
         let before = slot.doubted_by;
-        slot.doubted_by = change(before);
-        if doubt.opinion == Opinion::Suspect {
-            slot.suspected_by = change(slot.suspected_by);
+        slot.doubted_by = before.saturating_add_signed(change);
+        if doubt.is_suspicion() {
+            slot.suspected_by = slot.suspected_by.saturating_add_signed(change);
         }
+        // Only in a larger table can the counters saturate.
+        debug_assert!(
+            slot.suspected_by <= slot.doubted_by || self.max > usize::from(u16::MAX),
+            "each suspicion counts as a doubt"
+        );
         let doubters = slot.doubted_by;
         if (before > 0) != (doubters > 0) {
             self.note_doubted(doubt.target, doubters);
@@ -108,28 +145,37 @@ impl Members {
 
     /// The doubt that an observer has reported or published about a member's current incarnation, if any.
     pub(crate) fn doubt(&self, observer: Key, member: Key) -> Option<&Doubt> {
-        let reported = self.reports.of(member).and_then(|entry| entry.doubt_of(observer));
-        reported.or_else(|| self.published(observer, member))
+        if let Some(entry) = self.reports.of(member)
+            && let Some(reported) = entry.doubt_of(observer)
+        {
+            return Some(reported);
+        }
+        self.published(observer, member)
     }
 
     pub(super) fn published(&self, observer: Key, member: Key) -> Option<&Doubt> {
-        let set = self.slots.get(observer.0)?.opinions.as_ref()?;
-        let doubt = set.of(member).filter(|_| !self.is_refuted(set, member))?;
-        let incarnation = self.listed(member)?.record.identity.incarnation;
-        (doubt.incarnation == incarnation).then_some(doubt)
+        let set = self.opinions_of(observer)?;
+        let doubt = set.of(member)?;
+        (!self.is_refuted(set, member) && self.is_current(doubt)).then_some(doubt)
     }
 
     /// Whether newly merged `opinions` contain the only suspicion of some member, and `before` did not contain it.
     pub(crate) fn has_first_suspicion(&self, before: Option<&Opinions>, opinions: &Opinions) -> bool {
-        let repeated = |target| before.and_then(|before| before.of(target)).is_some_and(Doubt::is_suspicion);
-        let alone = |target: Key| self.slots.get(target.0).is_some_and(|slot| slot.suspected_by == 1);
-        let accused = opinions.doubts.iter().filter(|doubt| doubt.is_suspicion());
-        accused.into_iter().any(|doubt| alone(doubt.target) && !repeated(doubt.target))
+        for doubt in opinions.doubts.iter() {
+            if doubt.is_suspicion()
+                && self.accusers(doubt.target) == 1
+                && !before.and_then(|set| set.of(doubt.target)).is_some_and(Doubt::is_suspicion)
+            {
+                return true;
+            }
+        }
+        false
     }
 
     /// All doubts about a member's current incarnation. Linear in the number of members that publish doubts.
     pub(crate) fn doubts_about(&self, member: Key) -> impl Iterator<Item = (Key, &Doubt)> {
         let reported = self.reports.of(member).into_iter().flat_map(|entry| entry.suspicions());
+        // An observer that has both published and reported must appear only once.
         let others =
             reported.map(|(observer, _)| observer).filter(|observer| !self.doubters.contains(observer));
         self.doubters
@@ -150,36 +196,42 @@ impl Members {
 
     /// The members whose current incarnation at least `by_at_least` observers doubt, in key order.
     pub(crate) fn doubted(&self, by_at_least: usize) -> Vec<Key> {
-        let tally = self.tally(|_| true, |_| true).into_iter();
-        tally.filter(|&(key, by)| by >= by_at_least && self.of(key).is_some()).map(|(key, _)| key).collect()
+        let mut doubted = Vec::new();
+        for (key, observers) in self.tally(|_| true, |_| true) {
+            if observers >= by_at_least && self.of(key).is_some() {
+                doubted.push(key);
+            }
+        }
+        doubted
     }
 
     /// For each member, how many `counted` observers suspect its current incarnation. Zero counts are omitted.
     pub(crate) fn suspicion_counts(&self, counted: impl Fn(Key) -> bool) -> BTreeMap<Key, usize> {
-        let mut counts = self.tally(&counted, |doubt| doubt.opinion == Opinion::Suspect);
-        let reported = self.reports.iter().flat_map(|(_, entry)| self.only_reported(entry));
-        for (_, doubt) in reported.filter(|(observer, _)| counted(*observer)) {
-            *counts.entry(doubt.target).or_default() += 1;
-        }
-        // An entry with two reports rejects further reports, so it stands even if one of its observers fails too.
-        for (key, entry) in self.reports.iter().filter(|(_, entry)| entry.is_reported_twice()) {
-            let count = counts.entry(key).or_default();
-            *count = entry.suspicions().len().max(*count);
+        let mut counts = self.tally(&counted, Doubt::is_suspicion);
+        for (key, entry) in self.reports.iter() {
+            for (observer, _) in entry.suspicions() {
+                // A suspicion that is published as well has been counted already.
+                if counted(*observer) && !self.published(*observer, key).is_some_and(Doubt::is_suspicion) {
+                    *counts.entry(key).or_default() += 1;
+                }
+            }
+            // An entry with two reports rejects further reports, so it stands even if one of its observers fails too.
+            if entry.is_reported_twice() {
+                let count = counts.entry(key).or_default();
+                *count = entry.suspicions().len().max(*count);
+            }
         }
         counts
     }
 
     /// Counts published doubts by target, in one pass over all of them.
     fn tally(&self, by: impl Fn(Key) -> bool, wanted: impl Fn(&Doubt) -> bool) -> BTreeMap<Key, usize> {
-        let mut tally: BTreeMap<Key, usize> = BTreeMap::new();
-        let observers = self.doubters.iter().filter(|&&observer| by(observer));
-        let published = observers.filter_map(|observer| self.slots.get(observer.0)?.opinions.as_ref());
-        let doubts =
-            published.flat_map(|set| set.doubts.iter().filter(|doubt| !self.is_refuted(set, doubt.target)));
-        for doubt in doubts.filter(|doubt| wanted(doubt)) {
-            let known = self.listed(doubt.target).map(|slot| slot.record.identity.incarnation);
-            if known == Some(doubt.incarnation) {
-                *tally.entry(doubt.target).or_default() += 1;
+        let mut tally = BTreeMap::new();
+        for set in self.doubting_sets().filter(|set| by(set.observer)) {
+            for doubt in set.doubts.iter() {
+                if !self.is_refuted(set, doubt.target) && wanted(doubt) && self.is_current(doubt) {
+                    *tally.entry(doubt.target).or_default() += 1;
+                }
             }
         }
         tally
@@ -189,36 +241,42 @@ impl Members {
 /// Void opinions.
 impl Members {
     pub(crate) fn is_void(&self, set: &Opinions) -> bool {
-        let is_current = |doubt: &Doubt| {
-            self.of(doubt.target).is_some_and(|slot| slot.record.identity.incarnation == doubt.incarnation)
-        };
-        !set.doubts.iter().any(is_current)
+        for doubt in set.doubts.iter() {
+            if let Some(slot) = self.of(doubt.target)
+                && slot.incarnation() == doubt.incarnation
+            {
+                return false;
+            }
+        }
+        true
     }
 
     /// The void opinions of other observers than `own` that contain doubts.
     pub(crate) fn void_opinions(&self, own: Key) -> impl Iterator<Item = &Arc<Opinions>> {
-        let others = self.doubters.iter().filter(move |observer| **observer != own);
-        others.filter_map(|observer| self.of(*observer)?.opinions.as_ref()).filter(|set| self.is_void(set))
+        self.doubting_sets().filter(move |set| set.observer != own && self.is_void(set))
     }
 
     /// Brings a member's share of [`Members::void`] up to date.
     pub(super) fn update_void(&mut self, key: Key) {
-        let void = self.of(key).filter(|slot| slot.opinions.as_ref().is_some_and(|set| self.is_void(set)));
-        let before = match void.map(|slot| slot.hash_without_opinions(key).wrapping_sub(slot.hash(key))) {
-            Some(share) => {
-                self.void.add(key, share);
-                self.void_shares.insert(key, share)
-            }
-            None => self.void_shares.remove(&key),
-        };
-        before.into_iter().for_each(|share| self.void.remove(key, share));
+        if let Some(share) = self.void_shares.remove(&key) {
+            self.void.remove(key, share);
+        }
+        if let Some(slot) = self.of(key)
+            && let Some(set) = &slot.opinions
+            && self.is_void(set)
+        {
+            // Added to the digest, the share turns the slot's hash into that of a slot without opinions.
+            let share = slot.hash_without_opinions(key).wrapping_sub(slot.hash(key));
+            self.void.add(key, share);
+            self.void_shares.insert(key, share);
+        }
     }
 
     /// The same for all observers that doubt a member, which has just become or ceased to be reachable.
     pub(super) fn update_void_about(&mut self, member: Key) {
-        let doubts =
-            |observer: &Key| self.of(*observer).and_then(|slot| slot.opinions.as_ref()?.of(member)).is_some();
-        for observer in self.doubters.iter().copied().filter(doubts).collect::<Vec<_>>() {
+        let sets = self.doubting_sets().filter(|set| set.of(member).is_some());
+        let observers: Vec<Key> = sets.map(|set| set.observer).collect();
+        for observer in observers {
             self.update_void(observer);
         }
     }

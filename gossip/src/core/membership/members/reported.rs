@@ -24,17 +24,10 @@ impl Members {
 
     /// Whether a member has no reports, although two observers have published a suspicion of it.
     pub(crate) fn is_suspected_without_reports(&self, member: Key) -> bool {
+        // The counter is cheap but includes refuted opinions, so the scan has the last word.
         self.accusers(member) >= 2
             && self.reports.of(member).is_none()
             && self.doubts_about(member).filter(|(_, doubt)| doubt.is_suspicion()).nth(1).is_some()
-    }
-
-    /// The reported suspicions in an entry that their observers have not published here as well.
-    pub(super) fn only_reported<'a>(&'a self, entry: &'a Entry) -> impl Iterator<Item = (Key, &'a Doubt)> {
-        let is_published =
-            |observer, target| self.published(observer, target).is_some_and(Doubt::is_suspicion);
-        let suspicions = entry.suspicions().iter().map(|(observer, doubt)| (*observer, doubt));
-        suspicions.filter(move |(observer, doubt)| !is_published(*observer, doubt.target))
     }
 
     /// Adds a report about a member's current incarnation, and returns whether it was accepted.
@@ -45,8 +38,7 @@ impl Members {
         now: Duration,
         blocked: Duration,
     ) -> bool {
-        if self.listed(doubt.target).is_none_or(|slot| slot.record.identity.incarnation != doubt.incarnation)
-        {
+        if !self.is_current(&doubt) {
             return false;
         }
         let is_accepted = self.reports.add(observer, doubt, now, blocked);
@@ -70,10 +62,12 @@ impl Members {
         if self.listed(member).is_none() || self.reports.is_refuted(member) {
             return None;
         }
-        let others = self.doubters.iter().filter(|observer| **observer != own);
-        let sets = others.filter_map(|observer| self.of(*observer)?.opinions.as_ref());
-        let outdated =
-            sets.filter(|set| set.of(member).is_some()).map(|set| (set.observer, set.version)).collect();
+        let mut outdated = Vec::new();
+        for set in self.doubting_sets() {
+            if set.observer != own && set.of(member).is_some() {
+                outdated.push((set.observer, set.version));
+            }
+        }
         self.reports.refute(member, outdated, now)
     }
 

@@ -37,9 +37,9 @@ pub(super) struct Inputs {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct SharedInputs {
     pub(super) in_touch: InTouch,
-    pub(super) standing: QuorumStatus,
+    pub(super) quorum_status: QuorumStatus,
     /// The epoch at which the voter configuration began.
-    pub(super) electorate: Epoch,
+    pub(super) voter_config: Epoch,
     pub(super) full_mesh: bool,
 }
 
@@ -50,7 +50,7 @@ struct Estimate {
     contrary: u32,
 }
 
-/// How long the inputs must contradict an estimate before it changes.
+/// How long the inputs must contradict an estimate before it changes (E3). With one interval, each suspicion that is withdrawn at once would cause two events. Each further one delays every estimate.
 const STEADY_INTERVALS: u32 = 2;
 
 /// One round of estimates: the previous common estimate, whether the new one is reported, and whether all members are covered.
@@ -106,6 +106,7 @@ impl Estimates {
         let (estimate, report) = Estimate::next(before, alive);
         self.common = Some(estimate);
         self.unsteady = estimate.contrary > 0;
+        // If the common estimate has moved, any member may have become an exception or ceased to be one.
         Some(Round { before, report, is_full: !as_before || before != self.common })
     }
 
@@ -115,14 +116,15 @@ impl Estimates {
         if round.is_full {
             dirty.extend(self.exceptions.keys());
         }
-        dirty.retain(|&key| {
-            let member = is_member(key);
-            if !member {
+        let mut members = Vec::with_capacity(dirty.len());
+        for key in dirty {
+            if is_member(key) {
+                members.push(key);
+            } else {
                 self.exceptions.remove(&key);
             }
-            member
-        });
-        dirty.into_iter().collect()
+        }
+        members
     }
 
     /// Updates one estimate and returns whether to report it. `alive` is `None` for a decided verdict, which keeps the estimate.
@@ -135,6 +137,7 @@ impl Estimates {
             return false;
         };
         let (estimate, report) = Estimate::next(before, alive);
+        // The estimate may change with time alone, so the next round must look at it again.
         if estimate.contrary > 0 {
             self.unsteady = true;
             self.dirty.insert(key);
@@ -157,8 +160,12 @@ mod tests {
 
     fn inputs(revision: u64, shared: u64) -> Inputs {
         let epoch = |number: u64| Epoch::try_from(number).expect("small");
-        let (in_touch, standing) = (InTouch::default(), QuorumStatus::InQuorum);
-        let shared = SharedInputs { in_touch, standing, electorate: epoch(shared), full_mesh: true };
+        let shared = SharedInputs {
+            in_touch: InTouch::default(),
+            quorum_status: QuorumStatus::InQuorum,
+            voter_config: epoch(shared),
+            full_mesh: true,
+        };
         Inputs { revision, epoch: epoch(0), shared }
     }
 

@@ -15,13 +15,13 @@ use crate::core::detection::Detection;
 use crate::core::events::event::{Event, Verdict};
 use crate::core::membership::Membership;
 use crate::core::membership::dirty_set::DirtySet;
-use crate::core::types::identity::{Incarnation, Key, NodeId};
+use crate::core::types::identity::{Key, NodeId};
 use crate::core::types::quorum_status::QuorumStatus;
-use crate::core::view::{Cause, Epoch, Tombstone, View};
+use crate::core::view::{Cause, Tombstone, View};
 
-/// A voter is in touch if it was alive at most this long ago (E3). That is enough for the report to pass through several neighbours.
+/// A voter is in touch if it was alive at most this long ago (E3). That is enough for the report to pass through several neighbours. With more, a node that has lost the voters would go on calling members alive for longer.
 const IN_TOUCH_INTERVALS: u32 = 20;
-/// A node that the others do not hear learns of their doubts within this time.
+/// A node that the others do not hear learns of their doubts within this time. With less, it could count itself as heard before they arrive. With more, a healthy node waits longer for that. The value is a round figure.
 const HEARD_INTERVALS: u32 = 40;
 
 #[derive(Debug, Clone, Default)]
@@ -39,18 +39,24 @@ pub(crate) struct Verdicts {
 impl Verdicts {
     /// The verdict on a member, or on a former member.
     pub(crate) fn verdict(&self, membership: &Membership, view: Option<&View>, id: &NodeId) -> Verdict {
-        let incarnation = membership.members.record(id.key()).map(|record| record.identity.incarnation);
         let Some(view) = view else { return Verdict::Undecided };
-        let gone = view.gone.get(id).filter(|gone| incarnation.is_none_or(|i| i <= gone.incarnation));
-        if let Some(gone) = gone {
+        let key = id.key();
+        let incarnation = membership.members.record(key).map(|record| record.identity.incarnation);
+        // A tombstone says nothing about a later incarnation.
+        if let Some(gone) = view.gone.get(id)
+            && incarnation.is_none_or(|known| known <= gone.incarnation)
+        {
             return final_verdict(gone);
         }
-        let suspension = incarnation.and_then(|incarnation| view.suspension(id, incarnation));
-        let member = || membership.members.of(id.key()).is_some();
-        match suspension {
-            Some(suspension) => Verdict::Suspended { epoch: suspension.since },
-            None if member() && self.estimates.is_alive(id.key()) => Verdict::Alive,
-            None => Verdict::Undecided,
+        if let Some(incarnation) = incarnation
+            && let Some(suspension) = view.suspension(id, incarnation)
+        {
+            return Verdict::Suspended { epoch: suspension.since };
+        }
+        if membership.members.of(key).is_some() && self.estimates.is_alive(key) {
+            Verdict::Alive
+        } else {
+            Verdict::Undecided
         }
     }
 
@@ -59,10 +65,12 @@ impl Verdicts {
         if self.was_well {
             return;
         }
-        let alive = self.verdict(membership, Some(view), &cx.identity.id) == Verdict::Alive;
-        self.alive_since = alive.then(|| self.alive_since.unwrap_or(cx.now.boot));
-        self.was_well =
-            self.alive_since.is_some_and(|since| cx.now.boot >= since + HEARD_INTERVALS * cx.config.interval);
+        if self.verdict(membership, Some(view), &cx.identity.id) != Verdict::Alive {
+            self.alive_since = None;
+            return;
+        }
+        let since = *self.alive_since.get_or_insert(cx.now.boot);
+        self.was_well = cx.now.boot >= since + HEARD_INTERVALS * cx.config.interval;
     }
 
     /// Forgets the estimate for a member, so that the next one is reported.
@@ -72,14 +80,19 @@ impl Verdicts {
 
     /// Reports the verdicts that are new in `view`.
     pub(crate) fn report_decided(&mut self, cx: &mut Context, view: &View, before: Option<&View>) {
-        let mut decided: Vec<(Epoch, NodeId, Incarnation, Verdict)> = Vec::new();
-        for (id, gone) in view.gone.iter().filter(|(_, gone)| view.is_new_since(gone.epoch, before)) {
-            decided.push((gone.epoch, id.clone(), gone.incarnation, final_verdict(gone)));
+        let mut decided = Vec::new();
+        for (id, gone) in view.gone.iter() {
+            if view.is_new_since(gone.epoch, before) {
+                decided.push((gone.epoch, id.clone(), gone.incarnation, final_verdict(gone)));
+            }
         }
-        for (id, suspension) in view.suspended.iter().filter(|(_, s)| view.is_new_since(s.since, before)) {
-            let verdict = Verdict::Suspended { epoch: suspension.since };
-            decided.push((suspension.since, id.clone(), suspension.incarnation, verdict));
+        for (id, suspension) in view.suspended.iter() {
+            if view.is_new_since(suspension.since, before) {
+                let verdict = Verdict::Suspended { epoch: suspension.since };
+                decided.push((suspension.since, id.clone(), suspension.incarnation, verdict));
+            }
         }
+        // A node that catches up skips views, but its events must still come in the order of the decisions.
         decided.sort_by_key(|(epoch, ..)| *epoch);
         for (_, id, incarnation, verdict) in decided {
             self.estimates.reset_estimate(id.key());
@@ -94,7 +107,7 @@ impl Verdicts {
         (membership, detection): (&Membership, &Detection),
         dirty: DirtySet,
         view: &View,
-        standing: QuorumStatus,
+        quorum_status: QuorumStatus,
     ) {
         self.estimates.mark_dirty(dirty.keys);
         if dirty.all {
@@ -102,15 +115,19 @@ impl Verdicts {
         }
         let in_touch = self.voters_in_touch(cx, detection, view);
         self.in_touch = in_touch;
-        let (electorate, full_mesh) = (view.electorate.since, membership.is_full_mesh());
-        let shared = SharedInputs { in_touch, standing, electorate, full_mesh };
+        let shared = SharedInputs {
+            in_touch,
+            quorum_status,
+            voter_config: view.electorate.since,
+            full_mesh: membership.is_full_mesh(),
+        };
         let voters = &view.electorate.voters;
         // Every voter in touch trusts a member that no observer doubts.
         let undoubted = is_majority(in_touch.count(), voters.len());
         let inputs = Inputs { revision: cx.revision(), epoch: view.epoch, shared };
         let Some(round) = self.estimates.begin(inputs, undoubted) else { return };
-        let opinions = VoterOpinions::new(cx, (membership, detection), voters.len(), in_touch.keys(voters));
-        let individually = self.members_to_estimate((membership, detection), view, round);
+        let opinions = VoterOpinions::new(cx, membership, detection, voters.len(), in_touch.keys(voters));
+        let individually = self.members_to_estimate(membership, detection, view, round);
         for key in members_to_report(cx, membership, round.report, &individually) {
             let Some(slot) = membership.members.of(key) else { continue };
             let identity = &slot.record.identity;
@@ -124,8 +141,11 @@ impl Verdicts {
             if report {
                 let alive = self.estimates.is_alive(key);
                 let verdict = if alive { Verdict::Alive } else { Verdict::Undecided };
-                let (id, incarnation) = (identity.id.clone(), identity.incarnation);
-                cx.events.push(Event::Verdict { id, incarnation, verdict });
+                cx.events.push(Event::Verdict {
+                    id: identity.id.clone(),
+                    incarnation: identity.incarnation,
+                    verdict,
+                });
             }
         }
         // This node's own opinions and neighbours can change without marking a member dirty.
@@ -138,21 +158,20 @@ impl Verdicts {
         self.contacts.set_voters(view.electorate.since, view.electorate.voters.len());
         for (at, (storage, name)) in view.electorate.voters.iter().enumerate() {
             // A vote belongs to a storage id (I3), so a node with the voter's name and other storage does not count.
-            let answered = if *storage == cx.identity.storage {
-                Some(now)
-            } else {
-                let peer = detection.peers().get(name.key()).filter(|peer| peer.storage == *storage);
-                peer.and_then(|peer| detection.answered(peer, cx.config.interval))
-            };
-            if let Some(alive_at) = answered {
+            if *storage == cx.identity.storage {
+                self.contacts.note_alive(at, now);
+            } else if let Some(peer) = detection.peers().get(name.key())
+                && peer.storage == *storage
+                && let Some(alive_at) = detection.answered(peer, cx.config.interval)
+            {
                 self.contacts.note_alive(at, alive_at);
             }
         }
         // Reports travel at the other nodes' heartbeat intervals.
-        let slowest = detection
-            .trusted()
-            .map(|peer| peer.silence.detector.interval())
-            .fold(cx.config.interval, Duration::max);
+        let mut slowest = cx.config.interval;
+        for peer in detection.trusted() {
+            slowest = slowest.max(peer.silence.detector.interval());
+        }
         let window = cx.deaf_after.min(IN_TOUCH_INTERVALS * slowest);
         self.contacts.since(now.saturating_sub(window))
     }
@@ -161,7 +180,8 @@ impl Verdicts {
     /// verdict or differed before. Other rounds cover only those of them that have changed.
     fn members_to_estimate(
         &mut self,
-        (membership, detection): (&Membership, &Detection),
+        membership: &Membership,
+        detection: &Detection,
         view: &View,
         round: Round,
     ) -> Vec<Key> {
@@ -199,9 +219,10 @@ fn members_to_report(cx: &mut Context, membership: &Membership, all: bool, indiv
         return individually.to_vec();
     }
     let last = membership.members.last_keys(cx.events.max() + individually.len());
-    let before = |key: &&Key| last.first().is_some_and(|first| *key < first);
-    let mut keys: Vec<Key> = individually.iter().take_while(before).copied().collect();
-    cx.events.lose(membership.members.len() - last.len() - keys.len());
+    // Estimates must be updated even if their events will be dropped.
+    let earlier = last.first().map_or(0, |first| individually.partition_point(|key| key < first));
+    let mut keys = individually[..earlier].to_vec();
+    cx.events.lose(membership.members.len() - last.len() - earlier);
     keys.extend(last);
     keys
 }

@@ -13,7 +13,8 @@ use crate::wire::{Age, Contact};
 /// The bounds for one voter configuration, in the order of the storage ids.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Contacts {
-    electorate: Option<Epoch>,
+    /// The epoch at which the configuration began.
+    voter_config: Option<Epoch>,
     voters: usize,
     alive_at: [Option<Duration>; VOTERS_MAX],
 }
@@ -35,16 +36,21 @@ impl InTouch {
     }
 
     pub(super) fn keys(self, voters: &Voters) -> Vec<Key> {
-        let names = voters.iter().enumerate().filter(|(at, _)| self.has(*at));
-        names.map(|(_, (_, name))| name.key()).collect()
+        let mut keys = Vec::new();
+        for (at, (_, name)) in voters.iter().enumerate() {
+            if self.has(at) {
+                keys.push(name.key());
+            }
+        }
+        keys
     }
 }
 
 impl Contacts {
     /// Switches to a voter configuration, and drops the bounds for any other.
-    pub(super) fn set_voters(&mut self, electorate: Epoch, voters: usize) {
-        if self.electorate != Some(electorate) {
-            *self = Self { electorate: Some(electorate), voters, ..Self::default() };
+    pub(super) fn set_voters(&mut self, voter_config: Epoch, voters: usize) {
+        if self.voter_config != Some(voter_config) {
+            *self = Self { voter_config: Some(voter_config), voters, ..Self::default() };
         }
     }
 
@@ -56,11 +62,13 @@ impl Contacts {
 
     /// Merges a report made no earlier than `written`. Ignores one for another configuration, whose voters are in another order.
     pub(crate) fn merge(&mut self, contact: &Contact, interval: Duration, written: Duration) {
-        if self.electorate != Some(contact.electorate) {
+        if self.voter_config != Some(contact.electorate) {
             return;
         }
         for (voter, age) in contact.ages.iter().enumerate().take(self.voters) {
-            if let Some(alive_at) = age.get(interval).and_then(|age| written.checked_sub(age)) {
+            if let Some(age) = age.get(interval)
+                && let Some(alive_at) = written.checked_sub(age)
+            {
                 self.note_alive(voter, alive_at);
             }
         }
@@ -68,17 +76,21 @@ impl Contacts {
 
     /// The report to send to neighbours.
     pub(crate) fn report(&self, interval: Duration, now: Duration) -> Option<Contact> {
-        let age = |at: Option<Duration>| at.map(|at| now.saturating_sub(at));
-        let ages = self.alive_at.map(|at| Age::at_least(age(at), interval));
-        self.electorate.map(|electorate| Contact { electorate, ages })
+        let electorate = self.voter_config?;
+        // Ages are rounded up, so that forwarding never makes a bound younger.
+        let ages = self.alive_at.map(|at| Age::at_least(at.map(|at| now.saturating_sub(at)), interval));
+        Some(Contact { electorate, ages })
     }
 
     /// The voters that are known to have been alive at `moment` or later.
     pub(super) fn since(&self, moment: Duration) -> InTouch {
-        let bit = |(at, alive_at): (usize, &Option<Duration>)| {
-            u16::from(alive_at.is_some_and(|alive_at| alive_at >= moment)) << at
-        };
-        InTouch(self.alive_at.iter().enumerate().map(bit).sum())
+        let mut bits = 0;
+        for (at, alive_at) in self.alive_at.iter().enumerate() {
+            if *alive_at >= Some(moment) {
+                bits |= 1 << at;
+            }
+        }
+        InTouch(bits)
     }
 }
 

@@ -1,5 +1,8 @@
 //! The opinions of the voters that are in touch.
 
+use std::sync::Arc;
+
+use super::doubted_by;
 use crate::core::context::Context;
 use crate::core::detection::Detection;
 use crate::core::membership::Membership;
@@ -24,16 +27,20 @@ pub(super) struct VoterOpinions<'a> {
 impl<'a> VoterOpinions<'a> {
     pub(super) fn new(
         cx: &Context,
-        (membership, detection): (&'a Membership, &'a Detection),
+        membership: &'a Membership,
+        detection: &'a Detection,
         voters: usize,
-        heard: Vec<Key>,
+        in_touch: Vec<Key>,
     ) -> Self {
-        let opinions = |voter: Key| membership.members.of(voter).and_then(|slot| slot.opinions.as_deref());
-        let heard: Vec<(Key, Option<&Opinions>)> =
-            heard.into_iter().map(|voter| (voter, opinions(voter))).collect();
-        let published = heard.iter().filter_map(|(_, set)| *set).flat_map(|set| set.doubts.iter());
-        let here = detection.peers().iter().filter(|peer| !peer.is_trusted()).map(|peer| peer.key);
-        let mut doubted: Vec<Key> = published.map(|doubt| doubt.target).chain(here).collect();
+        let mut heard = Vec::with_capacity(in_touch.len());
+        let mut doubted: Vec<Key> = doubted_by(detection).collect();
+        for voter in in_touch {
+            let opinions = membership.members.opinions_of(voter).map(Arc::as_ref);
+            if let Some(set) = opinions {
+                doubted.extend(set.doubts.iter().map(|doubt| doubt.target));
+            }
+            heard.push((voter, opinions));
+        }
         doubted.sort_unstable();
         Self {
             voters,
@@ -48,6 +55,7 @@ impl<'a> VoterOpinions<'a> {
 
     /// Whether a majority of all voters is in touch and trusts a member. A voter in touch counts as trusting itself.
     pub(super) fn trust(&self, member: Key, slot: &Slot) -> bool {
+        // Beyond a full mesh the voters do not observe most members, so the observers' word counts for theirs.
         if self.accusers.is_some_and(|enough| usize::from(slot.suspected_by) >= enough)
             || self.membership.members.reports().is_reported_twice(member)
         {
@@ -56,18 +64,26 @@ impl<'a> VoterOpinions<'a> {
         if self.doubted.binary_search(&member).is_err() {
             return is_majority(self.heard.len(), self.voters);
         }
-        let present = slot.record.identity.incarnation;
-        let opinion = |voter: Key, opinions: Option<&Opinions>| {
-            if voter == self.own {
-                return self.detection.neighbour(member).map_or(Opinion::Trust, |peer| peer.opinion());
+        let mut trusting = 0;
+        for &(voter, opinions) in &self.heard {
+            let opinion = if voter == member {
+                Opinion::Trust
+            } else if voter == self.own {
+                // This node's own opinion may be newer than the one that it has published.
+                self.detection.neighbour(member).map_or(Opinion::Trust, |peer| peer.opinion())
+            } else if let Some(set) = opinions
+                && let Some(doubt) = set.of(member)
+                && doubt.incarnation == slot.incarnation()
+            {
+                doubt.opinion
+            } else {
+                Opinion::Trust
+            };
+            if opinion == Opinion::Trust {
+                trusting += 1;
             }
-            let doubt = opinions.and_then(|set| set.of(member)).filter(|d| d.incarnation == present);
-            doubt.map_or(Opinion::Trust, |doubt| doubt.opinion)
-        };
-        let trusts = |(voter, opinions): &&(Key, Option<&Opinions>)| {
-            *voter == member || opinion(*voter, *opinions) == Opinion::Trust
-        };
-        is_majority(self.heard.iter().filter(trusts).count(), self.voters)
+        }
+        is_majority(trusting, self.voters)
     }
 }
 
