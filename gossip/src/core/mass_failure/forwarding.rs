@@ -1,4 +1,4 @@
-//! Forwarding failure reports: each goes to every neighbour once, in batches.
+//! Forwarding failure reports: each goes to every trusted neighbour once, in batches.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -80,6 +80,7 @@ impl MassFailure {
                 self.on_first_suspicion(cx, membership, doubt.target);
             }
         }
+        // The mass failure may have just begun.
         !self.is_active()
     }
 

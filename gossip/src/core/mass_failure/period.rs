@@ -53,7 +53,7 @@ impl Period {
         let Some(mut until) = self.until else { return };
         let (now, members) = (cx.now.boot, &membership.members);
 
-        // When the first few of the members that await a verdict were reported. More would not change the outcome.
+        // When some of the members that await a verdict were reported. If there are enough to fill the list, the mode goes on whichever they are.
         let reported_at = members.reported().map(|(_, entry)| entry.since());
         let awaiting: Vec<Duration> =
             reported_at.filter(|&since| now < since + verdict_time(cx)).take(SUBJECTS_MIN).collect();

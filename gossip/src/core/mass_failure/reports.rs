@@ -12,7 +12,7 @@ use crate::wire::{FailureReport, Tag};
 const KEPT_INTERVALS: u32 = 100;
 /// A refutation rejects other observers' reports for this long, until those that it refutes have passed through the cluster. Otherwise they would chase each other for ever.
 const REFUTED_BLOCKS_INTERVALS: u32 = 10;
-/// It holds back this node's own report for twice as long, so that all nodes accept that, even those that got the refutation late.
+/// A refutation is kept twice as long, and holds back this node's own report all that time. So all nodes accept that report, even those that got the refutation late.
 const REFUTED_KEPT_INTERVALS: u32 = 20;
 
 impl MassFailure {

@@ -3,7 +3,9 @@
 //! A voter probes each reported member until that answers or is removed, which is cheaper than polling its observers again and again.
 //! When many members are missing it probes all others too, because a member may have crashed together with all its observers.
 //!
-//! The voter suspects a member that misses its probes, but never on its own evidence alone. Either two observers have reported the member, or none is left that could object.
+//! Missed probes are not enough for a suspicion. Either two observers have reported the member too, or none is left that could object, because each suspects the member or is down itself.
+//!
+//! An eviction needs a full lease length of silence (rule D7 of `docs/protocol.md`). So the sweep also measures the silence, and counts only the time between probes that were missed.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
@@ -337,7 +339,7 @@ impl Probed {
         self.is_suspected || self.misses >= MISSES_IF_SILENT
     }
 
-    /// Restarts the count of the member's silence when it is first reported, or its reports are refuted.
+    /// Sets the count of the member's silence anew when it is first reported, or its reports are refuted.
     fn follow_reports(&mut self, cx: &Context, entry: &Entry) {
         if self.was_refuted == Some(entry.is_refuted()) {
             return;

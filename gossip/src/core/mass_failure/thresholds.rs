@@ -18,7 +18,7 @@ use crate::core::types::identity::Key;
 
 /// A mass failure begins when so many members are first suspected within [`WINDOW_INTERVALS`]. The opinions about fewer are cheap to spread, and they give each node the complete picture, which reports do not.
 pub(super) const SUBJECTS_MIN: usize = 4;
-/// Members that fail together are suspected within a few intervals of each other, and independent failures are rarely this close. A mass failure also ends this long after the last of its members is removed.
+/// Members that fail together are suspected within a few intervals of each other, and independent failures are rarely this close. It is also how long a mass failure goes on after its members have stopped awaiting verdicts.
 pub(super) const WINDOW_INTERVALS: u32 = 10;
 
 /// A voter probes all members when one in this many is doubted. With far fewer failures, every member has observers left.

@@ -25,7 +25,7 @@ pub(super) struct Verifier {
 }
 
 impl MassFailure {
-    /// Once an interval: probes one reported member, and one more for each that is refuted.
+    /// Called once per interval. Probes one reported member now and then or, if some reports are refuted, one more than that many at each call.
     pub(crate) fn verify_reports(&mut self, cx: &mut Context, members: &Members) {
         if !self.is_active() && members.reports().is_empty() {
             return;
@@ -55,7 +55,7 @@ impl MassFailure {
 }
 
 impl Verifier {
-    /// The members whose reports are old enough to verify. None if it is not yet time for the next probe.
+    /// The members whose reports are old enough to verify. The list is empty if it is not yet time for the next probe.
     fn old_reports(&mut self, cx: &Context, members: &Members, has_refutations: bool) -> Vec<Key> {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         if !has_refutations && now < self.next_at {

@@ -25,7 +25,7 @@ const RENEWAL_INTERVALS: u32 = 10;
 const CHILD_INTERVALS: u32 = RENEWAL_INTERVALS + SUCCESSION_INTERVALS + BURST_INTERVALS + 2;
 /// How long a voter holds a view back. This is the price of bursts: other nodes learn of a verdict so much later.
 const BURST_INTERVALS: u32 = 3;
-/// Views are held back only while more than so many reported members await their verdicts. The last few views go out at once.
+/// Views are held back only while more than so many members are reported and not yet removed. The last few views go out at once.
 const BURST_SUBJECTS_MIN: usize = 16;
 /// A burst must fit in a receive buffer, and in the log of decisions.
 const BURST_VIEWS_MAX: usize = 16;

@@ -39,7 +39,7 @@ pub(crate) struct Members {
     /// Members whose current incarnation some observer doubts.
     doubted: BTreeSet<Key>,
     /// Members whose incarnation has changed, or the doubts about them.
-    pub(crate) dirty: DirtySet,
+    dirty: DirtySet,
     reports: Reports,
     digest: Digest,
     /// Added to `digest`, this takes the void opinions out of it. The shares are those of their observers.
@@ -118,6 +118,11 @@ impl Members {
             self.remove(key);
             self.learn(own, now);
         }
+    }
+
+    /// The members that have changed since the last call.
+    pub(crate) fn take_dirty(&mut self) -> DirtySet {
+        std::mem::take(&mut self.dirty)
     }
 
     pub(crate) fn len(&self) -> usize {

@@ -325,7 +325,7 @@ impl Node {
         self.quorum.vouch_for_self(self.cx.now.into());
         self.run_quorum();
         if let Some(view) = self.quorum.view().cloned() {
-            let dirty = std::mem::take(&mut self.membership.members.dirty);
+            let dirty = self.membership.members.take_dirty();
             let sources = (&self.membership, &self.detection);
             self.verdicts.update(&mut self.cx, sources, dirty, &view, self.quorum.quorum_status());
             self.verdicts.update_own_health(&self.cx, &self.membership, &view);

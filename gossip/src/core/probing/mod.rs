@@ -70,9 +70,9 @@ impl Reply {
     pub(crate) fn purposes(&self) -> &'static [Purpose] {
         use Purpose::{NameConflict, ObserverPoll, Reachability, Suspicion, Sweep};
         match self.relay {
-            // The sweep has seen this reply already, as it sees every datagram that a member sends itself.
+            // The sweep is missing here because it has seen this reply already: it takes any datagram from a member as a reply.
             None => &[NameConflict, Suspicion, Reachability, ObserverPoll],
-            // The sweep uses no relays, but any sign of life ends its probes.
+            // The sweep asks no relays, but a reply that another caller gets through one is a sign of life too.
             Some(_) => &[Sweep, Suspicion, Reachability],
         }
     }
@@ -166,6 +166,7 @@ impl Prober {
             Head::Probe { nonce, target } => {
                 // Only members are served, so that strangers cannot direct this node's traffic.
                 let origin = members.by_instance(frame.from)?;
+                // A request for an unknown target uses up the budget too.
                 let is_allowed = self.budget.spend_relayed(peers.len());
                 let target = &members.listed(target)?.record;
                 if is_allowed {
@@ -173,7 +174,7 @@ impl Prober {
                 }
             }
             Head::Pong { nonce, origin } => {
-                self.relayed.forward_reply(cx, (members, peers), origin, frame.from, nonce)
+                self.relayed.forward_reply(cx, (members, peers), origin, frame.from, nonce);
             }
             _ => {}
         }
