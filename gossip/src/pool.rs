@@ -66,7 +66,7 @@
 //!
 //! # Without tokio
 //!
-//! [`Tracker`] is the pool as a state machine, for programs that drive a [`core::Node`](crate::core::Node) themselves.
+//! A [`Tracker`] is the pool as a state machine, for programs that drive a [`core::Node`](crate::core::Node) themselves.
 
 pub use crate::core::pool::{Change, Filter, HOLD_DEFAULT, Peer, Snapshot, Tracker};
 #[cfg(feature = "stream")]

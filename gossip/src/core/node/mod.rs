@@ -1,4 +1,4 @@
-//! [`Node`]: its state, its inputs and its periodic work. It owns the core's components, and only it routes between them.
+//! The [`Node`] with its state, its inputs and its periodic work. It owns the core's components, and only it routes between them.
 
 mod auto_voters;
 mod commands;

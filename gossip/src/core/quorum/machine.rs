@@ -12,7 +12,7 @@ use super::eviction::state::Eviction;
 use super::exits::Exits;
 use super::hard_state::{Durable, HardState};
 use super::leases::holder::Leases;
-use super::leases::queue::{Request, RequestQueue};
+use super::leases::requests::{Request, RequestQueue};
 use super::message::{Envelope, Message, Recipient};
 use super::observations::Observations;
 use super::output::{Output, Outputs};

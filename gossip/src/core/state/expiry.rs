@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use super::batch::Batch;
+use super::write_batch::Batch;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Expiry {

@@ -10,7 +10,6 @@
 //! | `pull`, `download`, `upload`, `compression`, `congestion` | transfers |
 //! | `replicator` | the state machine that `Node` drives |
 
-mod batch;
 mod catch_up;
 mod changes;
 mod compression;
@@ -28,10 +27,10 @@ mod stats;
 mod store;
 mod table;
 mod upload;
+mod write_batch;
 
 use std::time::Duration;
 
-pub use self::batch::{Batch, KEY_MAX, VALUE_MAX, WriteError};
 pub(crate) use self::catch_up::CatchUp;
 pub use self::changes::{Change, Cursor};
 pub(crate) use self::replicator::{Cluster, Replicator};
@@ -40,6 +39,7 @@ pub use self::snapshot::{MemberState, Snapshot, Status};
 pub use self::stats::Stats;
 pub(crate) use self::store::Members;
 pub use self::table::KEY_OVERHEAD;
+pub use self::write_batch::{Batch, KEY_MAX, VALUE_MAX, WriteError};
 
 /// The earlier of two deadlines, either of which may be absent.
 fn earliest(a: Option<Duration>, b: Option<Duration>) -> Option<Duration> {

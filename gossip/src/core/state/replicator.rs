@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use super::batch::{Batch, WriteError};
 use super::congestion::Steps;
 use super::expiry::Expiry;
 use super::link::Link;
@@ -11,6 +10,7 @@ use super::snapshot::Snapshot;
 use super::stats::Stats;
 use super::store::{Members, Need, Store};
 use super::upload::Uploads;
+use super::write_batch::{Batch, WriteError};
 use crate::config::Config;
 use crate::core::context::rng::Rng;
 use crate::core::types::identity::{Identity, InstanceId};

@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use super::batch::{Batch, WriteError};
 use super::dropped::Dropped;
 use super::earliest;
 use super::replica::{Header, Replica};
 use super::snapshot::{MemberState, Snapshot, Status};
+use super::write_batch::{Batch, WriteError};
 use crate::config::Config;
 use crate::core::types::identity::{Identity, Key, NodeId};
 use crate::hash;

@@ -1,5 +1,5 @@
-//! Leases and other requests to the voters: the requesting node's side (`holder`) and the voter's side (`queue`).
+//! Leases and other requests to the voters: the requesting node's side (`holder`) and the voter's side (`requests`).
 
 pub(super) mod holder;
-pub(super) mod queue;
-mod waiters;
+pub(super) mod requests;
+mod waiting_order;

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::hash::{Hash, Hasher};
 use std::time::Duration;
 
-use super::waiters::Waiters;
+use super::waiting_order::Waiters;
 use crate::codec::Minor;
 use crate::core::quorum::catchup::Catchup;
 use crate::core::quorum::context::Context;
